@@ -6,14 +6,14 @@ import java.util.Set;
 import quorumbook.repl.grading.rubric.Total;
 
 /**
- * What the pages need to know about a class besides its results.
+ * The data about a class, besides its results, that the report's pages show.
  *
- * @param order of the exercises, as in the course
+ * @param order the ids of the exercises, in the course's order
  * @param assigned the exercises that have a column and count for the totals
- * @param names by the learner's key; who has none is shown by their key
+ * @param names by the learner's key; a learner without a name is shown by their key
  * @param marks by the id of the attempt
  * @param warnings for the top of the report
- * @param imports a sentence on each
+ * @param imports a sentence about each import
  */
 public record ClassInfo(
         List<String> order,
@@ -42,7 +42,7 @@ public record ClassInfo(
         remarks = List.copyOf(remarks);
     }
 
-    /** For the page of one learner or group. */
+    /** A copy for the page of one learner or group, without the other names and the remarks. */
     public ClassInfo naming(String learner, String name) {
         return new ClassInfo(order, assigned, Map.of(learner, name), List.of(), assignments, marks);
     }

@@ -23,7 +23,7 @@ import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Scored;
 
 /**
- * What a teacher sees first: how the class stands, whom to look at, and which mistakes were made.
+ * The model of the report's main page: the class's results, the submissions to review, and the common mistakes.
  *
  * @param served empty for the static report
  */
@@ -34,7 +34,7 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
     /** Submissions to one exercise with the same mistake, or else with the same verdict. */
     public record Group(Exercise exercise, String title, List<Scored> members) {}
 
-    /** Why points of a learner are open. An archive that cannot be opened is one case, not one for each exercise. */
+    /** Why some of a learner's points are undecided. An archive that cannot be opened is one case, not one for each exercise. */
     public record OpenCase(String learner, String reason, List<Exercise> exercises) {}
 
     public List<OpenCase> openCases() {
@@ -53,7 +53,7 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
         return List.copyOf(cases.values());
     }
 
-    /** Every result is in one of these. */
+    /** Groups each exercise's results by mistake or verdict. Every result is in exactly one group. */
     List<Group> groups() {
         List<Group> groups = new ArrayList<>();
         for (Exercise exercise : book.exercises()) {
@@ -76,7 +76,9 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
         return results.flatMap(result -> book.scored(result.learner(), exercise).stream());
     }
 
-    /** The submissions whose points a person should confirm, apart from the open cases and the changed marks. */
+    /**
+     * The review list: submissions whose points a teacher should confirm, except for the {@link #openCases} and the {@link #changed} marks.
+     */
     public List<Group> toRead() {
         return groups().stream()
                 .map(group -> new Group(
@@ -89,12 +91,12 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
                 .toList();
     }
 
-    /** Marks that were given for another submission, maximum or result. They head the list to read. */
+    /** The results whose mark was given for a different submission, maximum or result. They come first in the review list. */
     public List<Scored> changed() {
         return all().filter(each -> each.is(Adjustment.Flag.CHANGED)).toList();
     }
 
-    /** Any mark takes a submission off the list, unless it leaves the points open. */
+    /** Whether the submission is on the review list. An up-to-date mark removes it, unless the points stay undecided. */
     public boolean isToRead(Scored scored) {
         boolean isUnread = scored.isMarked()
                 ? scored.is(Adjustment.Flag.CHANGED)
@@ -102,7 +104,7 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
         return isUnread || scored.isForAPerson();
     }
 
-    /** The labels of a cell. Those that question the points go once the teacher has decided. */
+    /** The labels of a cell. Those that ask for a review of the points are hidden once the teacher has given a mark. */
     public List<SubmissionMark> labels(Scored scored) {
         return book.marks(scored.result()).stream()
                 .filter(each -> !scored.isMarked() || !each.questionsThePoints())
@@ -113,7 +115,7 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
         return all().flatMap(each -> labels(each).stream()).distinct().sorted().toList();
     }
 
-    /** Selects the colour of a cell. */
+    /** The CSS class that selects the colour of a cell. */
     public static String level(Scored scored) {
         Points points = scored.points();
         if (scored.isForAPerson()) {
@@ -131,7 +133,7 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
                 .toList();
     }
 
-    /** For {@code overrides.csv}. A key needs no quoting. */
+    /** A line for {@code overrides.csv} that the teacher can fill in. A learner's key needs no CSV quoting. */
     public String overrideLine(Scored scored) {
         return String.join(",", scored.result().learner(), scored.result().exercise(), "", "");
     }
@@ -168,7 +170,7 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
         return texts.withTemplate(stored);
     }
 
-    /** With the key, if another learner has the same name. */
+    /** The learner's name, followed by their key if another learner has the same name. */
     public String name(String learner) {
         String name = Plain.cut(book.name(learner), 80);
         return book.hasNamesake(learner) ? name + " (" + Plain.cut(learner, 80) + ")" : name;
@@ -178,7 +180,7 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
         return ReportPages.LEARNERS + "/" + book.file(learner);
     }
 
-    /** To the screen for marking, or in the static report to the learner's page. */
+    /** A link to the marking screen or, in the static report, to the learner's page. */
     public String link(String learner, Exercise exercise) {
         return served.isEmpty() ? link(learner) + "#" + exercise.anchor() : MarkingScreen.link(learner, exercise.id());
     }

@@ -10,11 +10,11 @@ import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.timeline.HtmlTimeline;
 import quorumbook.repl.page.timeline.Markup;
 
-/** What every page is: one file, with its style in it and nothing fetched. */
+/** Renders each page of the report as one self-contained HTML file, with inline CSS. */
 public final class Document {
     private Document() {}
 
-    /** Every value loses its terminal control sequences and invisible characters, and is escaped. */
+    /** Removes terminal control sequences from every inserted value, replaces its invisible characters, and escapes it. */
     static String render(String template, Object model) {
         return Templates.render(template, model, text -> Markup.escaped(Plain.text(text)));
     }

@@ -26,9 +26,9 @@ import quorumbook.repl.page.timeline.Timeline;
 
 /** One exercise of one learner: its points, its checks with their failing cases, and the details of the run. */
 public final class ExercisePart {
-    /** A timeline with more moments tells operations that went well together. */
+    /** In a timeline with more moments, consecutive acknowledged operations are merged. */
     private static final int MANY_MOMENTS = 200;
-    /** One that still has more is not drawn: nobody could read it, and browsers would suffer. */
+    /** A timeline that still has more moments is not drawn, because it would be unreadable and slow in a browser. */
     private static final int MOST_MOMENTS = 800;
 
     private static final int MOST_LINKS = 5;
@@ -72,7 +72,7 @@ public final class ExercisePart {
         return Score.of(scored);
     }
 
-    /** A teacher's comment or points may be about the code, which must then be visible. */
+    /** Whether it passed and has no mark. A teacher's mark or comment may refer to the code, which must then be visible. */
     public boolean isFlawless() {
         return result.verdict() == Outcome.PASS && !scored.isMarked();
     }
@@ -82,19 +82,19 @@ public final class ExercisePart {
         return checksDecide && score().earned().compareTo(score().max()) < 0;
     }
 
-    /** Of a failed check, before a cap, a late penalty or the teacher changes the points. */
+    /** Whether a failed check earns partial credit, before a cap, a late penalty or the teacher changes the points. */
     public boolean earnsPoints(CheckResult check) {
         return check.partial().filter(share -> share.right() > 0).isPresent();
     }
 
-    /** In the order of these verdicts. */
+    /** The checks with these verdicts, in the order of the arguments. */
     public List<CheckResult> checks(Outcome... verdicts) {
         return Stream.of(verdicts)
                 .flatMap(verdict -> checks.stream().filter(check -> check.verdict() == verdict))
                 .toList();
     }
 
-    /** Two cases can fail with the same words after different exceptions, and the learner then needs both. */
+    /** Whether an earlier check failed in the same way. The details must match too, as equal messages can follow different exceptions. */
     public boolean repeatsEvidence(CheckResult check) {
         return check.sameFailuresBefore(checks).stream()
                 .anyMatch(earlier -> details(earlier).equals(details(check)));
@@ -177,7 +177,7 @@ public final class ExercisePart {
                 .toList();
     }
 
-    /** The numbers of the drawn moments at which the check broke. */
+    /** The numbers of the drawn moments at which the check failed. */
     public List<Integer> brokenAt(CheckResult check) {
         if (!isDrawn()) {
             return List.of();

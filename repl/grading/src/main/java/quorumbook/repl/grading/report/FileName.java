@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.repl.file.Sha256;
 
-/** The name of a file, made of a name that anybody may have chosen: any system can have it, and no two names share it. */
+/** Derives a file name from an untrusted name. The result is valid on every file system, and different names give different results. */
 public final class FileName {
     private static final Pattern TAME = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,48}[a-z0-9])?");
     private static final Pattern DEVICE = Pattern.compile("con|prn|aux|nul|com\\d|lpt\\d|index");
@@ -21,9 +21,9 @@ public final class FileName {
 
     private FileName() {}
 
-    /** The name itself if it is tame; else what is tame of it, and some digits of its hash. */
+    /** The name itself if it is safe; otherwise its safe characters, followed by some digits of its hash. */
     static String of(String name) {
-        // The hash begins after two hyphens; a name that has them could pretend to be another's.
+        // Two hyphens introduce the hash, so a name that contains them could imitate the file name of another learner.
         boolean isTame = TAME.matcher(name).matches() && !DEVICE.matcher(name).matches() && !name.contains("--");
         if (isTame) {
             return name;
@@ -34,7 +34,9 @@ public final class FileName {
         return stem.replaceAll("-$", "") + "--" + Sha256.of(name).substring(0, DIGITS);
     }
 
-    /** For each key: itself if it is tame, else the learner's name in any script. Names that would collide get digits of the key's hash. */
+    /**
+     * Maps each key to a file name: the key if it is safe, else the learner's name in any script. A hash of the key resolves collisions.
+     */
     public static Map<String, String> readable(Collection<String> keys, UnaryOperator<String> names) {
         Map<String, String> files = new HashMap<>();
         keys.stream()

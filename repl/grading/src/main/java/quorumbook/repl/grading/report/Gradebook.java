@@ -23,7 +23,7 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.rubric.Total;
 
-/** Who handed in what, and how it stands: learners by name, exercises in the order of the course. */
+/** The table of a class's results, with the learners sorted by name and the exercises in the order of the course. */
 public final class Gradebook {
     private final Map<String, Map<String, Scored>> byLearner = new LinkedHashMap<>();
     private final List<Exercise> exercises;
@@ -31,7 +31,7 @@ public final class Gradebook {
     private final Map<String, String> files;
     private final Map<String, Long> learnersWithName;
 
-    /** @param title the lesson's */
+    /** @param title the title of the exercise's lesson */
     public record Exercise(String id, String title) {
         String track() {
             return id.substring(0, Math.max(0, id.indexOf('/')));
@@ -41,15 +41,13 @@ public final class Gradebook {
             return id.substring(id.indexOf('/') + 1);
         }
 
-        /** Where it is on any page that tells of it. */
+        /** The HTML id of the exercise's section, which is the same on every page. */
         public String anchor() {
             return FileName.of(id.replace('/', '-'));
         }
     }
 
-    /**
-     * Of two results for the same learner and exercise the later one counts. Exercises that the course's order does not name come last, by their ids.
-     */
+    /** The later of two results for one learner and exercise counts. Exercises outside the course's order come last, sorted by id. */
     Gradebook(Collection<Scored> results, ClassInfo info) {
         this.info = info;
         List<String> order = info.order();
@@ -57,7 +55,7 @@ public final class Gradebook {
                 Comparator.comparingInt(id -> order.contains(id) ? order.indexOf(id) : order.size());
         Map<String, Exercise> found = new LinkedHashMap<>();
         Collator collator = Collator.getInstance(Locale.ROOT);
-        // Names are collated once each: there may be a hundred thousand results.
+        // Compute each name's collation key only once, because there may be a hundred thousand results.
         results.stream()
                 .map(scored -> scored.result().learner())
                 .distinct()
@@ -93,7 +91,7 @@ public final class Gradebook {
         return learnersWithName.getOrDefault(name(learner), 0L) > 1;
     }
 
-    /** The name of the learner's page. */
+    /** The file name of the learner's page. */
     String file(String learner) {
         return files.get(learner) + ".html";
     }
@@ -122,7 +120,7 @@ public final class Gradebook {
         return info.assigned().contains(result.exercise());
     }
 
-    /** The results whose points are not final, also of exercises that have no column. */
+    /** The results whose points are undecided, including those of exercises that have no column. */
     List<Scored> open() {
         return byLearner.values().stream()
                 .flatMap(own -> own.values().stream())
@@ -150,7 +148,7 @@ public final class Gradebook {
         return scored(learner, exercise).map(Scored::result);
     }
 
-    /** What all results of the learner are worth together. */
+    /** The sum of the learner's points for the assigned exercises. */
     public Score score(String learner) {
         return Score.sum(exercises.stream()
                 .flatMap(exercise -> scored(learner, exercise).stream())
@@ -165,12 +163,12 @@ public final class Gradebook {
         return at(learner, exercise).map(Standing::of).orElse(Standing.ABSENT);
     }
 
-    /** What a learner can have who has a result for every exercise. */
+    /** The highest maximum of any learner, which is that of a learner with a result for every exercise. */
     public BigDecimal mostPoints() {
         return learners().stream().map(learner -> score(learner).max()).reduce(BigDecimal.ZERO, BigDecimal::max);
     }
 
-    /** In the order of learners, and for each of them of exercises. */
+    /** All results, sorted by learner and then by exercise. */
     Stream<AttemptResult> results() {
         return learners().stream().flatMap(this::of);
     }
@@ -191,7 +189,7 @@ public final class Gradebook {
         return tally(learners().stream().map(learner -> standing(learner, exercise)));
     }
 
-    /** How often there is each standing. */
+    /** Counts the cells of the whole table by their {@link Standing}. */
     public Map<Standing, Integer> tally() {
         return tally(learners().stream()
                 .flatMap(learner -> exercises.stream().map(exercise -> standing(learner, exercise))));
@@ -203,7 +201,7 @@ public final class Gradebook {
         return tally;
     }
 
-    /** The standings that occur, and always the first three. */
+    /** The kinds of result to show: pass, fail and unknown, and any other that occurs. */
     public static Set<Standing> shown(Map<Standing, Integer> tally) {
         Set<Standing> shown = new LinkedHashSet<>(List.of(Standing.PASS, Standing.FAIL, Standing.UNKNOWN));
         shown.addAll(tally.keySet());

@@ -9,7 +9,7 @@ import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
-/** A hint as its lesson has it, in Markdown: its words, and what is to be typed as such. Nothing else becomes markup. */
+/** Splits a hint's Markdown into spans of text and of code. All other Markdown formatting is dropped. */
 public final class HintWords extends AbstractVisitor {
     private static final Parser PARSER = Parser.builder().build();
 

@@ -24,12 +24,11 @@ import quorumbook.repl.proof.Fingerprint;
 import quorumbook.repl.proof.MistakeDigest;
 
 /**
- * The wrong answers that have a name, read from the bundle of answers: a folder with {@code <track>/<exercise>/wrong/*.jsh}
- * and, beside each, the page that its author sees. Learners' wrong answers are known again by it. Without the bundle nothing
- * has a name.
+ * Names a learner's mistake by matching its {@link Fingerprint} with the course's wrong answers. These are read from a folder with
+ * {@code <track>/<exercise>/wrong/*.jsh} and the approved page beside each. Without that folder no mistake has a name.
  */
 public final class KnownMistakes {
-    /** How many wrong answers with the same evidence are named one by one. */
+    /** The most wrong answers with the same evidence that are listed by name. */
     public static final int MOST_ALIKE = 3;
 
     private static final String CAUGHT_BY = "// caught by:";
@@ -37,7 +36,7 @@ public final class KnownMistakes {
     private static final String ENDING = ".jsh";
     private static final String PAGE = ".page.txt";
 
-    /** By exercise, and then by what they are known by: several may be told apart by nothing that a check has seen. */
+    /** By exercise and then by fingerprint. Several wrong answers share a fingerprint if the checks cannot distinguish them. */
     private final Map<String, Map<Fingerprint, List<Mistake>>> mistakes = new ConcurrentHashMap<>();
 
     /** By exercise. A folder is read when it is first needed, because most runs grade only a few exercises. */
@@ -48,15 +47,15 @@ public final class KnownMistakes {
     }
 
     /**
-     * A wrong answer with a name.
+     * One of the course's wrong answers.
      *
-     * @param name says the mistake, such as {@code one-replica}
-     * @param caughtBy the check that refuses it
-     * @param why what is wrong with it, in a sentence of its author's; may be empty
-     * @param predictions by question, those that differ from the model answer's
+     * @param name describes the mistake, such as {@code one-replica}
+     * @param caughtBy the check that it fails
+     * @param why the author's sentence on what is wrong with it; may be empty
+     * @param predictions by question, the predictions that differ from the model answer's
      */
     public record Mistake(String name, String caughtBy, String why, Map<String, String> predictions) {
-        /** How many of these answers to questions are its wrong ones. "2" and "zk2" are the same answer. */
+        /** Counts this mistake's wrong predictions that the learner has made too. "2" and "zk2" are the same answer. */
         public long sharedWith(Map<String, String> answers) {
             return predictions.entrySet().stream()
                     .filter(each -> plain(each.getValue()).equals(plain(answers.getOrDefault(each.getKey(), ""))))
@@ -73,7 +72,7 @@ public final class KnownMistakes {
         }
     }
 
-    /** @throws IllegalArgumentException if the folder holds no wrong answer: it is not the one that was meant */
+    /** @throws IllegalArgumentException if the folder holds no wrong answer, which suggests that the path is wrong */
     public static KnownMistakes in(Path folder) {
         Map<String, Path> folders = new LinkedHashMap<>();
         for (Path track : within(folder)) {
@@ -91,7 +90,7 @@ public final class KnownMistakes {
         return new KnownMistakes(folders);
     }
 
-    /** These and those of further exercises. */
+    /** Combines these mistakes with those of further exercises. */
     public KnownMistakes and(KnownMistakes more) {
         Map<String, Path> all = new LinkedHashMap<>(folders);
         all.putAll(more.folders);
@@ -115,7 +114,7 @@ public final class KnownMistakes {
             try {
                 return folder == null ? Map.of() : of(folder);
             } catch (UncheckedIOException e) {
-                // The pages still name the checks that fail.
+                // Continue without names for the mistakes. The pages still list the checks that fail.
                 Unexpected.log("The wrong answers of " + id + " cannot be read.", e);
                 return Map.of();
             }
@@ -144,7 +143,7 @@ public final class KnownMistakes {
             }
         }
         known.remove(new Fingerprint(List.of()));
-        // The shortest program shows a mistake in its plainest form.
+        // In a large group, put the shortest realistic program first, because it shows the mistake most plainly.
         known.values().stream()
                 .filter(alike -> alike.size() > MOST_ALIKE)
                 .forEach(alike -> alike.sort(Comparator.comparing((Mistake each) -> !each.isRealistic())
@@ -152,7 +151,7 @@ public final class KnownMistakes {
         return known;
     }
 
-    /** The one that names a group which is too large to list. Empty if the group is that of doing nothing, where any name misleads. */
+    /** The mistake that names a group too large to list. Empty if the group fails like an empty answer, where any name would mislead. */
     public static Optional<Mistake> typical(List<Mistake> alike) {
         long realistic = alike.stream().filter(Mistake::isRealistic).count();
         return alike.size() > MOST_ALIKE && 2 * realistic > alike.size() ? Optional.of(alike.get(0)) : Optional.empty();
@@ -166,7 +165,7 @@ public final class KnownMistakes {
         }
     }
 
-    /** Its first line says what catches it, the comment right below that what is wrong. */
+    /** Parses a wrong answer. Its first line names the check that catches it, and the comment below that describes the mistake. */
     private static Mistake mistake(String name, String text, String model) {
         List<String> comment =
                 text.lines().takeWhile(line -> line.startsWith("//")).toList();
@@ -201,14 +200,15 @@ public final class KnownMistakes {
         return found;
     }
 
-    /** The wrong answers that fail the same checks with the same evidence: none, one, or some that cannot be told apart. */
+    /** The wrong answers that fail the same checks with the same evidence. There may be none, one, or several indistinguishable ones. */
     List<Mistake> like(AttemptResult result) {
         Map<Fingerprint, List<Mistake>> known = ofExercise(result.exercise());
         List<Fingerprint.Failed> failed = result.checks().stream()
                 .filter(check -> check.verdict() == Outcome.FAIL)
                 .map(check -> Fingerprint.Failed.of(check.id(), check.expected(), check.actual()))
                 .toList();
-        // A page ends with the trial's failure, and a scoring run may have added later ones to the result.
+        // An approved page ends at the trial's failure, but a scoring run may have added later failures. So try the
+        // list's prefixes too.
         boolean wasScored =
                 result.checks().stream().anyMatch(check -> check.shares().isPresent());
         int fewest = wasScored ? 1 : failed.size();

@@ -85,7 +85,9 @@ public record MarkingScreen(
         return !check.sameFailuresBefore(checksNotPassed()).isEmpty();
     }
 
-    /** At first, a group's mark is for its unmarked members on the list to read, or for all unmarked ones if none was listed. */
+    /**
+     * The members that are preselected for a group's mark: the unmarked ones on the review list, or all unmarked ones if none was listed.
+     */
     public Set<String> selected() {
         List<Scored> listed = group.members().stream().filter(this::wasListed).toList();
         return (listed.isEmpty() ? group.members() : listed)
@@ -99,13 +101,13 @@ public record MarkingScreen(
         return group.members().indexOf(shown);
     }
 
-    /** The address of the member so many places on. The first follows the last. */
+    /** The address of the member at this offset from the current one. The list wraps around. */
     public String neighbour(int places) {
         return page.link(group.members()
                 .get(Math.floorMod(position() + places, group.members().size())));
     }
 
-    /** Where saving leads: along the list to read if this submission was on it, and otherwise along its group. */
+    /** The page to open after saving: the next on the review list if this submission was on it, and otherwise the next of its group. */
     public String afterSaving() {
         if (shown.is(Adjustment.Flag.CHANGED)) {
             return page.changed().stream()

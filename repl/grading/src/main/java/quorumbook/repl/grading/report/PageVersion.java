@@ -13,9 +13,9 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.i18n.Translator;
 
-/** A digest of all that a learner's page shows. Making a page reads and judges its receipts, so a page with the same digest is kept. */
+/** A digest of a learner page's content. Rendering reads and judges receipts, so a page with an unchanged digest is not rendered again. */
 public final class PageVersion {
-    /** Another build may write the same results in another way. */
+    /** Part of the digest, because another build of Quorumbook may render the same results differently. */
     private static final String BUILD = build();
 
     private static final int HEAD_BYTES = 1024;
@@ -30,7 +30,8 @@ public final class PageVersion {
                     .getLocation()
                     .toURI();
             Path file = Path.of(jar);
-            // The package's files have a fixed time, so only the jar's name and size tell two releases apart.
+            // The files of a release package have a fixed time, so only the jar's name and size distinguish two
+            // releases.
             return file.getFileName() + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
         } catch (IOException | URISyntaxException e) {
             return UUID.randomUUID().toString();
@@ -52,7 +53,7 @@ public final class PageVersion {
         return Sha256.of(content.toString());
     }
 
-    /** The page with its version in its head. */
+    /** Inserts the version into the page's HTML head. */
     static String stamp(String page, String version) {
         return page.replaceFirst("<title>", element(version) + "\n<title>");
     }

@@ -3,14 +3,14 @@ package quorumbook.repl.grading.report;
 import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
 
-/** What somebody's program has printed, without what it would have done to a terminal. */
+/** Removes terminal control sequences from a learner's output, and truncates long text. */
 public final class Plain {
     private static final Pattern SEQUENCES = Pattern.compile(
-            // a string that has its end, such as the name of a window; another beginning ends it too: else a text of
-            // beginnings alone would be read to its end from each of them
+            // A terminated control string, such as a window title. The match also stops at the start of another string,
+            // because a text of unterminated starts would otherwise be scanned to its end from each of them.
             "(?:\u001b[\\]PX^_]|[\u0090\u0098\u009d-\u009f])[^\u0007\u001b\u0090\u0098\u009c-\u009f\n]*+"
                     + "(?:\u0007|\u001b\\\\|\u009c)"
-                    // colours, and what moves the cursor
+                    // Sequences for colours and cursor movement.
                     + "|(?:\u001b\\[|\u009b)[0-?]*[ -/]*[@-~]"
                     + "|\u001b[ -/]*[0-~]?");
 
@@ -23,7 +23,7 @@ public final class Plain {
         return SEQUENCES.matcher(text).replaceAll("").replace("\r\n", "\n").replace('\r', '\n');
     }
 
-    /** At most that many characters of the text, and how many were left out. */
+    /** Truncates the text to {@code most} characters, and appends how many were left out. */
     public static String cut(String text, int most) {
         if (text.length() <= most) {
             return text;
@@ -32,7 +32,7 @@ public final class Plain {
         return Texts.of("{0} … ({1} characters left out)", text.substring(0, end), text.length() - end);
     }
 
-    /** Cuts a claim, a piece of evidence or a remark. */
+    /** Truncates a claim, a piece of evidence or a remark to the default length. */
     public static String cut(String text) {
         return cut(text, MAX_MESSAGE);
     }

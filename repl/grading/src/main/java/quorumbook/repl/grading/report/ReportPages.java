@@ -28,7 +28,7 @@ public final class ReportPages {
     private final ResultTexts texts;
     private final WriteFailures failures;
 
-    /** For each page on the disk, everything that it shows. */
+    /** For each page on disk, the data from which it was rendered. */
     private final Map<Path, List<?>> written = new HashMap<>();
 
     private interface PageWriter {
@@ -43,7 +43,7 @@ public final class ReportPages {
         this.failures = failures;
     }
 
-    /** Writes the pages that have changed since the last call, or are missing. Returns all files, the class first. */
+    /** Writes the pages that have changed since the last call, or are missing. Returns all files, with the class's page first. */
     public synchronized List<Path> write(List<Scored> results, ClassInfo info, Progress progress) {
         Gradebook book = new Gradebook(results, info);
         List<String> learners = book.learners();
@@ -71,7 +71,7 @@ public final class ReportPages {
         return renew(out.resolve(LEARNERS).resolve(book.file(learner)), List.of(heading, own), file -> {
             String version = PageVersion.of(heading, own);
             if (PageVersion.isOf(file, version)) {
-                // The class's page quotes these.
+                // The page is current, but its receipts are still read, because the class's page quotes their texts.
                 own.stream()
                         .map(Scored::result)
                         .filter(each -> each.verdict() != Outcome.PASS)

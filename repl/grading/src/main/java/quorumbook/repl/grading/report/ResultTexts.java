@@ -12,7 +12,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/** A cache of what the class's page says about results. No mark changes it, and reading each receipt again would take seconds. */
+/** Caches the texts about results that the class's page shows. Marks do not change them, and reading all receipts again takes seconds. */
 public final class ResultTexts {
     private final Function<AttemptResult, Stored> stored;
     private final Optional<KnownMistakes> known;
