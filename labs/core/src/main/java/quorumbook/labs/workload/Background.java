@@ -26,6 +26,7 @@ public final class Background implements AutoCloseable {
         thread = DaemonThreads.unstarted("quorumbook-workload " + name, () -> run(step));
     }
 
+    /** Starts a daemon thread that runs the step repeatedly, without pauses. The name becomes part of the thread's name. */
     public static Background repeat(String name, Step step) {
         Background background = new Background(name, step);
         background.thread.start();

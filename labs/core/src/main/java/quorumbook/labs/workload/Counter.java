@@ -19,12 +19,14 @@ public final class Counter implements AutoCloseable {
     private volatile ZooKeeper client;
     private volatile boolean closed;
 
+    /** Opens a client for the connect string {@code servers}, without waiting for a connection. It does not create the znode. */
     public Counter(String servers, String path) throws IOException {
         this.servers = servers;
         this.path = path;
         this.client = new ZooKeeper(servers, SESSION_MILLIS, event -> {});
     }
 
+    /** Sets the znode's data to this number. If the client's session has expired, a new session is opened first. */
     public void write(long number) throws IOException, KeeperException, InterruptedException {
         synchronized (this) {
             if (!closed && !client.getState().isAlive()) {

@@ -35,6 +35,7 @@ public final class ErrorClasses {
 
     private ErrorClasses() {}
 
+    /** Failed if the server refused the request, as with {@code NoNode}. Unknown for other errors, such as {@code ConnectionLoss}. */
     public static Outcome of(KeeperException e) {
         String error = name(e);
         return REFUSALS.contains(e.code()) ? new Outcome.Failed(error) : new Outcome.Unknown(error);

@@ -66,6 +66,7 @@ public final class ZooKeeperClient implements AutoCloseable {
         return create(path, data, CreateMode.PERSISTENT);
     }
 
+    /** Creates a znode with an open ACL. A successful outcome has the created path and the zxid of the creation. */
     public Outcome create(String path, String data, CreateMode mode) throws InterruptedException {
         return noted(Request.create(path, data), () -> {
             Stat stat = new Stat();
@@ -90,6 +91,7 @@ public final class ZooKeeperClient implements AutoCloseable {
         });
     }
 
+    /** Reads the znode's data from the client's server, without a sync. A successful outcome has the data as UTF-8 text. */
     public Outcome read(String path) throws InterruptedException {
         return noted(
                 Request.read(path),
