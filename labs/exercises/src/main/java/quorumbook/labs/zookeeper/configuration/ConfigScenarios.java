@@ -34,7 +34,7 @@ final class ConfigScenarios {
     private static final int LOSSES = 6;
     private static final int WALK_STEPS = 12;
 
-    /** The call for each new revision number has to be compiled. */
+    /** Limits the revisions of a walk, because the call for each new revision number has to be compiled. */
     private static final int WALK_REVISIONS = 6;
 
     private final Case run;
@@ -59,7 +59,7 @@ final class ConfigScenarios {
         this.firstPort = 5000 + 10 * run.random().nextInt(400);
     }
 
-    /** For the scenarios about publish, which a known mistake in followConfig must not fail. */
+    /** Drops the subscriber if followConfig has already failed a claim, so that this mistake does not fail the scenarios for publish. */
     ConfigScenarios forPublishers() {
         hasSubscriber = !run.hasFailed(Configuration.REACHES_ALL) && !run.hasFailed(Configuration.NO_POLLING);
         return this;
@@ -99,7 +99,7 @@ final class ConfigScenarios {
         });
     }
 
-    /** Equal settings neither make an old revision acceptable, nor a new one unnecessary. */
+    /** Equal settings do not make an old revision acceptable, and do not allow a new revision to be skipped. */
     void wrongRevisions() throws Exception {
         Worker other = run.worker("publisher 2");
         expectRefusal(other, 2, settings(0));
@@ -123,7 +123,7 @@ final class ConfigScenarios {
         then(() -> published.add(settings(2 + results.indexOf("true")).toString()));
     }
 
-    /** The call may throw. If it returns, its result must be the truth. */
+    /** The call may throw. If it returns, its result must say correctly whether the settings were replaced. */
     void lostWrite() throws Exception {
         publish();
         run.disturb(publisher, lostRequest().on(RequestKind.WRITE), lostReply().on(RequestKind.WRITE));
@@ -215,7 +215,7 @@ final class ConfigScenarios {
         });
     }
 
-    /** Whatever becomes of the call, it must not block another publisher. */
+    /** Whether the first call returns or throws, it must not block another publisher. */
     void publisherSurvives(ZooKeeperFaults faults) throws Exception {
         publish();
         faults.expose(publisher);
@@ -346,7 +346,9 @@ final class ConfigScenarios {
         return published.get(published.size() - 1);
     }
 
-    /** Every value differs between revisions, so any mix shows. Every third revision drops a key, until that may have cost a claim. */
+    /**
+     * Every value differs between revisions, so any mix is visible. Every third revision drops a key, unless the first claim has failed.
+     */
     private Map<String, String> settings(int revision) {
         Map<String, String> settings =
                 new TreeMap<>(Map.of("host", "db" + revision, "port", Integer.toString(firstPort + revision)));
