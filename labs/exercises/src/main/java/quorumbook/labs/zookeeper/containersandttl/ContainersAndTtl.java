@@ -33,7 +33,7 @@ import quorumbook.labs.observe.TreeChange.Kind;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.workload.TreeWalk;
 
-/** Znodes that the server deletes: containers once they are empty, and TTL znodes once they are idle. */
+/** Teaches the znodes that the server deletes: containers once they are empty, and TTL znodes once they are idle. */
 public final class ContainersAndTtl extends Exercise {
     private static final Question<Boolean> UNUSED = new Question<>(
             "unused-container", "A container never gets a child. Does the server delete it?", AnswerType.yesOrNo());
@@ -49,13 +49,13 @@ public final class ContainersAndTtl extends Exercise {
     private static final Note<Long> START = Note.number("czxid of the application");
     /** The subject is the id of a question, or a znode's name. */
     private static final Note<Boolean> DELETED = Note.flag("the server deleted ");
-    /** How that znode was created last, and how it ended. Absent if that has not happened. */
+    /** How a znode was last created, and how it was deleted. Each note is absent if that has not happened. */
     private static final Note<Kind> CREATION = Note.choice("creation of ", Kind.class);
 
     private static final Note<Kind> END = Note.choice("end of ", Kind.class);
     private static final Note<Long> TTL = Note.number("ttl of ");
 
-    /** Longer than any TTL that is drawn, so the learner's znode expires before the lab's. */
+    /** Longer than any TTL that is drawn, so the learner's znode expires before the trial's. */
     private static final long LAB_TTL_MILLIS = 2_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -97,7 +97,7 @@ public final class ContainersAndTtl extends Exercise {
                                 CreateMode.PERSISTENT),
                         withTtl(root + "/" + READ.id(), LAB_TTL_MILLIS)));
         readUntilDeleted(bench, root + "/" + READ.id());
-        // The server deletes in rounds. Once a later znode has gone, the whole of the last round is done.
+        // The server deletes in rounds. Once a later znode is deleted, the previous round is complete.
         bench.zooKeeper().multi(List.of(withTtl(root + "/later", 1)));
         readUntilDeleted(bench, root + "/later");
         Subtree left = trial.inspect(root);
