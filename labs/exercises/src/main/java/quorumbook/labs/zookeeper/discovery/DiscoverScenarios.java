@@ -17,13 +17,13 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** The scenarios for the learner's caller. After each change, {@code pick} must come to use exactly the instances that are online. */
+/** The scenarios for the learner's caller. After each change, {@code pick} must eventually use exactly the instances that are online. */
 final class DiscoverScenarios {
     private static final int LOSSES = 6;
     private static final int STEPS = 30;
     private static final int LOOKS_PER_OUTAGE = 5;
 
-    /** So many picks that a random choice misses one of five instances less than once in 10^18 runs. */
+    /** Enough picks that a random choice misses one of five instances less than once in 10^18 runs. */
     private static final Call PICKS = Call.of("pick").as("""
         ((java.util.concurrent.Callable<Object>) () -> {
             var picked = new java.util.TreeSet<String>();
@@ -31,7 +31,7 @@ final class DiscoverScenarios {
             return picked;
         }).call()""");
 
-    /** A caller that abandons a list when an instance goes has none until it has read again, and may throw meanwhile. */
+    /** A caller may discard its list when an instance goes offline, and may then throw until it has read the list again. */
     private static final Call PICKS_OR_EXCEPTION = PICKS.as("""
         ((java.util.concurrent.Callable<Object>) () -> {
             try { return {0}; } catch (Exception thrown) { return thrown; }
@@ -52,13 +52,15 @@ final class DiscoverScenarios {
         instances.start(2);
     }
 
-    /** A pick that always takes the same instance has lost the first claim. For the others, its instance only has to be online. */
+    /**
+     * A pick that always takes the same instance has already failed the first claim. For the other claims, any online instance is accepted.
+     */
     private String excusingUnusedInstances(String picked) {
         List<String> addresses = List.of(picked.replaceAll("[\\[\\]]", "").split(", "));
         return instances.online().containsAll(addresses) ? instances.online().toString() : picked;
     }
 
-    /** Such a pick shows that its list has changed only when all of the first instances are gone. */
+    /** A pick that always takes the same instance shows that its list has changed only when all initial instances are offline. */
     private void replaceFirstInstances() throws Exception {
         if (run.hasFailed(Discovery.ALL_USED)) {
             then(() -> {
@@ -114,7 +116,7 @@ final class DiscoverScenarios {
         outage(() -> worker.expect(PICKS, instances.online()));
     }
 
-    /** The caller may know the new instance already, or not. */
+    /** The caller may or may not know the new instance when the outage begins, so both lists are accepted. */
     void outageDuringReads() throws Exception {
         discover();
         String known = instances.online().toString();
@@ -134,7 +136,8 @@ final class DiscoverScenarios {
                         })));
         int requests = run.requests(worker).size();
         start(3);
-        // A caller may collect events before it reads. Calls of pick would collide with those in the outage.
+        // Wait for a request, as a caller may batch events before it reads. Calling pick here would collide with the
+        // calls in the outage.
         run.bench()
                 .patience()
                 .holds(Worker.REACTION_TIMEOUT, () -> run.requests(worker).size() > requests);
@@ -207,7 +210,7 @@ final class DiscoverScenarios {
         Recovery.attempt(run, worker, () -> worker.awaitResult(PICKS, instances.online()));
     }
 
-    /** Each refused connection fails one read, and a caller may react only after several. So one look would not be enough. */
+    /** Runs the check several times during an outage: each refused connection fails one read, and a caller may react only after several. */
     private void outage(Trial.Action look) throws Exception {
         worker.cutOff(() -> {
             run.pauseForProgram(Idle.MOMENT, "a whole refresh fails");

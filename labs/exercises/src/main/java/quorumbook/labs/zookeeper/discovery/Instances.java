@@ -7,7 +7,7 @@ import org.apache.zookeeper.CreateMode;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Znodes;
 
-/** The instances of one case, which the lab's own client plays. Each has a number, which is the last part of its IP address. */
+/** The service instances of one case, which the bench's client simulates. An instance's number is the last part of its IP address. */
 final class Instances {
     private final Case run;
     private final String path;
