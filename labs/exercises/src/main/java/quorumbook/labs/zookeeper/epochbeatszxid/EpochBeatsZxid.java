@@ -209,7 +209,7 @@ public final class EpochBeatsZxid extends Exercise {
                         "zk3 has the higher zxid and the higher sid, but zk1 won: it has epoch 2, and zk3 has epoch 1");
     }
 
-    /** A znode of that name from a later epoch is the learner's own. */
+    /** A znode with that name from a later epoch was created by the learner, so it does not count as a survivor. */
     private static Verdict writeWasPredicted(Evidence evidence) {
         String path = evidence.given("ledger") + "/last";
         boolean survived = evidence.tree()

@@ -19,15 +19,17 @@ import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Zxid;
 
 /**
- * Brings three stopped servers to the state that the lesson shows: zk3 has the highest zxid, and zk1 and zk2 have a later epoch. The
- * lab does this, because a person could not write in the moment before a leader notices that its followers are gone.
+ * Brings three stopped servers to the state that the lesson shows: zk3 has the highest zxid, and zk1 and zk2 have a later epoch. The setup
+ * does this, because a person could not write in the short time before a leader notices that its followers are gone.
  */
 record Staging(Cluster cluster, String ledger) {
     static final NodeId FIRST = NodeId.zk(1);
     static final NodeId SECOND = NodeId.zk(2);
     static final NodeId THIRD = NodeId.zk(3);
 
-    /** zk3 must not give up its paused followers, and the writer's session must not expire in epoch 2, which would add a transaction. */
+    /**
+     * Long timeouts: zk3 must not drop its paused followers, and the writer's session must not expire in epoch 2, which adds a transaction.
+     */
     static final ServerSettings SETTINGS =
             ServerSettings.DEFAULT.with("syncLimit", 20).with("maxSessionTimeout", 120_000);
 
