@@ -19,8 +19,8 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.EnsembleProbe;
 
 /**
- * Five empty servers, started one by one. A prediction between two starts waits until the servers have settled and records their
- * roles. The result of a start without a prediction after it is read from the server logs.
+ * The learner starts five empty servers one by one. A prediction between two starts waits until the servers have settled, and records their
+ * roles. If no prediction follows a start, its result is read from the server logs.
  */
 public final class FirstStart extends Exercise {
     static final List<Question<Optional<NodeId>>> QUESTIONS = List.of(

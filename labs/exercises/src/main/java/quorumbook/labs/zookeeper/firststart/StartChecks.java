@@ -27,7 +27,11 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.probe.EnsembleProbe;
 
-/** @param actions what the learner did since no server ran, so that a first start can be tried again with wiped disks */
+/**
+ * Judges the order in which the learner started the servers, and the predictions of the leader.
+ *
+ * @param actions the learner's actions since no server was running, so that a first start can be tried again with wiped disks
+ */
 record StartChecks(Evidence evidence, Elections elections, Actions actions) {
     static final String NOT_STARTED = "zk{0} has not been started yet";
 
@@ -116,7 +120,8 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         }
         for (NodeId server : started) {
             Optional<Event.Voted> first = elections.firstVote(server);
-            // No server votes for one that is behind it, so any vote of epoch 0 shows that its disk was empty.
+            // A server never votes for a server that is behind it, so any vote with epoch 0 shows that its disk was
+            // empty.
             if (evidence.has(EnsembleProbe.LOG_TRUNCATED.of(server))
                     && first.filter(vote -> vote.epoch() == 0).isEmpty()) {
                 return unknownThen(Elections.RESET, "the server log of {0} has lost its first votes", server);
@@ -153,7 +158,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         return unlessStartIsDue(server - 1, deadline(server).metBy(evidence, FirstStart.QUESTIONS.get(server - 1)));
     }
 
-    /** While fewer than so many servers have been started, the next start is what is missing. */
+    /** If fewer than {@code servers} servers have been started, replaces a failure with one that asks for the next start. */
     private Verdict unlessStartIsDue(int servers, Verdict verdict) {
         int next = starts().all().size() + 1;
         return verdict instanceof Verdict.Fail && next <= servers
@@ -191,7 +196,10 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
                         "{0} leads: zk{1} found a leader that a majority follows, and joined it", leader, started);
     }
 
-    /** Who led once so many servers were started: now, at a prediction, or by the server logs. Empty if that is not known. */
+    /**
+     * The leader after {@code started} starts, from the current state, a prediction's state or the server logs. The outer Optional is empty
+     * if the leader is unknown, and the inner one if there was no leader.
+     */
     private Optional<Optional<NodeId>> leaderAfter(int started) {
         List<Event.Done> starts = starts().all();
         if (starts.size() <= started) {
