@@ -72,8 +72,9 @@ final class WatchScript {
     }
 
     /**
-     * The changes use up the learner's watches, so one that an earlier trial has fired still counts. A submission has no {@code /check}
-     * lines, so it counts only as long as it would have lasted there: until the learner changes what it watches, or a session ends.
+     * Makes the three changes. They consume the learner's watches, so a watch that an earlier trial has fired still counts. A submission
+     * has no {@code /check} lines, so such a watch counts only as long as it would have survived in a submission: until the learner changes
+     * the watched znode, or a session ends.
      */
     void changeShop(Subtree before) throws Exception {
         History history = trial.bench().history();
@@ -102,7 +103,7 @@ final class WatchScript {
         return changes;
     }
 
-    /** The server does not tell which session has a child watch, so this takes all but the lab's. */
+    /** All live sessions except the bench's, because the server does not report which session has a child watch. */
     private List<String> sessions() {
         return SessionProbe.alive(trial.cluster(), trial.bench().clock()).alive().stream()
                 .filter(session -> session != client.getSessionId())
@@ -118,7 +119,7 @@ final class WatchScript {
         trial.note(notified, earlier || notifications() > before);
     }
 
-    /** The server counts a notification before it answers the write. It does not list child watches, so they have to be fired. */
+    /** The notifications so far. The server counts one before it answers the write. It cannot list child watches, so they must be fired. */
     private long notifications() {
         return Stream.of("changed", "children", "created")
                 .mapToLong(kind -> SessionProbe.metric(trial.cluster(), "zk_sum_node_" + kind + "_watch_count"))
