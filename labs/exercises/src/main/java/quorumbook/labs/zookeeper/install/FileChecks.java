@@ -23,12 +23,12 @@ import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Typos;
 
-/** Judges the files as they are, before a server is started from them. An instance stands for one server's zoo.cfg. */
+/** Judges the learner's files before a server is started from them. An instance represents one server's zoo.cfg. */
 record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, String text) {
 
     /**
-     * Servers are started only in the folders and on the ports of the table, and only if they can get anywhere. Without server lines
-     * each is a standalone server, which is worth seeing. With other limits they could wait for each other for hours.
+     * Servers are started only with the folders and ports of the lesson's table, and only if the run can finish. Without server lines each
+     * is a standalone server, which the learner should see. With server lines, other limits could make them wait for hours.
      */
     static boolean mayBeStarted(History history) {
         Evidence evidence = Evidence.of(history);
@@ -68,7 +68,7 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
                 .at(evidence.has(content) ? content : InstalledFiles.LOOKED);
     }
 
-    /** Ends the check with the first file's mistake, and adds its cause if that is invisible in an editor. */
+    /** Ends the check at the first file with a mistake, and adds the mistake's cause if that is invisible in an editor. */
     private static void requireOfEach(Evidence evidence, Function<FileChecks, Optional<Verdict>> mistake) {
         evidence.get(InstalledFiles.LOOKED);
         for (NodeId server : Plan.SERVERS) {
@@ -265,7 +265,7 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
                                 : failure.actual("it says {0}={1}", key, written));
     }
 
-    /** As QuorumPeerConfig reads a number: 01 is 1, and a space is no digit. */
+    /** Parses a number as QuorumPeerConfig does: 01 is 1, and a space is not allowed. */
     private static boolean isReadAs(String text, int number) {
         try {
             return Long.parseLong(text) == number;

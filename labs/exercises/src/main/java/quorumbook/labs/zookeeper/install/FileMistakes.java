@@ -5,7 +5,7 @@ import java.util.Optional;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
 
-/** Mistakes in a server's files that an editor does not show, or that look right to someone used to other formats. */
+/** Detects mistakes in a server's files that an editor does not show, or that would be correct in other file formats. */
 final class FileMistakes {
     private static final List<String> KEYS = List.of(
             "tickTime",
@@ -20,7 +20,7 @@ final class FileMistakes {
 
     private FileMistakes() {}
 
-    /** Why a server would not read the file's first characters as they appear; empty if it would. */
+    /** Explains why a server would misread the file because of its encoding; empty if the encoding is fine. */
     static Optional<String> encoding(String text) {
         if (text.indexOf('\0') >= 0) {
             return Optional.of(
@@ -33,10 +33,7 @@ final class FileMistakes {
                 : Optional.empty();
     }
 
-    /**
-     * Adds the cause to a verdict about a zoo.cfg, if the line that the verdict is about has such a mistake. It never
-     * changes the outcome.
-     */
+    /** Adds the cause to a failure about a zoo.cfg, if the line that the failure names has such a mistake. The outcome never changes. */
     static Verdict explained(Verdict verdict, String zooCfg) {
         if (!(verdict instanceof Verdict.Fail fail)) {
             return verdict;

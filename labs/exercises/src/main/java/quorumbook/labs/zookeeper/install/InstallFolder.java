@@ -9,13 +9,13 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.kit.Message;
 
-/** The folder in which the learner installs the servers. It outlives the attempt: it may hold hours of somebody's work. */
+/** The folder in which the learner installs the servers. It outlives the attempt, because it may contain hours of work. */
 record InstallFolder(Path folder) {
     InstallFolder(Plan plan) {
         this(Path.of(plan.folder()));
     }
 
-    /** Makes it, empty. What lies there already is put aside. */
+    /** Creates the folder empty. If it already has content, that is moved to a backup folder. */
     void prepare() {
         try {
             Files.createDirectories(folder);
@@ -32,7 +32,7 @@ record InstallFolder(Path folder) {
         }
     }
 
-    /** A name of its own each time: what was put aside before may be the solution. */
+    /** An unused name for the backup folder. An earlier backup must not be overwritten, because it may contain the solution. */
     private Path aside() {
         String name = folder.getFileName() + "-before";
         return NumberedPaths.firstFree(number -> folder.resolveSibling(number == 1 ? name : name + "-" + number));
@@ -44,7 +44,7 @@ record InstallFolder(Path folder) {
         }
     }
 
-    /** Takes it away with all that is in it. What was put aside stays: it was somebody else's. */
+    /** Deletes the folder with its content. Backup folders are kept, because they do not belong to this attempt. */
     void clear() throws IOException {
         Folders.deleteWithEmptyParent(folder);
     }

@@ -40,8 +40,8 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.Srvr;
 
 /**
- * Starts the three servers from the learner's files, twice, with empty data at first, and asks them what they make of it. The
- * files stay as they are; afterwards no server runs.
+ * Starts the three servers from the learner's files twice, the first time with empty data, and records their state. The learner's files are
+ * not changed, and afterwards no server is running.
  */
 final class InstallRun {
     static final Note<String> STARTED = Note.text("servers were started from");
@@ -49,7 +49,8 @@ final class InstallRun {
     static final Note<String> WRITTEN = Note.text("written");
     static final Note<String> READ_AGAIN = Note.text("read after the restart");
 
-    // For each server: why it ended by itself, its /zookeeper/config, its settings, and the files that it wrote.
+    // Notes for each server: why it exited unexpectedly, its /zookeeper/config, its settings, and the files that it
+    // wrote.
     static final Note<String> END = Note.text("end of ");
     static final Note<String> MEMBERS = Note.text("members by ");
     static final Note<List<String>> SETTINGS = Note.words("settings of ", "\n");
@@ -76,7 +77,7 @@ final class InstallRun {
         this.plan = new Plan(bench.given());
     }
 
-    /** What was seen. A hindrance on our side is among it, and makes nobody's fault. */
+    /** Runs the servers, and returns the observations. An infrastructure failure is recorded as a note, and is not the learner's fault. */
     static List<Event> on(Bench bench) throws InterruptedException {
         InstallRun run = new InstallRun(bench);
         try {
@@ -92,12 +93,12 @@ final class InstallRun {
         return List.copyOf(run.seen);
     }
 
-    /** Ends what runs of the three servers. */
+    /** Kills those of the three servers that are running or paused. */
     static void end(Bench bench) {
         new InstallRun(bench).endAll();
     }
 
-    /** What {@code srvr} said after the first or the second start. */
+    /** The role that {@code srvr} reported after the first or the second start. */
     static Note<Role> role(NodeId server, int start) {
         return new Note<>(Message.of("role of {0} after start {1}", server, start), Role::valueOf, Role::name);
     }
@@ -118,7 +119,8 @@ final class InstallRun {
         }
         cluster.stop(Plan.SERVERS);
         lookAtDisks();
-        // Servers that were no ensemble will not become one by a restart: that would only take time.
+        // Skip the restart if the servers did not form an ensemble, because they would not form one the second time
+        // either.
         if (isEnsemble() && comeUp(2)) {
             try (ZooKeeper client = connect(cluster.connectString())) {
                 note(READ_AGAIN, new String(client.getData(PATH, false, new Stat()), UTF_8));
@@ -126,7 +128,7 @@ final class InstallRun {
         }
     }
 
-    /** Starts all three; tells whether each has found its role. What was seen instead is noted in any case. */
+    /** Starts all three servers, and returns whether each has settled on a role. Their roles, and any exit, are recorded either way. */
     private boolean comeUp(int time) throws InterruptedException {
         Plan.SERVERS.forEach(cluster::start);
         roles = Eventually.look(
@@ -142,8 +144,8 @@ final class InstallRun {
     }
 
     /**
-     * What ends one server ends others too, earlier or later: the first in order is to be named, not the quickest. A server
-     * that answers has read its file, and goes on.
+     * Whether each server has either answered or exited. One mistake often stops several servers, and the verdict must name the first by
+     * number, not the fastest. A server that answers has read its file, and keeps running.
      */
     private boolean haveShownThemselves(Map<NodeId, Role> now) {
         return Plan.SERVERS.stream().allMatch(server -> now.containsKey(server) || hasDied(server));
@@ -173,7 +175,7 @@ final class InstallRun {
         return cluster.condition(server) == Condition.DIED;
     }
 
-    /** The last thing in its server log that sounds like a reason. */
+    /** The message of the last exception in the server's log, or else the log's last line. */
     private String lastWords(NodeId server) {
         List<String> log = cluster.serverLog(server, LOG_LINES);
         return log.stream()
@@ -183,10 +185,7 @@ final class InstallRun {
                 .orElse(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1));
     }
 
-    /**
-     * Each server is asked itself: what one says, another may not know. All at once, since a client takes a tenth of a second
-     * to hang up.
-     */
+    /** Queries each server, because their configurations may differ. The queries run in parallel, since closing a client takes 100 ms. */
     private void askMembers() throws InterruptedException {
         ExecutorService asking = Executors.newCachedThreadPool();
         try {
@@ -210,8 +209,8 @@ final class InstallRun {
     }
 
     /**
-     * A file may have changed since we read it, and a server may read it otherwise than we do. Where the learner's {@code
-     * 4lw.commands.whitelist} has no {@code conf}, which is their right, the server log tells.
+     * Records the settings that the servers really use: a file may have changed since it was checked, or a server may parse it differently.
+     * The learner may leave {@code conf} out of {@code 4lw.commands.whitelist}, in which case the settings come from the server log.
      */
     private void askSettings() {
         Map<NodeId, String> answers = FourLetterWords.ask("conf", doors(), CONNECTING);
@@ -269,7 +268,7 @@ final class InstallRun {
         return doors;
     }
 
-    /** The learner's own trial starts included: two servers cannot have one port. */
+    /** Also kills the servers that the learner has started, because two servers cannot listen on the same port. */
     private void endAll() {
         Optional<ClusterException> first = Optional.empty();
         for (NodeId server : Plan.SERVERS) {
@@ -278,7 +277,7 @@ final class InstallRun {
                 try {
                     cluster.kill(server);
                 } catch (ClusterException e) {
-                    // The others are to end too.
+                    // Remember the first failure, and still kill the other servers.
                     first = first.isPresent() ? first : Optional.of(e);
                 }
             }

@@ -22,12 +22,12 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Message;
 
-/** What the learner has written: every small file below the folder, but for what servers keep there. */
+/** Reads the files that the learner has written: every small file below the installation folder, except the servers' data. */
 final class InstalledFiles {
     static final Note<String> LOOKED = Note.text("looked below the folder");
     static final String CONFIGURATION = "zoo.cfg";
     static final String MYID = HandInstalled.DATA + "/myid";
-    // The subject of these two is a path below the folder.
+    // The subject of these two notes is a path relative to the folder.
     static final Note<String> FILE = Note.text("file ");
     static final Note<String> LINK_OUT = Note.text("link out ");
     private static final Set<String> ASKED = Plan.SERVERS.stream()
@@ -56,7 +56,8 @@ final class InstalledFiles {
     }
 
     static List<Event> look(Map<String, byte[]> files, Path folder, Clock clock) {
-        // Those that are asked for come first: there may be a whole distribution beside them.
+        // The required files come first, because only some files are recorded, and the folder may contain a whole
+        // distribution.
         Map<String, byte[]> inOrder = new TreeMap<>(
                 Comparator.comparing((String name) -> !ASKED.contains(name)).thenComparing(Comparator.naturalOrder()));
         inOrder.putAll(files);
@@ -70,12 +71,12 @@ final class InstalledFiles {
         return seen;
     }
 
-    /** By somebody, in a place where it matters, and not by a server. */
+    /** Whether the file is outside the servers' data folders, and within the depth limit. */
     private static boolean isWritten(String name) {
         return !name.contains(OF_THE_SERVER) && name.split("/").length <= DEPTH;
     }
 
-    /** The files that servers read, as far as they are there. */
+    /** The contents of the files that the servers read (zoo.cfg and myid), for those that exist. */
     static Map<String, String> asked(Path folder) {
         Map<String, String> asked = new TreeMap<>();
         below(folder).forEach((name, content) -> {
@@ -92,7 +93,8 @@ final class InstalledFiles {
             return files;
         }
         try (Stream<Path> all = Files.find(folder, DEPTH, (file, kind) -> kind.isRegularFile())) {
-            // Behind a link too, as a server does; but what lies outside of the folder is none of our business.
+            // Follow a symbolic link for the required files, as a server does, but never read a file outside the
+            // folder.
             Stream<Path> asked = ASKED.stream()
                     .map(folder::resolve)
                     .filter(file -> Files.isRegularFile(file) && liesBelow(folder, file));

@@ -14,12 +14,12 @@ import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Message;
 
-/** The table of the lesson: where each of the three servers lies and listens, and with what they all count. */
+/** The table in the lesson: the folders and ports of the three servers, and their common tick and limits. */
 record Plan(Given given) {
     static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     static final String HOST = "127.0.0.1";
     private static final List<String> DOORS = List.of("client", "quorum", "election");
-    /** Each door of each server has a band of so many ports, so that no port is drawn twice. */
+    /** Each port of each server is drawn from its own range of this size, so that no port is drawn twice. */
     private static final int BAND = PortRange.GIVEN.size() / (DOORS.size() * SERVERS.size());
 
     static Given draw(long seed) {
@@ -39,7 +39,7 @@ record Plan(Given given) {
         return drawing.done();
     }
 
-    /** A place that every user has to themselves, with a path that fits on a line. Properties take a backslash for an escape. */
+    /** A folder for each user, with a short path. It uses forward slashes, because a backslash is an escape in a properties file. */
     private static String home() {
         String user = System.getProperty("user.name", "learner").replaceAll("[^A-Za-z0-9._-]", "_");
         return Path.of(inAscii(System.getProperty("java.io.tmpdir")), "quorumbook-" + user)
@@ -48,7 +48,9 @@ record Plan(Given given) {
                 .replace('\\', '/');
     }
 
-    /** A server reads zoo.cfg as ISO 8859-1, and on Windows the temporary folder has the user's name in its path. */
+    /**
+     * Replaces a non-ASCII path, because a server reads zoo.cfg as ISO 8859-1. On Windows, the temporary folder contains the user's name.
+     */
     static String inAscii(String temporaryFolder) {
         return US_ASCII.newEncoder().canEncode(temporaryFolder)
                 ? temporaryFolder
@@ -86,7 +88,7 @@ record Plan(Given given) {
         return given.number("sync");
     }
 
-    /** As it stands in the table. */
+    /** The server's line as the table shows it. */
     String serverLine(NodeId server) {
         HandInstalled.Doors doors = doors(server);
         return "server." + server.number() + "=" + HOST + ":" + doors.quorum() + ":" + doors.election();
@@ -96,7 +98,7 @@ record Plan(Given given) {
         return host.equals(HOST) || host.equals("localhost");
     }
 
-    /** What the table uses that port for, if it does. */
+    /** Describes what the table uses this port for; empty if the port is not in the table. */
     Optional<String> purposeOf(int port) {
         Map<Integer, String> purposes = new HashMap<>();
         for (NodeId server : SERVERS) {

@@ -97,7 +97,7 @@ record RunChecks(Evidence evidence) {
                         : failure.actual("{0}", described));
     }
 
-    /** What running servers say of their settings, if they were asked. */
+    /** Compares the settings that the running servers reported with the table. It does nothing if they were not queried. */
     static void requireSettings(Evidence evidence, Map<String, Integer> table) {
         for (NodeId server : Plan.SERVERS) {
             Note<List<String>> note = InstallRun.SETTINGS.of(server);

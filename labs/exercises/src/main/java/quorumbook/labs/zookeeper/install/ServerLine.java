@@ -6,19 +6,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code server.A=B:C:D} of a zoo.cfg, with the duty and the client door that may follow.
+ * A {@code server.A=B:C:D} line of a zoo.cfg, with the optional role (participant or observer) and client address.
  *
- * @param client what stands behind the semicolon, if anything does
+ * @param client the client address after the semicolon, if there is one
  */
 record ServerLine(String host, int quorum, int election, boolean observes, Optional<ClientDoor> client) {
     private static final Pattern WRITTEN = Pattern.compile(
             "(\\[[^]]+]|[^:;|\\s]+):(\\d{1,5}):(\\d{1,5})(?::(participant|observer))?(?:;(?:(\\[[^]]+]|[^:;\\s]+):)?(\\d{1,5}))?",
             Pattern.CASE_INSENSITIVE);
 
-    /** {@code address:port}, or the port alone: then at every address. */
+    /** Either {@code address:port}, or only a port, which means that the server listens on every interface. */
     record ClientDoor(Optional<String> host, int port) {}
 
-    /** Reads what stands behind the equals sign; empty if a server could make nothing of it. */
+    /** Parses the text after the equals sign; empty if a server could not parse it. */
     static Optional<ServerLine> parse(String value) {
         Matcher matcher = WRITTEN.matcher(value);
         if (!matcher.matches()) {

@@ -12,7 +12,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
 
-/** Compares the server lines of one zoo.cfg with the table. */
+/** Compares the server lines of one zoo.cfg with the lesson's table. */
 record ServerLineChecks(FileChecks file) {
 
     Optional<Verdict> mistake() {

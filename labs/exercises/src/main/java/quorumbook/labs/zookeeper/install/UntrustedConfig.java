@@ -17,15 +17,15 @@ import java.util.function.IntPredicate;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * A zoo.cfg that a server of this machine is to be started from, though a stranger has written it. A server makes a system
- * property of each key that it does not know, and some of those name classes, files and ports. So only what is known to do no
- * harm passes, and it is read as a server reads it: byte by byte, with the blanks of {@link String#trim} cut off.
+ * Validates an untrusted zoo.cfg before a server on this machine is started from it. A server turns each unknown key into a system
+ * property, and some of those name classes, files and ports. So only settings that are known to be harmless are allowed. The file is parsed
+ * as a server parses it: one character for each byte, and with the whitespace of {@link String#trim} removed.
  *
- * @param written the text, a letter for each byte
- * @param keys as they stand there, blanks included: two that differ in blanks alone are both heard
+ * @param written the file's text, with one character for each byte
+ * @param keys the settings by their untrimmed keys, because a server processes both of two keys that differ only in whitespace
  */
 record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, String> keys) {
-    /** With any value: at worst the server ends. */
+    /** These settings are allowed with any value, because the worst that a bad value can do is make the server exit. */
     private static final Set<String> SETTINGS = Set.of(
             "initLimit",
             "syncLimit",
@@ -33,7 +33,7 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
             "electionAlg",
             "peerType",
             "standaloneEnabled",
-            // Nobody but a super user may change the list of servers then, and there is none.
+            // Harmless, because only a super user may then change the list of servers, and there is no super user.
             "reconfigEnabled",
             "syncEnabled",
             "leaderServes",
@@ -44,7 +44,7 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
             "maxSessionTimeout",
             "autopurge.snapRetainCount",
             "4lw.commands.whitelist",
-            // Nobody listens there as long as the next ones are off.
+            // Harmless, because nothing listens on this port as long as the settings in the next set are off.
             "admin.serverPort");
 
     private static final int SHORTEST_TICK = 100;
@@ -53,7 +53,7 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
 
     private static final List<String> READ_BY_BEGINNING = List.of("server.", "group", "weight", "metricsProvider.");
 
-    /** An empty line first: the last one may end in a backslash, and go on. */
+    /** Binds the client port to loopback. The empty line is needed because the file may end in a backslash, which continues the line. */
     private static final String CLOSED = "\n\nclientPortAddress=" + Plan.HOST + "\n";
 
     static UntrustedConfig read(Plan plan, NodeId server, byte[] text) {
@@ -62,7 +62,7 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
         try {
             properties.load(new StringReader(written));
         } catch (IllegalArgumentException e) {
-            // No server can read it either.
+            // A malformed escape. A server cannot parse the file either, so none of its keys takes effect.
             return new UntrustedConfig(plan, server, written, Map.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -74,7 +74,7 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
         return new UntrustedConfig(plan, server, written, keys);
     }
 
-    /** The first key in it that could do more than this exercise needs. */
+    /** The first key whose setting could do more than this exercise needs; empty if the file is safe. */
     Optional<String> objection() {
         return keys.entrySet().stream()
                 .filter(line -> !isHarmless(line.getKey().trim(), line.getValue()))
@@ -88,7 +88,7 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
             case "dataLogDir" -> isPlace(value, plan.dataLogDir(server));
             case "clientPort" ->
                 !isNumber(value, port -> port != plan.doors(server).client());
-            // A leader that counts in single milliseconds never rests, and nor does who cleans up all the time.
+            // A very short tick or purge interval would keep a processor busy.
             case "tickTime" -> !isNumber(value, tick -> tick < SHORTEST_TICK);
             case "autopurge.purgeInterval" -> value.matches("\\d+");
             case "clientPortAddress" -> Plan.isLoopback(value);
@@ -99,21 +99,21 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
         };
     }
 
-    /** A letter that ZooKeeper has in no name, such as a wide blank, makes it one that nobody asks for. */
+    /** No ZooKeeper setting has a space or a non-ASCII character in its name. So such a key is ignored, unless its prefix is recognized. */
     private static boolean isNobodys(String key) {
         return !key.equals(visible(key)) && READ_BY_BEGINNING.stream().noneMatch(key::startsWith);
     }
 
     private static boolean isPlace(String value, String place) {
         try {
-            // A server would make the folders that lead nowhere too.
+            // Reject "..", because a server would also create the folders that normalization removes from the path.
             return !value.contains("..") && Path.of(value).normalize().equals(Path.of(place));
         } catch (InvalidPathException e) {
             return false;
         }
     }
 
-    /** With anything that is none the server ends. */
+    /** Whether the value is a number that meets the condition. A value that is not a number is harmless, because the server exits. */
     private static boolean isNumber(String value, IntPredicate that) {
         try {
             return that.test(Integer.parseInt(value));
@@ -133,8 +133,8 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
     }
 
     /**
-     * What the server is to read: the text as it stands. Where it opens the client port and says no address, as the first one
-     * of the lesson does, it gets one at its end: else the whole network would get in.
+     * The text that the server may read. If it sets a client port without an address, as the lesson's first example does, the loopback
+     * address is appended. Otherwise the whole network could connect to the server.
      */
     byte[] text() {
         boolean isOpenToAll = has("clientPort") && !has("clientPortAddress");

@@ -13,20 +13,20 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
 
 /**
- * What a stranger's program has written elsewhere, on its way to servers of this machine. Only what these read is laid, under
- * names of ours, and nothing of a server whose zoo.cfg could do harm.
+ * Copies the files that untrusted code has written in a sandbox to the servers' folders on this machine. It writes only the files that a
+ * server reads, under fixed names, and writes nothing for a server whose zoo.cfg could do harm.
  */
 record UntrustedFiles(Plan plan, Map<String, byte[]> files) {
     private static final String CONFIGURATION = "zoo.cfg";
     private static final String MYID = HandInstalled.DATA + "/myid";
     private static final int LONGEST_KEY = 80;
 
-    /** As they are now; empty for a learner who works in a folder of this machine. */
+    /** The current files of the sandbox's shared folder; empty if the learner works directly in a folder of this machine. */
     static Optional<UntrustedFiles> of(Bench bench) {
         return bench.shelf().map(shelf -> new UntrustedFiles(new Plan(bench.given()), shelf.files()));
     }
 
-    /** @throws ClusterException if the server may not be started from them */
+    /** @throws ClusterException if the server's zoo.cfg is not allowed, or the files cannot be written */
     void lay(NodeId server) {
         Optional<UntrustedConfig> configuration =
                 content(server, CONFIGURATION).map(text -> UntrustedConfig.read(plan, server, text));
@@ -37,7 +37,8 @@ record UntrustedFiles(Plan plan, Map<String, byte[]> files) {
         try {
             lay(home.resolve(CONFIGURATION), configuration.map(UntrustedConfig::text));
             lay(home.resolve(MYID), content(server, MYID));
-            // A file where the log is to go keeps the server from starting, wherever it was written.
+            // A regular file in place of the log folder keeps the server from starting. Copy it, so that a sandbox
+            // gives the same result.
             lay(home.resolve(HandInstalled.LOG), content(server, HandInstalled.LOG));
         } catch (IOException e) {
             throw new ClusterException(

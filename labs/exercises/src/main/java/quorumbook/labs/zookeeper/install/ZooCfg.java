@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import quorumbook.labs.kit.Message;
 
 /**
- * A zoo.cfg as a server reads it: Java properties. What it does not say is absent.
+ * A zoo.cfg, parsed as Java properties like a server does. Missing settings have no default values here.
  *
- * @param written with the blanks that stand there: a server cuts most of them off, but not behind a server line
+ * @param written the untrimmed keys and values. A server trims most of them, but not the value of a server line.
  */
 record ZooCfg(Map<String, String> written) {
     private static final String ADDRESS = "clientPortAddress";
 
-    /** Reads the text; empty if no server could read it, which only a broken escape can bring about. */
+    /** Parses the text; empty if a server could not parse it, which only a malformed escape can cause. */
     static Optional<ZooCfg> parse(String text) {
         Properties properties = new Properties();
         try {
@@ -39,21 +39,23 @@ record ZooCfg(Map<String, String> written) {
                 .findFirst();
     }
 
-    /** Why a server finds no address for its client port: a blank of another alphabet is a part of the name for it. */
+    /** Explains why the client port has no address. A server treats a non-ASCII space after the key as part of the key. */
     String whyOpenToAll() {
         return value(ADDRESS).isPresent()
                 ? Message.of("a wide space after the name {0} makes it another name", ADDRESS)
                 : Message.of("the file says no {0}", ADDRESS);
     }
 
-    /** What stands behind each {@code server.N=}, by number. */
+    /** The value of each {@code server.N} line, by server number. */
     Map<Integer, String> serverLines() {
         Map<Integer, String> lines = new TreeMap<>();
         written.forEach((key, value) -> ServerLine.number(key).ifPresent(number -> lines.put(number, value)));
         return lines;
     }
 
-    /** Where clients get in, by its own lines or by the one of this server; the last resort of a server is any address. */
+    /**
+     * The client address from this server's line, or else from {@code clientPort}. Without a host, the server listens on every interface.
+     */
     Optional<ServerLine.ClientDoor> clientDoor(int server) {
         Optional<ServerLine.ClientDoor> behindSemicolon = Optional.ofNullable(
                         serverLines().get(server))
