@@ -17,7 +17,7 @@ import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.runtime.Program;
 
-/** How long a learner waits for {@code /check} of a program: the model answer of each, and a wrong answer of every third. */
+/** Measures how long {@code /check} of a program takes: for the model answer of each exercise, and a wrong answer of every third. */
 final class CheckLoop implements Contest {
     private static final Figure AGAIN = seconds("loop-again", "the same failure after an edit, median", 3);
     private static final Figure AGAIN_ZOOKEEPER = seconds("loop-again-zookeeper", "the same for ZooKeeper", 2);
@@ -35,7 +35,7 @@ final class CheckLoop implements Contest {
     private static final String FAILED = "Not yet\\.";
     private static final String VERDICT = SOLVED + "|" + FAILED + "|could not reach a result";
 
-    /** The second form is that of an older checkout, with which this one is compared. */
+    /** The second alternative is the wording of an older checkout, which may be the baseline. */
     private static final String FAILURE_SHOWN = "confirming: |A case has failed|" + VERDICT;
 
     private final Program program;
@@ -136,7 +136,7 @@ final class CheckLoop implements Contest {
         return values;
     }
 
-    /** Loads and checks the answer that many times on new servers. Returns when each check showed its pass or its failure. */
+    /** Loads and checks the answer that many times on new servers. Returns the seconds until each check showed its pass or failure. */
     private List<Double> check(Path home, Answer answer, int times) throws Exception {
         List<Double> seconds = new ArrayList<>();
         try (TimedPrompt prompt = TimedPrompt.start(program, home, answer)) {

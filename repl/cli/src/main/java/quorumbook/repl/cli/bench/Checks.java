@@ -14,7 +14,7 @@ import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
-/** From {@code /check} to its verdict, with our answer done where it is installed, else with nothing done. */
+/** Measures the time from {@code /check} to its verdict. The model answer is run first if it is installed; otherwise nothing is solved. */
 final class Checks implements Contest {
     private static final double IMMEDIATELY = 0.3;
     private static final int WARM_UPS = 2;

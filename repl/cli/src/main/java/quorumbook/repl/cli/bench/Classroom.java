@@ -20,7 +20,7 @@ import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 
-/** The teacher's process, as the launcher starts it, under the load of a large class on loopback. */
+/** Measures the teacher's process, as the launcher starts it, under the load of a large simulated class on loopback. */
 final class Classroom implements Contest {
     private static final int LEARNERS = 300;
     private static final Figure JOINING =
@@ -69,7 +69,7 @@ final class Classroom implements Contest {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
-        // Each run has a new process, as a real class has.
+        // Nothing to prepare: each run starts a new process, as a real class does.
     }
 
     @Override
@@ -92,7 +92,7 @@ final class Classroom implements Contest {
         builder.environment().put("QUORUMBOOK_STATE", folder.resolve("state").toString());
         builder.environment().put("QUORUMBOOK_TRAINING", "off");
         Process teacher = builder.start();
-        // A signal ends this JVM without running finally blocks, and the teacher's process never ends by itself.
+        // A signal stops this JVM without running finally blocks, and the teacher's process never exits by itself.
         Thread onSignal = new Thread(teacher::destroyForcibly);
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {

@@ -24,7 +24,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 
-/** All contests, held one after the other, each with the table of what it came to. */
+/** Runs the benchmarks one after the other, and prints a table with the results of each. */
 public final class Comparison {
     private static final List<String> HEADER = List.of("name", "what", "ours", "the other", "ratio", "goal");
 
@@ -35,9 +35,9 @@ public final class Comparison {
     }
 
     /**
-     * Everything that can be compared.
+     * Creates the suite of all benchmarks.
      *
-     * @param choice which servers are started: of one runtime alone, or of all
+     * @param choice the runtime whose server start is measured; all runtimes for auto
      */
     public static Comparison of(Program program, Book book, RuntimeChoice choice) {
         List<Contest> contests = new ArrayList<>();
@@ -77,7 +77,7 @@ public final class Comparison {
         }
         Set<ClusterSpec> shapes = new HashSet<>();
         for (Lab lab : Catalogue.labs()) {
-            // A shape that is stopped at first has no start to compare with.
+            // A cluster whose servers are initially stopped has no start-up time to compare with.
             if (lab.cluster().initially() == Initially.RUNNING && shapes.add(lab.cluster())) {
                 contests.add(new Resets(program.chosen().backend(), program.run(), lab));
                 contests.add(new Spares(program.chosen().backend(), program.run(), lab));
@@ -87,10 +87,10 @@ public final class Comparison {
     }
 
     /**
-     * Holds the contests with a figure of that name, or of a name that begins so; all if there are no names. {@link
-     * #refusal} knows of names that no figure has.
+     * Runs the benchmarks that have a figure with one of these names or name prefixes, or all if there are no names. Unknown names are
+     * ignored here; {@link #refusal} reports them.
      *
-     * @param output gets each contest's rows as soon as they are measured, so that an interrupted run loses only one
+     * @param output receives each benchmark's rows as soon as they are measured, so that an interrupted run loses only one benchmark
      */
     public void hold(Set<String> names, int runs, Progress progress, Consumer<Page> output)
             throws InterruptedException {
@@ -108,7 +108,7 @@ public final class Comparison {
         output.accept(Page.writing().gap().line(Span.faint(load())).done());
     }
 
-    /** A sentence if one of the names is no figure's; it says which there are. */
+    /** Returns an error message that lists the known figures, if one of the names matches none of them. */
     public Optional<String> refusal(Collection<String> names) {
         Set<String> known = new TreeSet<>();
         contests.forEach(contest -> contest.figures().forEach(figure -> known.add(figure.name())));

@@ -6,32 +6,32 @@ import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.cluster.Progress;
 
-/** Two ways to the same thing, run in turn. One run may bring several figures. */
+/** A benchmark that measures Quorumbook, and optionally a baseline that does the same task. One run may yield several figures. */
 interface Contest extends AutoCloseable {
     List<Figure> figures();
 
-    /** Whom we are compared with; empty if a figure stands alone. */
+    /** Describes the baseline. Empty if the benchmark has none. */
     default String opponent() {
         return "";
     }
 
-    /** What is printed below its rows, once they are measured. */
+    /** The text that is printed below the benchmark's rows, once they are measured. */
     default String legend() {
         return opponent().isEmpty() ? "" : "The other: " + opponent();
     }
 
-    /** Why it cannot be held here, and what would help. */
+    /** Why the benchmark cannot run on this machine, and what would help. Empty if it can run. */
     default Optional<String> hindrance() {
         return Optional.empty();
     }
 
-    /** Does what is not to be timed: archives, first uses. */
+    /** Does the work that must not be timed, such as creating CDS archives and warming up. */
     void prepare(Set<String> wanted, Progress progress) throws Exception;
 
-    /** One run of ours; a value for each wanted figure. */
+    /** Measures Quorumbook once. Returns a value for each wanted figure, by the figure's name. */
     Map<String, Double> ours(Set<String> wanted) throws Exception;
 
-    /** One run of theirs; no values if there are none. */
+    /** Measures the baseline once. Returns no values if there is no baseline. */
     default Map<String, Double> other(Set<String> wanted) throws Exception {
         return Map.of();
     }

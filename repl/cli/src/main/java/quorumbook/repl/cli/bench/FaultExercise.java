@@ -22,7 +22,7 @@ import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
-/** An exercise with faults, from ready servers to the verdict on our answer, and the parts of that time. */
+/** Measures an exercise with faults, from ready servers to the verdict on the model answer, and splits that time into parts. */
 final class FaultExercise implements Contest {
     private static final Duration FORKING = Duration.ofSeconds(60);
 
@@ -97,7 +97,7 @@ final class FaultExercise implements Contest {
         return Map.of(figure.name(), figure.unit().of(took.toNanos()));
     }
 
-    /** While somebody reads the lesson, JVMs are forked and warmed. */
+    /** Waits for the JVMs that are normally started and warmed up while the learner reads the lesson. */
     private void readyAsForAReader(Workbook open) throws InterruptedException {
         open.session().interpreters().warmUp();
         if (!Eventually.holds(
@@ -122,7 +122,7 @@ final class FaultExercise implements Contest {
         });
     }
 
-    /** A workbook keeps the files of an attempt, as somebody's work. Ours are nobody's. */
+    /** Deletes the attempt's files. A workbook retains them as a learner's work, but those of a benchmark are not needed. */
     private static void clearUp(Workbook open) {
         open.session().attemptNow().ifPresent(Attempt::clear);
     }

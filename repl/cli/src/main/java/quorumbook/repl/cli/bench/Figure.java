@@ -3,11 +3,11 @@ package quorumbook.repl.cli.bench;
 import java.util.Optional;
 
 /**
- * A row of the table.
+ * One measured quantity, which is a row of the result table.
  *
- * @param name what {@code --only} takes
- * @param what what is measured, in words
- * @param goal empty if the figure is there to be read beside another one
+ * @param name the name that {@code --only} accepts
+ * @param what a description of what is measured
+ * @param goal empty if the figure only gives context for another one
  */
 record Figure(String name, String what, Unit unit, Optional<Goal> goal) {
     Figure(String name, String what, Unit unit, Goal goal) {

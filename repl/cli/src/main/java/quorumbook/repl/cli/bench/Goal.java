@@ -3,13 +3,13 @@ package quorumbook.repl.cli.bench;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** What a figure should come to. */
+/** The target that a figure's measured value should meet. */
 sealed interface Goal {
     boolean isMet(double ours, OptionalDouble other);
 
     String words(Unit unit);
 
-    /** Ours is at most this part of the other's. */
+    /** Quorumbook's value is at most this fraction of the baseline's. */
     record Ratio(double limit) implements Goal {
         @Override
         public boolean isMet(double ours, OptionalDouble other) {
@@ -22,7 +22,7 @@ sealed interface Goal {
         }
     }
 
-    /** Ours is this or more. */
+    /** Quorumbook's value is at least this limit. */
     record AtLeast(double limit) implements Goal {
         @Override
         public boolean isMet(double ours, OptionalDouble other) {
@@ -35,7 +35,7 @@ sealed interface Goal {
         }
     }
 
-    /** Ours is less than this, whatever others do. */
+    /** Quorumbook's value is below this limit, regardless of any baseline. */
     record Below(double limit) implements Goal {
         @Override
         public boolean isMet(double ours, OptionalDouble other) {

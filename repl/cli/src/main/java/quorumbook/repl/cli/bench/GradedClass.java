@@ -34,20 +34,20 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.runtime.Program;
 
 /**
- * A class of our answers, graded as {@code ./quorumbook grade --trust} does it: side by side, from
- * no servers to none, with a receipt of each on the disk.
+ * The result of grading a class that hands in model answers. It is graded as {@code ./quorumbook grade --trust} does: in parallel,
+ * including the start and stop of all servers, and with each receipt written to disk.
  *
- * @param took by the clock on the wall
- * @param spent what the time of those who worked went into, added up as well
+ * @param took the wall-clock time
+ * @param spent the time of each stage, summed over all parallel jobs
  */
 record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     /**
-     * Grades them.
+     * Grades the tasks, and measures the time.
      *
-     * @param own what is made of each runner
-     * @throws ClusterException if one of them did not pass
+     * @param own wraps each runner, so that a benchmark can change or observe it
+     * @throws ClusterException if a task did not pass at its first try
      */
     static GradedClass of(List<Paper> papers, Jobs jobs, Program program, Book book, UnaryOperator<Runner> own)
             throws IOException, InterruptedException {
@@ -79,7 +79,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
         }
     }
 
-    /** So many learners who hand in our answer to one exercise. */
+    /** Creates the grading tasks of that many learners, who all hand in the model answer of one exercise. */
     static List<Paper> papers(Book book, LessonId lesson, int learners, LongSupplier seeds) {
         String answer = book.answer(lesson).orElseThrow();
         return IntStream.range(0, learners)
@@ -87,14 +87,14 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                 .toList();
     }
 
-    /** Why there can be no such learners, if so. */
+    /** Returns a reason to skip the benchmark if the exercise's model answer is not installed. */
     static Optional<String> hindrance(Book book, LessonId lesson) {
         return book.answer(lesson).isPresent()
                 ? Optional.empty()
                 : Optional.of("needs an answer to submit, and no answers are installed beside the program");
     }
 
-    /** From a ready cluster to the verdict, that of all added up. */
+    /** The time from a ready cluster to the verdict, summed over all attempts. */
     Duration attempts() {
         return results.stream().map(AttemptResult::took).reduce(Duration.ZERO, Duration::plus);
     }
@@ -115,7 +115,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
         }
     }
 
-    /** Why it is no pass. */
+    /** Explains why the result is not a pass. */
     private static String doubt(AttemptResult result) {
         return result.trouble()
                 .or(() -> result.checks().stream()
@@ -125,7 +125,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                 .orElse("not every check was judged");
     }
 
-    /** Keeps nothing itself, but remembers what was tried. */
+    /** A ledger that delegates to another one, and also collects every graded run. */
     private record Remembering(Grading.Ledger ledger, Queue<GradedRun> tries) implements Grading.Ledger {
         @Override
         public Optional<AttemptResult> finished(Paper paper) {

@@ -19,20 +19,20 @@ import quorumbook.repl.grading.run.Stage;
 import quorumbook.repl.runtime.Program;
 
 /**
- * How long a grader waits for servers, on average, where each submission spoils them. Each job starts two clusters when the night
- * begins, whatever the size of the class, so its first two submissions are not counted.
+ * Measures a grader's mean wait for servers, in an exercise whose submissions leave their servers unusable. Each job starts two clusters
+ * when grading begins, whatever the size of the class, so its first two submissions are not counted.
  */
 final class GradersWait implements Contest {
     private static final int UNCOUNTED = 2;
     private static final int OF_A_JOB = 8;
-    /** The jobs are those of such a class, of which only the beginning is graded. */
+    /** The number of parallel jobs is chosen as for a class of this size, but only its first submissions are graded. */
     private static final int A_CLASS = 300;
 
     private final Program program;
     private final Book book;
     private final LessonId lesson;
     private final Figure usual;
-    /** The same jobs as the default. Kept because {@code --only} accepts its name. */
+    /** Has the same value as the default figure, because both use the same jobs. It exists because {@code --only} accepts its name. */
     private final Figure busy;
 
     private long seed;
@@ -71,7 +71,7 @@ final class GradersWait implements Contest {
         return Map.of(usual.name(), wait, busy.name(), wait);
     }
 
-    /** In seconds, without the lab's own work. */
+    /** The mean wait in seconds. The exercise's own work is not included. */
     private double meanWait(Jobs jobs) throws Exception {
         Queue<Spent> counted = new ConcurrentLinkedQueue<>();
         List<Paper> papers = GradedClass.papers(book, lesson, OF_A_JOB * jobs.all(), () -> ++seed);
@@ -82,10 +82,10 @@ final class GradersWait implements Contest {
 
     @Override
     public void close() {
-        // Each class ends what it has begun.
+        // Nothing to close: each graded class stops its own servers.
     }
 
-    /** Notes what the time of one job went into. */
+    /** A runner that records the stage times of one job's submissions, except for the first two. */
     private static final class Counting implements Runner {
         private final Runner own;
         private final Queue<Spent> counted;

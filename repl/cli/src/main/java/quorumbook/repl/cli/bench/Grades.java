@@ -18,9 +18,10 @@ import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.runtime.Program;
 
 /**
- * A class that hands in the same exercise, graded as we do it, against each submission on a cluster of its own. The goal is
- * for exercises that leave nothing but a state to judge. Where the learner's Java runs, as in Kafka's, each learner has a JVM
- * of their own, whatever becomes of the servers: about 5 times is what that allows.
+ * Measures grading a class that hands in one exercise. The baseline starts a new cluster for each submission.
+ *
+ * <p>The goal applies only to exercises that are judged by the state they leave. Where the learner's Java runs, as in Kafka's exercises,
+ * each learner needs a new JVM even if the servers are reused, which limits the speed-up to about 5 times.
  */
 final class Grades implements Contest {
     private static final int LEARNERS = 300;
@@ -95,10 +96,10 @@ final class Grades implements Contest {
 
     @Override
     public void close() {
-        // Each class ends what it has begun.
+        // Nothing to close: each graded class stops its own servers.
     }
 
-    /** Has a new cluster for each submission. */
+    /** The baseline's runner, which starts a new cluster for each submission. */
     private record Wasteful(Runner own) implements Runner {
         @Override
         public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {

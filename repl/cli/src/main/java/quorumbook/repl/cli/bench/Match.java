@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.page.Span;
 
-/** A contest being held: runs in turn, each side first every other time, and its rows of the table. */
+/** Runs one benchmark several times, and formats its rows of the table. Quorumbook and the baseline take turns to go first. */
 final class Match {
     private final Contest contest;
     private final List<Figure> figures;
@@ -18,7 +18,7 @@ final class Match {
     private final Tally others = new Tally();
     private Optional<String> trouble = Optional.empty();
 
-    /** @param wanted names of figures, or their beginnings up to a hyphen; all if empty */
+    /** {@code wanted} has the names of figures, or prefixes that end before a hyphen. If it is empty, all figures are measured. */
     Match(Contest contest, Set<String> wanted) {
         this.contest = contest;
         this.figures = contest.figures().stream()
@@ -34,7 +34,7 @@ final class Match {
         return !figures.isEmpty();
     }
 
-    /** Why there are no values, or fewer. */
+    /** Why the benchmark was skipped or failed, so that some or all values are missing. */
     Optional<String> trouble() {
         return trouble.map(why -> names().stream().sorted().collect(Collectors.joining(", ")) + ": " + why);
     }

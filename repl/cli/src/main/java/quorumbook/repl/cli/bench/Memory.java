@@ -9,13 +9,13 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What our servers' processes hold in memory, as Linux counts it. */
+/** Reads the memory use of processes from Linux's /proc. */
 final class Memory {
     private static final Path PROC = Path.of("/proc");
 
     private Memory() {}
 
-    /** How a process' memory is counted: all that it maps, or shared pages divided among those that share them. */
+    /** How memory is counted: RSS includes shared pages in full, and PSS divides them among the processes that share them. */
     enum Count {
         RSS("Rss"),
         PSS("Pss");
@@ -31,7 +31,7 @@ final class Memory {
         return Files.isReadable(PROC.resolve("self").resolve("smaps_rollup"));
     }
 
-    /** Megabytes of all server processes that this JVM has started. */
+    /** Returns the total megabytes of all server processes that this JVM has started. */
     static double ofServers(Count count) throws IOException {
         double sum = 0;
         for (ProcessHandle server : servers()) {
@@ -40,7 +40,7 @@ final class Memory {
         return sum;
     }
 
-    /** The most megabytes that the process has had resident at once. */
+    /** Returns the peak resident memory of the process, in megabytes. */
     static double peakOf(long pid) throws IOException {
         Matcher peak = Pattern.compile("(?m)^VmHWM:\\s+(\\d+) kB")
                 .matcher(Files.readString(PROC.resolve(Long.toString(pid)).resolve("status")));

@@ -17,11 +17,11 @@ import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.runtime.Program;
 
-/** A learner who hands in our answers to all exercises. */
+/** Measures grading one learner who hands in the model answers of all exercises. */
 final class Mixed implements Contest {
     private static final Figure WALL = new Figure(
             "mixed-wall", "all exercises graded, side by side, from no servers", Unit.SECONDS, Optional.empty());
-    /** Each waits for processors that another one uses; what an exercise wastes by itself is seen when it is alone. */
+    /** This sum includes waiting for processors that other attempts use. To see one exercise's own overhead, measure it alone. */
     private static final Figure ATTEMPTS =
             new Figure("mixed-attempts", "the same, from ready servers, added up", Unit.SECONDS, Optional.empty());
 
@@ -92,6 +92,6 @@ final class Mixed implements Contest {
 
     @Override
     public void close() {
-        // Each class ends what it has begun.
+        // Nothing to close: each graded class stops its own servers.
     }
 }

@@ -17,7 +17,7 @@ import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Step;
 
-/** A learner solves an exercise on one broker, reads for ten seconds, and moves on to a lesson that needs three new brokers. */
+/** Measures {@code /next} to a lesson that needs three new brokers, ten seconds after an exercise on one broker was solved. */
 final class NextLesson implements Contest {
     private static final Figure NEXT =
             new Figure("next-lesson", "/next to usable servers, 10 s after a pass", Unit.SECONDS, new Goal.Below(1));
@@ -70,7 +70,7 @@ final class NextLesson implements Contest {
                 .get(0);
         try (TimedPrompt prompt = TimedPrompt.start(program, home, answer)) {
             prompt.await("first-client> ");
-            // From the last part, /next leaves the lesson.
+            // Go to the last step, because /next leaves the lesson only from there.
             prompt.enter("/goto " + SOLVED + " " + Step.of(book.lesson(SOLVED)).size());
             prompt.load(answer);
             prompt.enter("/check");
@@ -79,7 +79,7 @@ final class NextLesson implements Contest {
 
             prompt.enter("/next");
             double untilTheText = prompt.await("topics-and-order> ");
-            // A prediction waits for the servers, but not for a JVM of the learner's.
+            // A prediction waits for the servers but not for the agent JVM, so it shows when the servers are usable.
             prompt.enter("/predict order-within partition");
             return Map.of(NEXT.name(), untilTheText + prompt.await("Locked in"));
         }

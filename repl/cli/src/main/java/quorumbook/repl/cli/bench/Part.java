@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.labs.history.Event;
 
-/** What the time of an attempt was spent on, as its history tells: each while by what it ended with. */
+/** The categories into which an attempt's time is split. Each interval of its history counts for the kind of event that ends it. */
 enum Part {
     START("start"),
-    /** Until a client asked, was answered, waited, held. */
+    /** Intervals that end with any other event, such as a client's request or its reply. */
     LOAD("load"),
-    /** Until a fault was proved, or healed. */
+    /** Intervals that end when a fault was proved or healed. */
     FAULT("fault"),
-    /** Until servers voted, or one of them led. */
+    /** Intervals that end when a server voted or became the leader. */
     ELECTION("election"),
-    /** Until a look showed what was waited for. */
+    /** Intervals that end with an observation of the cluster. */
     SETTLE("settle"),
     JUDGE("judge");
 
@@ -31,7 +31,7 @@ enum Part {
         return words;
     }
 
-    /** The parts between the two moments: the last one, in which nothing is noted any more, is that of the judges. */
+    /** Splits the time between the two instants. The interval after the last event counts as {@link #JUDGE}. */
     static Map<Part, Duration> of(List<Event> events, Instant from, Instant to) {
         Map<Part, Duration> parts = new EnumMap<>(Part.class);
         Instant before = from;

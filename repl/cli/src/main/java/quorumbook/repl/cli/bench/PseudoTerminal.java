@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.labs.io.DaemonThreads;
 
-/** A program that believes it has a terminal, by {@code script} of util-linux, and that we read and type to. */
+/** Runs a program in a pseudo-terminal, using {@code script} of util-linux. The benchmark types into it and reads its output. */
 final class PseudoTerminal implements AutoCloseable {
-    /** High enough that no first screen is turned page by page. */
+    /** The terminal has enough rows that no first screen needs the pager. */
     private static final String SIZE = "stty cols 100 rows 300; ";
 
     private static final Pattern ESCAPES =
@@ -75,7 +75,7 @@ final class PseudoTerminal implements AutoCloseable {
         notifyAll();
     }
 
-    /** Waits for the words, and returns after how many nanoseconds of the program's life they were there. */
+    /** Waits until the output matches. Returns the nanoseconds from the program's start until the latest output arrived. */
     synchronized long await(Pattern words, Duration patience) throws InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (!seen(words)) {
@@ -107,7 +107,7 @@ final class PseudoTerminal implements AutoCloseable {
         out.flush();
     }
 
-    /** Waits a little for a program that was told to leave, then ends what is left. */
+    /** Waits up to ten seconds for the program to exit, as the caller has told it to, and then kills it and its descendants. */
     @Override
     public void close() {
         try {

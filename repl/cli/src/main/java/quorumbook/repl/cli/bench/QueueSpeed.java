@@ -20,7 +20,7 @@ import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.runtime.Program;
 
-/** What the grading queue costs, and how it scales. Jobs only wait, since one machine cannot judge sixteen at full speed. */
+/** Measures the grading queue's overhead and scaling. Jobs only sleep, since one machine cannot judge sixteen at full speed. */
 final class QueueSpeed implements Contest {
     private static final Figure OVERHEAD =
             new Figure("queue-overhead", "the queue's time per job", Unit.MILLISECONDS, new Goal.Below(100));

@@ -26,7 +26,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.reset.Reset;
 import quorumbook.repl.runtime.Clusters;
 
-/** From the end of an attempt that hurt nothing to the beginning of the next, against the same on a new cluster. */
+/** Measures the time from the end of an attempt without faults to the start of the next. The baseline starts a new cluster. */
 final class Resets implements Contest {
     private static final int ZNODES = 10;
     private static final int PARTITIONS = 3;
@@ -109,7 +109,7 @@ final class Resets implements Contest {
         return seconds;
     }
 
-    /** What an attempt leaves behind. */
+    /** Creates znodes and a topic, as an attempt would leave them behind. */
     private static void use(Attempt attempt) throws Exception {
         Cluster cluster = attempt.cluster();
         if (!cluster.connectString().isEmpty()) {
@@ -122,8 +122,8 @@ final class Resets implements Contest {
             NewTopic topic = new NewTopic("left", Optional.of(PARTITIONS), Optional.empty());
             Admin admin = attempt.bench().admin();
             admin.createTopics(List.of(topic)).all().get();
-            // Brokers make the partitions after they have said yes. That is the attempt's own work, as is a check's
-            // look at them.
+            // Brokers create the partitions after they have acknowledged the request. Wait for that here, because it is
+            // part of the attempt and not of the reset, as is a check's read of them.
             if (!Eventually.holds(PATIENCE, () -> serving(admin, topic.name()) == PARTITIONS)) {
                 throw new ClusterException("a new topic was not served within " + PATIENCE.toSeconds() + " s");
             }

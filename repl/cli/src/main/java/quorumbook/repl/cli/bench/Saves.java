@@ -22,7 +22,7 @@ import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
-/** From saving a file that {@code /watch} follows to the verdict on it: our answer where it is installed, else nothing. */
+/** Measures the time from saving a file that {@code /watch} follows to its verdict. The file has the model answer, if that is installed. */
 final class Saves implements Contest {
     private static final double SOON = 2;
     private static final int WARM_UPS = 2;
@@ -42,7 +42,8 @@ final class Saves implements Contest {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
-        // Kafka's exercises are about behaviour, not state: their answers start tools and send records.
+        // There is no goal for Kafka's exercises. They judge behaviour and not state, so their answers start tools and
+        // send records.
         Optional<Goal> goal = lab.cluster() instanceof Ensemble ? Optional.of(new Goal.Below(SOON)) : Optional.empty();
         this.figure = new Figure("watch-" + lesson.name(), "a saved file to its verdict", Unit.SECONDS, goal);
         this.file = program.run().folder().resolve("saved-" + lesson.name() + ".jsh");
@@ -86,7 +87,7 @@ final class Saves implements Contest {
         return Map.of(figure.name(), seconds);
     }
 
-    /** {@code /watch} names the file whenever it begins to wait: at first, and after each verdict. */
+    /** Waits until {@code /watch} is idle. It prints the file's name whenever it begins to wait: at first, and after each verdict. */
     private void awaitRest() throws InterruptedException {
         if (!Eventually.holds(PATIENCE, () -> timesWaited() > saved)) {
             throw new IllegalStateException(
@@ -107,7 +108,7 @@ final class Saves implements Contest {
     }
 
     private record Watching(PromptConversation dialogue, CompletableFuture<Turn> end) {
-        /** By Ctrl-C, again and again: the first one may still meet a check. */
+        /** Sends Ctrl-C until {@code /watch} returns, because the first one may only interrupt a running check. */
         void stop() {
             try {
                 Eventually.holds(PATIENCE, () -> {

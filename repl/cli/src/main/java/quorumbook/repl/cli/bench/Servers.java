@@ -15,7 +15,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 
-/** Three ZooKeeper servers and three Kafka nodes as processes: until they serve, and what they hold in memory. */
+/** Measures the start-up time and the memory of three ZooKeeper servers and three Kafka nodes that run as processes. */
 final class Servers implements Contest {
     private static final Figure ENSEMBLE =
             new Figure("ensemble", "3 ZooKeeper servers ready", Unit.SECONDS, new Goal.Ratio(0.45));

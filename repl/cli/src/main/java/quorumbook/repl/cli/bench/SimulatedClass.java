@@ -36,7 +36,7 @@ import quorumbook.repl.classroom.protocol.ProgressUpdate;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.net.http.Secrets;
 
-/** Learners who use the workbook's own client, each with its own connections, and a reader of the teacher's page. */
+/** Simulates learners, each with the workbook's real client and its own connections, and a browser on the teacher's page. */
 final class SimulatedClass implements AutoCloseable {
     static final Duration INTERVAL = Duration.ofSeconds(5);
     static final int ROUNDS = 4;
@@ -68,7 +68,7 @@ final class SimulatedClass implements AutoCloseable {
                 exercises, Comparator.comparing(each -> Collections.frequency(chapters, each.chapter())));
     }
 
-    /** Each has passed all other exercises, which makes the page as large as it gets, and opens both of its connections. */
+    /** Joins the learners. Each has passed all other exercises, which gives the largest page, and opens both of its connections. */
     void join(int count) throws IOException, InterruptedException {
         Random random = new Random(1);
         for (int number = 0; number < count; number++) {
@@ -103,7 +103,7 @@ final class SimulatedClass implements AutoCloseable {
         }
     }
 
-    /** The 99th percentile. Times count from when an update was due, so a slow server cannot reduce the load. */
+    /** The 99th percentile of the update latency. It counts from when an update was due, so a slow server cannot reduce the load. */
     long updateNanos() throws IOException, InterruptedException, TimeoutException {
         HttpRequest events = HttpRequest.newBuilder(page.resolve("events"))
                 .header("Accept", "text/event-stream")
@@ -159,14 +159,15 @@ final class SimulatedClass implements AutoCloseable {
                         inEvent.add(new Update(Integer.parseInt(row.group(1)), checks));
                     }
                 } else if (line.isEmpty()) {
-                    // A browser gets an event only at its end.
+                    // Take the time at the blank line, because a browser receives a server-sent event only when it is
+                    // complete.
                     long now = System.nanoTime();
                     inEvent.forEach(update -> firstSeen.putIfAbsent(update, now));
                     inEvent.clear();
                 }
             });
         } catch (UncheckedIOException e) {
-            // The stream was closed after the measurement, or the missing updates are reported.
+            // Either the stream was closed after the measurement, or updateNanos reports the missing updates.
         }
     }
 

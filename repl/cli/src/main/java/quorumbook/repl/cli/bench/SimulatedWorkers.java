@@ -47,7 +47,7 @@ import quorumbook.repl.grading.store.Store;
  * @param sample what every runner returns
  */
 record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Examined sample) {
-    /** From the start of the first job to the last receipt. */
+    /** Returns the nanoseconds from the start of the first job to the last receipt. */
     long nanos(int workers, int jobs, Duration each) throws IOException, InterruptedException, ExecutionException {
         Stopwatch watch = new Stopwatch();
         GraderVersion version = GraderVersion.of("bench", book);
@@ -96,7 +96,7 @@ record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Exa
                     try {
                         worker.run();
                     } finally {
-                        // A worker ends early only by a failure.
+                        // A worker returns early only if it has failed, and the coordinator must not wait for it then.
                         coordinator.stop();
                     }
                     return null;

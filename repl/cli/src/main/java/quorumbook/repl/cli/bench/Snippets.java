@@ -10,7 +10,7 @@ import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.snippet.LearnerSettings;
 
-/** A warm snippet in the learner's JVM, against JShell's own way of running a snippet in another JVM. */
+/** Measures a snippet in a warm agent JVM. The baseline is JShell's default way of running a snippet in another JVM. */
 final class Snippets implements Contest {
     private static final Figure SNIPPET =
             new Figure("snippet", "a warm snippet", Unit.MILLISECONDS, new Goal.Ratio(0.15));

@@ -13,7 +13,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.repl.runtime.Clusters;
 
-/** From the end of an attempt that spoilt its servers to the beginning of the next, while a spare stands ready. */
+/** Measures the time from the end of an attempt that killed a server to the start of the next, while a spare cluster is ready. */
 final class Spares implements Contest {
     private static final double AT_ONCE = 1;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -41,7 +41,7 @@ final class Spares implements Contest {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
-        // Its servers are started by the first run.
+        // Nothing to prepare: the first run starts the servers.
     }
 
     @Override

@@ -18,7 +18,7 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.runtime.LearnerArchive;
 import quorumbook.repl.runtime.Program;
 
-/** From {@code exec} to the first prompt, and to the first answer; against the JDK's own {@code jshell}. */
+/** Measures the time from {@code exec} to the first prompt, and to the first snippet's result. The baseline is the JDK's {@code jshell}. */
 final class StartUp implements Contest {
     private static final Figure PROMPT =
             new Figure("prompt", "exec to the first prompt", Unit.SECONDS, new Goal.Ratio(0.2));
@@ -32,10 +32,10 @@ final class StartUp implements Contest {
     private final Places places;
     private final Path javaHome = Path.of(System.getProperty("java.home"));
     private final Pattern ourPrompt;
-    /** Once something is to be started. */
+    /** The temporary folder. Empty until {@link #prepare} has created it. */
     private Optional<Path> folder = Optional.empty();
 
-    /** @param lesson the lesson that a newcomer is shown: its name is the prompt */
+    /** {@code lesson} is the name of the lesson that a new learner sees first, which is also the text of the prompt. */
     StartUp(Program program, String lesson) {
         this.program = program;
         this.places = program.places();
@@ -76,7 +76,8 @@ final class StartUp implements Contest {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         folder = Optional.of(Files.createTempDirectory("quorumbook-bench"));
-        // Else each start would train servers' archives, and be in its own way.
+        // Otherwise each measured start would create the servers' CDS archives in the background, which would slow it
+        // down.
         progress.phase("making the servers' class-data archives where there are none, which takes a minute");
         program.chosen().backend().warm(program.run());
         progress.phase("a first start, which makes the workbook's class-data archives");
@@ -89,7 +90,7 @@ final class StartUp implements Contest {
         other(wanted);
     }
 
-    /** The launcher leaves a mark while it trains, and if it failed. */
+    /** The launcher's marker file exists while a training run is in progress, and after one has failed. */
     private boolean isTraining() throws IOException {
         Path folder = LearnerArchive.ofThisStart()
                 .map(archive -> archive.place().getParent())

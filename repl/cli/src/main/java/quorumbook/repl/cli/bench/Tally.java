@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** The values of one side, by the name of their figure. */
+/** The measured values of either Quorumbook or the baseline, by the name of their figure. */
 final class Tally {
     private final Map<String, List<Double>> values = new HashMap<>();
 
@@ -25,7 +25,7 @@ final class Tally {
                 sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2);
     }
 
-    /** {@code "0.31 s (0.28–0.40)"}: the median, and between what it lay. */
+    /** Formats the median with the minimum and maximum, such as {@code "0.31 s (0.28–0.40)"}. */
     String words(Figure figure) {
         List<Double> sorted = sorted(figure.name());
         if (sorted.isEmpty()) {

@@ -16,7 +16,7 @@ import quorumbook.repl.proof.Answer;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Journal;
 
-/** The prompt of this or another checkout, in a terminal of its own, with one exercise open. */
+/** Drives and times the prompt of this or another checkout, in its own pseudo-terminal, with one exercise open. */
 final class TimedPrompt implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -29,7 +29,7 @@ final class TimedPrompt implements AutoCloseable {
         this.data = data;
     }
 
-    /** The checkout that is measured in the same run, if there is one. */
+    /** The other checkout that is measured as the baseline, if a system property names one. */
     static Optional<Path> baseline() {
         return Optional.ofNullable(System.getProperty("quorumbook.bench.baseline"))
                 .map(folder -> Path.of(folder).toAbsolutePath());
@@ -41,7 +41,7 @@ final class TimedPrompt implements AutoCloseable {
                 : new StartUp(program, "").hindrance();
     }
 
-    /** Resumes the answer's exercise with the answer's values. The learner's data is deleted with the run's folder. */
+    /** Opens the answer's exercise with the answer's seed. The learner's data is deleted with the run's folder. */
     static TimedPrompt start(Program program, Path home, Answer answer) throws IOException {
         Path data =
                 Files.createTempDirectory(Files.createDirectories(program.run().folder()), "learner");

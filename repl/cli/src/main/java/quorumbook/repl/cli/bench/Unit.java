@@ -2,7 +2,7 @@ package quorumbook.repl.cli.bench;
 
 import java.util.Locale;
 
-/** What a figure is counted in, and how it is written. */
+/** The unit of a figure, with the format of its values. */
 enum Unit {
     SECONDS("%.2f s"),
     MILLISECONDS("%.1f ms"),
@@ -20,7 +20,7 @@ enum Unit {
         return String.format(Locale.ROOT, format, value);
     }
 
-    /** A span of time, in this unit. */
+    /** Converts nanoseconds to this unit, which must be seconds or milliseconds. */
     double of(long nanos) {
         return this == SECONDS ? nanos / 1e9 : nanos / 1e6;
     }

@@ -21,7 +21,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Rival;
 
-/** What a few minutes at the prompt would have the servers do. */
+/** A small workload that resembles a few minutes at the prompt. It runs before the servers' memory is measured. */
 final class Use {
     private static final int ZNODES = 2_000;
     private static final int RECORDS = 20_000;

@@ -36,7 +36,7 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 import quorumbook.repl.workbook.web.LivePage;
 
-/** From a change in the cluster to the server-sent event of {@code /web} that shows it. */
+/** Measures the time from a change in the cluster to the server-sent event of {@code /web} that shows it. */
 final class WebUpdates implements Contest {
     private static final Figure SERVER = figure("web-server", "a paused server to the page");
     private static final Figure ZNODE = figure("web-znode", "a new znode to the page");
@@ -48,7 +48,7 @@ final class WebUpdates implements Contest {
     private final Program program;
     private final Book book;
     private final CapturingScreen screen = new CapturingScreen();
-    /** What {@link #close} has to undo, in that order. */
+    /** The actions that {@link #close} runs, in that order. */
     private final List<Runnable> cleanUp = new ArrayList<>();
 
     private Optional<Attempt> attempt = Optional.empty();
@@ -120,7 +120,8 @@ final class WebUpdates implements Contest {
     @Override
     public Map<String, Double> ours(Set<String> wanted) throws Exception {
         if (changes == 0) {
-            // A creation is listed only if the page has read the tree before it.
+            // Wait for the page's first read of the tree, because it lists a new znode only if it has read the tree
+            // before.
             time(() -> true, "From the data files");
         }
         Cluster cluster = attempt.orElseThrow().cluster();

@@ -1,6 +1,6 @@
 /**
- * Compares what we do with how it is done without us: start-up, snippets, servers, checks, in alternating runs. Knows nothing
- * of the command line, and passes no verdict on a build: a figure that misses its goal is shown, and that is all.
+ * The benchmarks of {@code quorumbook bench}. They compare start-up, snippets, servers and checks with the usual tools, in alternating
+ * runs. The package does not depend on the command line. A figure that misses its goal is only shown as such, and fails no build.
  */
 @NullMarked
 package quorumbook.repl.cli.bench;
