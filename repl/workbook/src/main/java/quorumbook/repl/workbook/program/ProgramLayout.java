@@ -13,10 +13,8 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * Classifies a program's inputs into declarations, which run when the program is loaded, and actions, which run afterwards.
- *
- * @param trialLines the lines that only try the program out, and that no worker runs, as the compiler has determined them
- * @param setUpLines the lines that initialize the program's variables, as the compiler has determined them
+ * Classifies a program's inputs into declarations, which run when the program is loaded, and actions, which run afterwards. The compiler
+ * has decided which lines are {@link TrialLine}s and which are {@link SetUpLine}s.
  */
 public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, List<SetUpLine> setUpLines) {
     /** The inputs that run when the program is loaded: its declarations and their set-up statements. */
