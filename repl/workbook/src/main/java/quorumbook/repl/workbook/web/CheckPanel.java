@@ -44,12 +44,12 @@ public record CheckPanel(
                 monitor.workbook().lesson().repairAdvice());
     }
 
-    /** A pass stays in the transcript, where it also has what the experiment has measured. */
+    /** The result to list in the panel. A pass is not listed: it stays in the transcript, with the experiment's measurements. */
     public Optional<CheckView> listed() {
         return result.filter(check -> !check.outcome().equals("pass"));
     }
 
-    /** Whether the list of checks stands in place of that entry's output. */
+    /** Whether the list of checks is shown instead of that entry's output. */
     public boolean replaces(Transcript.Entry candidate) {
         return candidate.id() == entry && listed().isPresent();
     }

@@ -25,9 +25,11 @@ import quorumbook.repl.page.timeline.FailureDetails;
 /** The last check, with a link from each failed claim to its frame. */
 public record CheckView(String outcome, String summary, List<Span> progress, List<Claim> claims, int skipped) {
     /**
+     * One claim of the check.
+     *
      * @param details label and text, such as "expected" and what was expected
-     * @param frame where it failed, if that frame is kept
-     * @param hasCase whether the page's failing case is that of this claim
+     * @param frame the frame in which it failed, if that frame is still retained
+     * @param hasCase whether the page's failing case belongs to this claim
      */
     public record Claim(
             String outcome,
@@ -44,7 +46,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
         }
     }
 
-    /** The claims that have passed, or else those that have not. */
+    /** The claims that have passed if {@code havePassed} is true, and otherwise the rest. */
     public List<Claim> claims(boolean havePassed) {
         return claims.stream()
                 .filter(claim -> claim.outcome().equals("pass") == havePassed)

@@ -12,7 +12,7 @@ import quorumbook.repl.page.look.Look;
 final class CommandOutput {
     static final int MAX_LINES = 500;
     private static final int MAX_LINE_LENGTH = 1000;
-    /** Nobody can read a flood, and a browser that draws all of it has no time for a click on Stop. */
+    /** While a command floods its output, only this many lines are shown. Rendering more would keep the browser too busy for Stop. */
     private static final int LINES_OF_FLOOD = 40;
 
     private final List<OutputLine> lines = new ArrayList<>();
@@ -54,7 +54,7 @@ final class CommandOutput {
         return lines.isEmpty();
     }
 
-    /** Returns how many lines are left. */
+    /** Drops the oldest lines beyond the limit, and returns how many are left. */
     int cutTo(int maxLines) {
         while (lines.size() > maxLines) {
             lines.remove(0);

@@ -15,9 +15,9 @@ import quorumbook.repl.workbook.html.LessonLinks;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
- * What only an input can change, read after each one.
+ * The state of the course that the page shows. Only an input can change it, so it is read after each input.
  *
- * @param offered what Enter would run or begin in the terminal, or empty
+ * @param offered the input that Enter would run or fill in at the terminal, or empty
  * @param isSolved whether the open exercise has ever passed
  * @param hasQuiz whether the open lesson has questions that may be asked now
  */
@@ -58,7 +58,7 @@ public record CourseState(
                 workbook.classroom().isInClass());
     }
 
-    /** After a failure, the terminal offers to open the failing case or the editor. The page already shows both. */
+    /** Offers the check where the terminal would offer the failing case or the editor, because the page already shows both. */
     private static String inPage(String offered, OpenLesson lesson) {
         boolean hasBegun = lesson.session().lastResult().isPresent()
                 || lesson.program().filter(LearnerProgram::hasOwnCode).isPresent();

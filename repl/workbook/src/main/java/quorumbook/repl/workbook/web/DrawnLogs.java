@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import quorumbook.labs.observe.replica.LogGrid;
 
 /**
- * The records that are drawn.
+ * The Kafka records that the page draws, by partition.
  *
  * @param followed the partition that is shown until the learner chooses one; may be empty
  */
@@ -16,7 +16,7 @@ record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, Str
     static final DrawnLogs NONE = new DrawnLogs(Map.of(), Map.of(), "");
     /** Keeps the view from jumping between partitions that are written all the time. */
     private static final Duration QUIET = Duration.ofSeconds(2);
-    /** A returning broker changes many partitions, and the one that loses records matters most. */
+    /** Prefers a partition whose replicas differ: a restarted broker changes many, and the one that loses records matters most. */
     private static final Duration PRIORITY_OF_DIFFERENCES = Duration.ofSeconds(15);
 
     DrawnLogs updated(Map<String, LogGrid> now, Instant at) {

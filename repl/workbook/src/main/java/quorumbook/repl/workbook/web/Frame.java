@@ -25,7 +25,7 @@ record Frame(long id, Instant at, List<Caption> captions, ClusterState state) {
         return captions.stream().map(Caption::text).toList();
     }
 
-    /** This frame, which also counts the changes of one that {@link #repeats} it. */
+    /** This frame, with the counts of a frame that {@link #repeats} it added. */
     Frame plus(Frame repetition) {
         List<Caption> sums = IntStream.range(0, captions.size())
                 .mapToObj(index ->

@@ -11,13 +11,13 @@ import java.util.stream.IntStream;
 final class FrameBuffer {
     static final int CAPACITY = 500;
     private static final int MAX_CAPTIONS = 12;
-    /** Under load, offsets and zxids differ in every observation. */
+    /** Limits the rate of similar frames, because under load offsets and zxids differ in every observation. */
     private static final Duration REPEAT_GAP = Duration.ofSeconds(1);
 
     private final List<Frame> frames = new ArrayList<>();
     private long nextId = 1;
 
-    /** Adds a frame, unless nothing changed. One that repeats the last too soon is only counted in it. */
+    /** Adds a frame, unless nothing changed. A frame that repeats the last one too soon only increases that frame's counts. */
     void add(Instant at, List<Caption> captions, ClusterState state) {
         Frame frame =
                 new Frame(nextId, at, captions.stream().limit(MAX_CAPTIONS).toList(), state);
@@ -35,7 +35,8 @@ final class FrameBuffer {
         nextId++;
         frames.add(frame);
         if (frames.size() > CAPACITY) {
-            // Key frames last longest, but must leave room for the recent past.
+            // Evict the oldest frame that is not a key frame, but only from the older half, so that recent frames
+            // remain.
             frames.remove(IntStream.range(0, CAPACITY / 2)
                     .filter(index -> !frames.get(index).isKey())
                     .findFirst()
@@ -43,7 +44,7 @@ final class FrameBuffer {
         }
     }
 
-    /** Replaces a caption if it is the latest about its subject, the first word. Returns whether it did. */
+    /** Replaces a caption if it is the latest one about its subject, which is its first word. Returns whether it was replaced. */
     boolean replaceLatest(Caption old, Caption better) {
         String subject = old.text().substring(0, old.text().indexOf(' ') + 1);
         for (int at = frames.size() - 1; at >= 0; at--) {
@@ -63,7 +64,7 @@ final class FrameBuffer {
         frames.replaceAll(frame -> frame.at().isAfter(at) ? frame.without(caption) : frame);
     }
 
-    /** Of the last frame that is not later, or else of the first. */
+    /** The state of the last frame at or before that time, or else of the first frame. */
     Optional<ClusterState> stateAt(Instant at) {
         return frames.stream()
                 .reduce((earlier, later) -> later.at().isAfter(at) ? earlier : later)

@@ -15,7 +15,7 @@ public record IsrMargin(Level level, int inSync, Optional<Integer> minimum, Stri
         NO_LEADER,
         BELOW,
         AT_MINIMUM,
-        /** It could never spare a broker, which is no news in the lessons that have only one. */
+        /** The partition has one replica. That is not shown as a risk, because it is normal in lessons with one broker. */
         UNREPLICATED,
         UNKNOWN,
         ABOVE

@@ -9,7 +9,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.ComparedReport;
 import quorumbook.repl.page.failure.FailurePage;
 
-/** The page of the last check's failure, with the source as it was at that check. Thread-safe. */
+/** Holds the page of the last check's failure, with the source as it was at that check. Thread-safe. */
 public final class LastFailure {
     private @Nullable Report report;
     private Optional<FailurePage> page = Optional.empty();
@@ -29,7 +29,7 @@ public final class LastFailure {
                     .filter(latest -> latest.outcome() == Verdict.Outcome.FAIL)
                     .flatMap(failed -> FailurePage.of(failed, session.checkedSource()));
         } catch (RuntimeException e) {
-            // The verdict is worth more than its page.
+            // A failure to build the page must not prevent the verdict from being shown.
             LoggerFactory.getLogger(LastFailure.class).warn("The page of the failure was not built.", e);
             return Optional.empty();
         }

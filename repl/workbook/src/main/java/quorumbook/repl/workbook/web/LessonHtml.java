@@ -19,7 +19,7 @@ import quorumbook.repl.workbook.html.ReferencePage;
 import quorumbook.repl.workbook.search.LessonSearch;
 import quorumbook.repl.workbook.search.SearchIndex;
 
-/** Renders the book for the live page, where a link to a lesson is its id after a {@code #}. Thread-safe. */
+/** Renders lessons for the live page, where a link to a lesson is its id after a {@code #}. Thread-safe. */
 final class LessonHtml {
     private final LessonLinks links;
     private Optional<Lesson> lastLesson = Optional.empty();
@@ -37,7 +37,7 @@ final class LessonHtml {
         return new Markdown(links, lesson.track(), true);
     }
 
-    /** The HTML of each block. The page is rendered many times a second, and its lesson rarely changes. */
+    /** The HTML of each block. It is cached, because the page is rendered many times a second, and its lesson rarely changes. */
     synchronized Map<Block, String> of(Lesson lesson) {
         if (!lastLesson.equals(Optional.of(lesson))) {
             Markdown markdown = markdown(lesson.id());
@@ -57,7 +57,7 @@ final class LessonHtml {
         return lastHtml;
     }
 
-    /** An exercise has its buttons from the part with the task on. */
+    /** The buttons that are visible beside a block. An exercise's buttons appear only from the step that has the task. */
     private static Map<String, String> buttonsBeside(Block block, Lesson lesson) {
         Optional<Step> task = Step.of(lesson).stream()
                 .filter(step -> step.blocks().stream().anyMatch(Block.CheckHints.class::isInstance))
@@ -68,7 +68,7 @@ final class LessonHtml {
         return block.line() >= task.get().blocks().get(0).line() ? PageWording.TASK_BUTTONS : Map.of();
     }
 
-    /** The main button leads to the end of the task, and not past the lines to try. */
+    /** Wraps the section "Try your program" in its own element, so that the main button leads to the end of the task above it. */
     private static String proseHtml(String text, Markdown markdown) {
         int end = LinesToTry.start(text);
         String html = markdown.html(text.substring(0, end));
@@ -96,13 +96,13 @@ final class LessonHtml {
         return block instanceof Block.Prose prose ? markdown.html(prose.markdown()) : "";
     }
 
-    /** It does not need the prompt, so it also works during a quiz or a check. */
+    /** Renders the search results. It does not use the prompt, so it also works during a quiz or a check. */
     String search(String query) {
         LessonSearch search = new LessonSearch(SearchIndex.of(links.book(), Translator.current()));
         return Templates.render("web/search.jte", new SearchView(query, search.find(query), links));
     }
 
-    /** A term's paragraph may have placeholders, which get the values of some attempt. */
+    /** Renders the glossary. Placeholders in a term's paragraph get the given values of seed 0. */
     String glossary() {
         return Templates.render(
                 "book/glossary.jte",

@@ -18,12 +18,12 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.Markdown;
 
 /**
- * The lesson as far as it has been read, with what its examples and predictions have shown. The later parts are left out, because
- * they discuss results that the learner is still to predict.
+ * The lesson as far as it has been read, with the output of its examples and predictions. The later parts are left out, because they
+ * discuss results that the learner has yet to predict.
  *
- * @param attempt names the lesson and its values
+ * @param attempt identifies the lesson and its seed
  * @param step counted from 0
- * @param offered the example or prediction that Enter would go on with
+ * @param offered the example or prediction that Enter would continue with
  */
 public record LessonView(String attempt, int step, int steps, List<List<Item>> parts, Optional<Item> offered) {
     /**
@@ -35,13 +35,13 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
             String slot, String html, boolean isExample, Optional<Field> field, Optional<Transcript.Entry> entry) {}
 
     /**
-     * Where a prediction is answered.
+     * The input field of a prediction.
      *
      * @param choices empty if the answer is typed
      * @param answer empty until one is locked in
      * @param result what the last check measured
-     * @param isNamed whether the lesson's text or a verdict refers to it by its id
-     * @param isWrong whether the last check has refuted this very answer
+     * @param isNamed whether the lesson's text or a verdict refers to the question by its id
+     * @param isWrong whether the last check has found this same answer wrong
      */
     public record Field(
             String question,
@@ -80,14 +80,14 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 blockFor(workbook, offered).map(item));
     }
 
-    /** The learner may have changed the example, and its output belongs to that text. */
+    /** The example's HTML as it was last run. The learner may have changed the example, and its output belongs to that text. */
     private static Optional<String> asItRan(Block block, Transcript.@Nullable Entry entry) {
         return block instanceof Block.Run run && entry != null
                 ? Optional.of(Markdown.codeLines(run.language().word(), entry.input()))
                 : Optional.empty();
     }
 
-    /** An ungraded prediction before an example is about that example. The others are about the site's recorded runs. */
+    /** The block, preceded by its ungraded prediction if it is an example. Other ungraded predictions are only for the static site. */
     private static Stream<Block> withGuess(Block block, List<Block> all) {
         int before = block instanceof Block.Run ? all.indexOf(block) - 1 : -1;
         return before >= 0 && all.get(before) instanceof Block.UngradedPredict guess
@@ -95,7 +95,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 : Stream.of(block);
     }
 
-    /** A click sends it back, so that it cannot act on another part than the page showed. */
+    /** Identifies the attempt and step. A click sends it back, so that it cannot act on a different step than the page showed. */
     public String place() {
         return attempt + "/" + step;
     }

@@ -94,7 +94,7 @@ public final class LivePage implements AutoCloseable {
         }
     }
 
-    /** Call it before {@link #close}, so that the page does not say to start Quorumbook again. */
+    /** Call it before {@link #close}, so that the page does not ask the learner to restart Quorumbook. */
     public void noteThatWorkbookContinues() {
         updates.announceEndOfPage();
     }
@@ -163,7 +163,7 @@ public final class LivePage implements AutoCloseable {
         return PageView.of(updates.identity(), sent, monitor, screen, prompt);
     }
 
-    /** As an attachment, so that the browser never shows a file with the rights of the page. */
+    /** Sends a file as an attachment, so that the browser never renders it with the page's origin. */
     private void sendFile(Context request) throws Refusal {
         Path file = screen.files()
                 .download(Requests.parameter(request, "file"))

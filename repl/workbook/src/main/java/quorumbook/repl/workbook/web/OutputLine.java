@@ -16,7 +16,9 @@ public sealed interface OutputLine {
     record Text(List<Piece> pieces, int indent, boolean isAligned, Optional<String> download) implements OutputLine {
         private static final Pattern COLUMN_GAP = Pattern.compile("\\S(?:\t| {2,}+(?=\\S))");
 
-        /** Whether a tool printed it in columns. A line that describes a topic or a partition is no such row, and its end matters most. */
+        /**
+         * Whether a tool printed this line in columns. A description of a topic or a partition is excluded, as its end must stay visible.
+         */
         public boolean isTableRow() {
             if (!isAligned || indent > 0 || pieces.size() != 1) {
                 return false;
@@ -26,7 +28,7 @@ public sealed interface OutputLine {
         }
     }
 
-    /** Text that a click on its title opens. */
+    /** Collapsed text that a click on its title expands. */
     record Folded(String title, String text) implements OutputLine {}
 
     /** @param html already escaped */

@@ -10,7 +10,7 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.EditedFile;
 import quorumbook.repl.workbook.program.PlainFile;
 
-/** The files that commands have given to the page. A request names one by its key, and never by a path. Thread-safe. */
+/** The files that commands have made available to the page. A request names one by its key, never by a path. Thread-safe. */
 final class PageFiles {
     private final Map<String, EditedFile> editable = new HashMap<>();
     private final Map<String, Path> downloads = new HashMap<>();
@@ -18,8 +18,8 @@ final class PageFiles {
     private int requests;
 
     /**
-     * @param request counts the uses of {@code /edit}, so that the page notices each
-     * @param key the exercise's id for its program
+     * @param request counts the uses of {@code /edit}, so that the page notices each one
+     * @param key the file's key, which for a program is the exercise's id
      */
     record Opened(int request, AttemptSession session, String key, int line) {}
 

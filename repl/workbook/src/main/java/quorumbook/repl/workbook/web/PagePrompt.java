@@ -48,7 +48,10 @@ final class PagePrompt {
         this.course = CourseState.of(workbook, conversation, links);
     }
 
-    /** The text may be a changed example, or one that a lesson has twice, so a click says which block it means. A typed line has none, and its output stays at the prompt. */
+    /**
+     * Records which block of the lesson the next input comes from. The text alone is not enough, because an example may have been changed
+     * or may occur twice. A typed line has no block, and its output stays at the prompt.
+     */
     void expect(String text, String slot) {
         clicked = Optional.of(new Clicked(text.strip(), LessonView.block(workbook, slot)));
     }
@@ -111,7 +114,7 @@ final class PagePrompt {
         return result;
     }
 
-    /** Java that threw and a text of several inputs have had an effect, which another Enter must not repeat. */
+    /** Whether a failed input is left for correction. Not for Java that threw, or several inputs: their effects would be repeated. */
     private boolean isWorthCorrecting(String text, boolean wasSaved) {
         boolean isOneCommand =
                 Language.of(text) != Language.JAVA && conversation.inputs(text).size() == 1;
@@ -123,7 +126,7 @@ final class PagePrompt {
         wasStopped = true;
     }
 
-    /** Empty if an input is running. */
+    /** Applies the function to the conversation. Empty if an input is running. */
     <T> Optional<T> ifIdle(Function<Conversation, T> question) throws InterruptedException {
         while (!lock.tryLock(RemoteCommands.POLL.toMillis(), TimeUnit.MILLISECONDS)) {
             if (transcript.activity().isPresent()) {
@@ -137,7 +140,7 @@ final class PagePrompt {
         }
     }
 
-    /** As after the terminal's editor, Enter now checks the program. */
+    /** Makes Enter offer the check after the page's editor has saved the program, as it does after the terminal's editor. */
     void programSaved() throws InterruptedException {
         Optional<CourseState> unused = ifIdle(idle -> {
             if (workbook.lesson().offer().take("/edit")) {
@@ -152,13 +155,13 @@ final class PagePrompt {
         return course;
     }
 
-    /** The id of the entry during which that report came; -1 until that entry has ended. */
+    /** The id of the transcript entry that produced the report; -1 until that entry has ended. */
     long entryOf(Report report) {
         Checked last = checked;
         return last.report().equals(Optional.of(report)) ? last.entry() : -1;
     }
 
-    /** Changes with each input and each answer from the page. */
+    /** A counter that changes with each input and each answer from the page. */
     long turn() {
         return turn.get();
     }

@@ -30,7 +30,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void shown(Page page) {
-        // The reply to the /web that has opened this page is only its address.
+        // Skip the reply to the /web command that opened this page, which contains only the page's address.
         boolean isOpeningPage =
                 commands.running().isPresent() && transcript.activity().isEmpty();
         if (!isOpeningPage) {
@@ -43,7 +43,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
         transcript.add(lines(withoutLessonText(page.parts())));
     }
 
-    /** The page has the lesson and the program in panels of their own. */
+    /** Removes the lesson's text from the output, because the page shows the lesson and the program in separate panels. */
     private List<Part> withoutLessonText(List<Part> parts) {
         boolean hasLessonText = parts.stream().anyMatch(Part.Markdown.class::isInstance)
                 && parts.containsAll(workbook.lesson().reading().page().parts());
@@ -127,7 +127,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                         .map(pieces -> new OutputLine.Text(pieces, 0, true, Optional.empty()));
     }
 
-    /** Other output keeps the ids, such as the list of questions for someone who types the answers. */
+    /** The question labels for the output of a check or an answer. Other output keeps the ids, which are needed to type answers. */
     private QuestionNames questionNames() {
         String input = commands.running().orElse("");
         boolean isCheck = Command.in(input).equals(Optional.of(Command.CHECK));
@@ -140,7 +140,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
         return isCheck || isAnswer ? names : QuestionNames.NONE;
     }
 
-    /** A reader of the page never has to type one. */
+    /** Check ids are left out of the page, because its reader never has to type one. */
     private boolean isCheckId(Span span) {
         return span.tone() == Tone.FAINT
                 && workbook.session().latestReport().stream()
@@ -177,7 +177,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void answered(String prompt, String answer) {
-        // The cards of a quiz show its answers.
+        // A quiz answer is not echoed, because the option cards show it.
         if (!transcript.isInQuiz()) {
             transcript.print(Ink.FAINT, prompt + answer + "\n", false);
         }

@@ -8,7 +8,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.repl.net.http.PageUpdates;
 import quorumbook.repl.net.http.Secrets;
 
-/** The event streams of the open tabs. The last event of each says what has ended, also after a signal. */
+/** The event streams of the open tabs. Each ends with an event that says whether the page or the workbook ended, even on a signal. */
 final class PageStreams implements AutoCloseable {
     private static final Duration UPDATE_GAP = Duration.ofMillis(60);
     private static final Duration LAST_EVENT = Duration.ofSeconds(1);

@@ -11,16 +11,16 @@ import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 
 /**
- * What the templates need for the live page.
+ * The data for the templates of the live page.
  *
- * @param identity a secret that the page never sends, by which it tells this server from a later one on the same port
- * @param view the arrangement that suits this step: "lesson", "code" or "cluster"
+ * @param identity a secret that the page never sends; it lets the page distinguish this server from a later one on the same port
+ * @param view the layout that suits this step: "lesson", "code" or "cluster"
  * @param jobs the command of each running job, by its number
  * @param check empty in a lesson without an exercise
  * @param failure the id of the failing case that the page can show; empty if there is none
  * @param attempt the id that a click on a server sends back; 0 without servers
- * @param frames the ids of the frames that are kept, separated by commas
- * @param placeholder what is shown if there is no stage
+ * @param frames the ids of the retained frames, separated by commas
+ * @param placeholder the text that is shown if there is no {@link StageView}
  */
 public record PageView(
         String identity,

@@ -7,8 +7,8 @@ import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.Translator;
 
 /**
- * Adapts a lesson's text to the page, which has an editor, fields and buttons in place of some commands. It goes by code spans
- * and punctuation, so it works in any language.
+ * Adapts a lesson's text to the page, which has an editor, fields and buttons in place of some commands. It relies on code spans and
+ * punctuation, so it works in any language.
  */
 final class PageWording {
     /** The labels of the buttons beside a task, by their commands. */

@@ -18,7 +18,7 @@ record PartitionSummary(Partitions partitions, Map<String, Integer> minInSync, L
                         .toList();
     }
 
-    /** Until the controller notices, the brokers' metadata would let us say that all is well. */
+    /** A warning if a broker that is not running is still in an ISR. Until the controller notices, the metadata looks healthy. */
     private Optional<Cell> outdatedIsr() {
         List<String> listed = brokers.stream()
                 .filter(Broker::isAway)

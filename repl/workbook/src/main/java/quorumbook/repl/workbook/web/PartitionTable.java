@@ -10,7 +10,7 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.text.Texts;
 
 /**
- * Partitions against brokers. Each cell says in words what its colour means.
+ * A table with a row for each partition and a column for each broker. Each cell says in words what its colour means.
  *
  * @param summary sentences on the state of all rows
  */
@@ -47,7 +47,7 @@ public record PartitionTable(List<Cell> summary, List<Broker> brokers, List<Row>
                         .toList());
     }
 
-    /** With a single broker, leaders, epochs and the ISR say nothing, and the first lessons have not taught them. */
+    /** With a single broker, leaders, epochs and the ISR are not informative, and the first lessons have not taught them. */
     public boolean hasReplication() {
         return brokers.size() > 1;
     }

@@ -32,7 +32,7 @@ record Partitions(List<Partition> shown, int hidden) {
             return replicas.stream().filter(each -> each.broker() == broker).findFirst();
         }
 
-        /** The leader's, if it has answered. */
+        /** The leader's high watermark, if the leader has answered. */
         OptionalLong highWatermark() {
             return leader.isEmpty()
                     ? OptionalLong.empty()
@@ -72,7 +72,8 @@ record Partitions(List<Partition> shown, int hidden) {
 
     private static Replica replica(ReplicaSight now, List<Replica> before) {
         if (now.logEnd().isPresent()) {
-            // The high watermark is read after the log end, and a log is never shorter than it.
+            // The high watermark is read after the log end, so it may be newer. A log is never shorter than its high
+            // watermark.
             long end = Math.max(now.logEnd().getAsLong(), now.highWatermark().orElse(0));
             return new Replica(now.broker(), now.inSync(), OptionalLong.of(end), now.highWatermark(), true);
         }

@@ -24,11 +24,11 @@ public record Piece(Ink ink, String text, boolean isSuggestion) {
     private static final Pattern HYPHENATED = Pattern.compile("(?<!\\p{Graph})[\\p{Graph}&&[^-]]*+-\\p{Graph}++");
 
     public Piece {
-        // A template would translate it a second time, and take an id such as "lost" for a word.
+        // Otherwise a template would translate the text a second time, and mistake an id such as "lost" for a word.
         text = Texts.untranslated(text);
     }
 
-    /** Cuts the span around the commands that it suggests. */
+    /** Splits the span into plain pieces and the commands that it suggests. */
     public static List<Piece> of(Span span) {
         Run run = Row.of(List.of(span), LOOK).runs().get(0);
         String commands = SuggestedCommands.in(span).stream()
@@ -48,7 +48,7 @@ public record Piece(Ink ink, String text, boolean isSuggestion) {
         return pieces;
     }
 
-    /** The text in parts, of which every second is a path, name or option that a browser would break at a hyphen. */
+    /** Splits the text so that every second part is a hyphenated word, such as a path, which a browser should not break. */
     public List<String> aroundHyphenatedWords() {
         List<String> parts = new ArrayList<>();
         Matcher word = HYPHENATED.matcher(text);

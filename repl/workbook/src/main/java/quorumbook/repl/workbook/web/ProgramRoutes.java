@@ -94,7 +94,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
             SavedText.of(text.getBytes(StandardCharsets.UTF_8));
             Saved current = file.read();
             if ("file".equals(request.queryParam("keep"))) {
-                // No file has this version, so the page loads the file next.
+                // An empty version matches no file, so the page reloads the file next.
                 return Map.of("version", "", "message", keepCopy(file, text));
             }
             boolean overwrites = "mine".equals(request.queryParam("keep"));

@@ -17,11 +17,11 @@ import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Suggestion;
 
-/** Hands what is typed or clicked in the page to the terminal's prompt, which runs it like a line of its own. */
+/** Passes what is typed or clicked in the page to the terminal's prompt, which runs it like a line typed there. */
 final class PromptRoutes {
     private static final Duration HANDOVER = Duration.ofSeconds(2);
     private static final int MAX_QUOTED = 40;
-    /** The terminal echoes the text, and would take these for keys or escape sequences. */
+    /** These are refused, because the terminal echoes the text, and would interpret them as keys or escape sequences. */
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\n\t]]");
 
     private final WorkbookMonitor monitor;
@@ -62,7 +62,7 @@ final class PromptRoutes {
         return text;
     }
 
-    /** The same text with the same turn is a double click, or a request that the browser has repeated. */
+    /** Runs an input once. The same text with the same turn is a double click, or a request that the browser has repeated. */
     private synchronized Taken input(Context request, String text) throws Refusal, InterruptedException {
         String turn = Requests.parameter(request, "turn");
         if (last.isEmpty()
@@ -75,8 +75,8 @@ final class PromptRoutes {
     }
 
     private Taken run(Context request, String text) throws Refusal, InterruptedException {
-        // Someone who types quickly may send a line while the one before it is ending. A click never waits for its
-        // turn.
+        // A typed line may wait for the previous input to end, because people type ahead. A click is refused if the
+        // prompt is busy.
         boolean isTyped = Requests.parameter(request, "kind").equals("typed");
         if (text.isBlank()) {
             throw new Refusal(HttpStatus.BAD_REQUEST, "Nothing was run, because the text is empty.");
@@ -114,7 +114,7 @@ final class PromptRoutes {
         return new Taken(false, String.join("\n", lines.subList(read, lines.size())));
     }
 
-    /** Where there is nothing to complete, or a call has just begun, the transcript explains what is at the cursor. */
+    /** Completes the input. If there is no completion, or the cursor follows "(", the transcript explains what is at the cursor. */
     private List<Suggestion> complete(Context request) throws IOException, Refusal, InterruptedException {
         String text = text(request);
         int cursor = Requests.cursor(request, text);
@@ -142,7 +142,7 @@ final class PromptRoutes {
         }
     }
 
-    /** The command is built from our own verb and node name, never from the request's text. */
+    /** The command is built from a known action and node name, never from the request's text. */
     private void actOnServer(Context request) throws Refusal {
         AttemptMonitor attempt = monitor.attempt()
                 .filter(each -> Long.toString(each.id()).equals(request.formParam("attempt")))

@@ -18,9 +18,10 @@ public record PromptView(
         Optional<String> question,
         boolean isInQuiz) {
     static PromptView of(PageScreen screen, PagePrompt prompt) {
-        // In this order, a new turn never seems to have ended before it has begun.
+        // Read the turn before the activity. Otherwise a new turn could appear to have ended before it has begun.
         long turn = prompt.turn();
-        // An input from the page closes the terminal's pager.
+        // The prompt counts as idle while the terminal's pager is open, because an input from the page closes the
+        // pager.
         Optional<Transcript.Activity> activity =
                 screen.transcript().activity().filter(any -> !screen.commands().isPaging());
         return new PromptView(
@@ -32,7 +33,7 @@ public record PromptView(
                 screen.transcript().isInQuiz());
     }
 
-    /** Those of the open lesson. */
+    /** The entries of the open lesson. */
     public List<Transcript.Entry> currentEntries() {
         return visibleEntries().filter(entry -> entry.id() >= sectionStart).toList();
     }
@@ -41,7 +42,7 @@ public record PromptView(
         return visibleEntries().filter(entry -> entry.id() < sectionStart).toList();
     }
 
-    /** Moving through the course changes only the lesson's panel. */
+    /** Hides navigation commands without output, because they change only the lesson's panel. */
     private Stream<Transcript.Entry> visibleEntries() {
         return entries.stream()
                 .filter(entry -> !entry.lines().isEmpty()
@@ -49,7 +50,7 @@ public record PromptView(
                         || !entry.input().matches("|clear|/next|/back|/skip|/goto .*"));
     }
 
-    /** The last run of the lines to try, unless a check has followed it. */
+    /** The last run of {@code /try}, unless a check has followed it. */
     public Optional<Transcript.Entry> lastRun() {
         return currentEntries().stream()
                 .filter(entry -> entry.isRun() || entry.isCheck())
@@ -65,7 +66,7 @@ public record PromptView(
         return activity.filter(Transcript.Activity::readsLines).isPresent();
     }
 
-    /** A program that reads lines has at most a prompt such as {@code >}. */
+    /** Whether the prompt is a real question, and not only a marker such as {@code >} of a program that reads lines. */
     public boolean hasQuestionText() {
         return question.filter(text -> !text.isBlank() && !text.strip().endsWith(">"))
                 .isPresent();

@@ -9,7 +9,7 @@ import quorumbook.lessons.Lesson;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Span;
 
-/** The page has a field for each prediction, so its messages say "Question 2" where the terminal's have the id to type. */
+/** Replaces question ids in messages by labels such as "Question 2". The page has a field for each question, so no id is typed. */
 record QuestionNames(Map<String, String> labelsById) {
     static final QuestionNames NONE = new QuestionNames(Map.of());
 

@@ -11,7 +11,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Role;
 import quorumbook.repl.page.timeline.Timeline;
 
-/** The drawings of a stored history, oldest first, for a page without a workbook behind it. A history has no znodes to draw. */
+/** The cluster views of a stored history, oldest first, for a static page. A history has no znodes to draw. */
 public record RecordedRun(List<StageView> stages, List<Input> inputs) {
     /** @param frame the id of the first frame that shows it or its effects */
     public record Input(String text, long frame) {}
@@ -68,7 +68,7 @@ public record RecordedRun(List<StageView> stages, List<Input> inputs) {
                 .toList();
     }
 
-    /** Otherwise the effect of one input would appear with the next. */
+    /** Adds a frame if values have changed. Otherwise the effect of one input would appear together with the next input. */
     private static void noteNewValues(Recording recording) {
         List<Frame> steps = steps(recording);
         ClusterState now = recording.current();

@@ -32,9 +32,9 @@ final class Recording {
     private final FrameBuffer frames = new FrameBuffer();
     private final Map<NodeId, ServerState> servers = new LinkedHashMap<>();
     private final Set<CutLink> cuts = new HashSet<>();
-    /** When a server's condition last changed. An observation that began earlier would undo that. */
+    /** When each server's condition last changed. An observation that began earlier is ignored, because it would undo the change. */
     private final Map<NodeId, Instant> changedAt = new HashMap<>();
-    /** What a running check has seen, while our own requests are suspended. */
+    /** The partitions that a running check has observed, while the page's own requests are suspended. */
     private final SortedMap<String, PartitionSight> seenByCheck = new TreeMap<>();
 
     private Optional<Set<String>> topics = Optional.empty();
@@ -93,7 +93,7 @@ final class Recording {
         addFrame(observation.at(), captions);
     }
 
-    /** A server that has only been started is expected not to answer. One that votes, or has no peers, is not said to look. */
+    /** Whether a role deserves a caption. Not SILENT just after a start, nor LOOKING for a server that has voted or has no peers. */
     private boolean isNews(ServerState before, ServerSight now) {
         boolean hasPeers = servers.keySet().stream()
                         .filter(node -> node.kind() == NodeId.Kind.ZK)
@@ -106,7 +106,7 @@ final class Recording {
         };
     }
 
-    /** A server is gone before its proof is complete, and the votes that follow must not come before that. */
+    /** Records a stopped server before its proof is complete, so that the votes that it causes are not listed before the stop. */
     synchronized void stopped(NodeId node, Instant at) {
         ServerState before = servers.get(node);
         if (before != null
@@ -123,7 +123,7 @@ final class Recording {
         return new Caption(Caption.Kind.FAULT, Texts.of("{0} is down", node));
     }
 
-    /** Takes an event of the attempt's history, or a vote from a server log. */
+    /** Records an event of the attempt's history, or a vote from a server log. */
     synchronized void happened(Event event) {
         if (event instanceof Event.Observed seen) {
             observed(seen.observation());
@@ -134,7 +134,8 @@ final class Recording {
                             "{0} votes for zk{1}: epoch {2}, {3}",
                             vote.server(), vote.leader(), vote.epoch(), vote.zxid())
                     : Texts.of("{0} votes for zk{1}", vote.server(), vote.leader());
-            // A vote has the time of its log line, which may be before a poll saw the election.
+            // The vote has the time of its log line, so remove any later caption from a poll that saw the election
+            // begin.
             frames.removeAfter(vote.at(), Texts.of("{0} {1}", vote.server(), "looks for a leader"));
             note(vote.at(), Caption.Kind.VOTE, text);
         } else if (event instanceof Event.Done done) {
@@ -151,7 +152,8 @@ final class Recording {
             note(predicted.at(), Caption.Kind.CHECK, Texts.of("Your prediction: {0}", predicted.answer()));
         } else if (event instanceof Event.Reported report) {
             String text = Texts.of("{0} reported {1} {2}", report.worker(), report.what(), report.value());
-            // The reports of a search's case arrive after its clean-up.
+            // Use the state at the report's time, because the reports of a fault search's case arrive only after its
+            // clean-up.
             frames.stateAt(report.at())
                     .ifPresent(then -> frames.add(report.at(), List.of(new Caption(Caption.Kind.DATA, text)), then));
         } else if (event instanceof Event.PartitionSeen seen) {
@@ -239,7 +241,7 @@ final class Recording {
                         .toList());
     }
 
-    /** Those of the partitions that were read last. */
+    /** The topics of the partitions that were read last. */
     synchronized Set<String> topics() {
         return topics.orElse(Set.of());
     }

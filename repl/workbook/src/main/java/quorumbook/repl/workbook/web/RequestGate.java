@@ -3,7 +3,7 @@ package quorumbook.repl.workbook.web;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** Keeps the page's requests away from the servers while a check runs, because checks count connections and measure time. */
+/** Suspends the page's requests to the servers while a check runs, because checks count connections and measure time. */
 final class RequestGate {
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private volatile boolean closed;

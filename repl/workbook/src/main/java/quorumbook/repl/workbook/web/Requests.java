@@ -24,7 +24,8 @@ final class Requests {
     static String text(Context request, String tooLarge) throws IOException, Refusal {
         byte[] bytes = request.bodyInputStream().readNBytes(ProgramFile.MAX_BYTES + 1);
         if (bytes.length > ProgramFile.MAX_BYTES) {
-            // A browser that is still sending would report a broken connection, and not this message.
+            // Drain the body. Otherwise a browser that is still sending would report a broken connection instead of
+            // this message.
             request.bodyInputStream().transferTo(OutputStream.nullOutputStream());
             throw new Refusal(HttpStatus.CONTENT_TOO_LARGE, Texts.of(tooLarge, ProgramFile.MAX_BYTES / 1024));
         }

@@ -15,7 +15,7 @@ public record SearchView(String query, LessonSearch.Results results, LessonLinks
         return new Markdown(links, "").html(entry.text(Translator.current()));
     }
 
-    /** A teacher's course may not have all of them. */
+    /** The entry's lessons, without those that a teacher's course does not have. */
     public List<LessonId> lessons(Glossary.Entry entry) {
         return entry.lessons().stream()
                 .filter(links.book().syllabus().lessons()::contains)

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Remembers what one browser has, so that an update can leave out the parts that have not changed. Not thread-safe. */
+/** Remembers what was sent to one browser, so that an update can leave out the parts that have not changed. Not thread-safe. */
 public final class SentParts {
     private Map<String, Object> previous = Map.of();
     private Map<String, Object> current = new HashMap<>();

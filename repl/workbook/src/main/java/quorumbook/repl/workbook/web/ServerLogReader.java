@@ -64,7 +64,8 @@ final class ServerLogReader {
                 .toList();
         Instant last =
                 known.isEmpty() ? Instant.MIN : known.get(known.size() - 1).at();
-        // When the oldest lines are dropped, a vote that was sent again appears with a later time.
+        // Skip votes that are older than the last known one. When old lines are dropped, a resent vote appears with a
+        // later time.
         return reported.stream()
                 .filter(vote -> !known.contains(vote) && !vote.at().isBefore(last))
                 .toList();

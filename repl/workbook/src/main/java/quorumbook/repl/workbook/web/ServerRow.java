@@ -47,13 +47,13 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
         return rows;
     }
 
-    /** Room for the votes is kept, so that the cards do not move under the pointer when an election begins. */
+    /** Whether the row reserves room for votes, so that the cards do not move under the pointer when an election begins. */
     public boolean canVote() {
         return name.equals("ZooKeeper") && cards.size() > 1;
     }
 
     private static String ensembleSummary(List<ServerState> servers) {
-        // Observers do not vote, so only a server that is left alone is sure to lack a majority.
+        // Observers do not vote, so a majority is certainly missing only if a single server is running.
         String election = countRunning(servers) == 1 ? "No majority, so no leader" : "Election in progress";
         String state = inRole(servers, Role.LEADER)
                 .map(leader -> Texts.of("{0} leads", leader))
@@ -109,7 +109,7 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
         return arcs;
     }
 
-    /** Arrows from further away end further inside, so that those to one server neither cross nor share a head. */
+    /** A longer arrow ends closer to its target's centre, so that arrows to one server neither cross nor share a head. */
     private static Arc voteArc(int from, int to, int count) {
         int base = VOTES_HEIGHT;
         int start = centre(from, count);

@@ -14,7 +14,7 @@ import quorumbook.labs.observe.Zxid;
 /**
  * What is known of one server.
  *
- * @param lastZxid the last that it reported, also if it does not answer now
+ * @param lastZxid the last zxid that it reported, even if it does not answer now
  * @param epoch from its {@code currentEpoch} file
  * @param vote its latest vote in an election that it has not finished
  */
@@ -25,7 +25,7 @@ record ServerState(ServerSight sight, Optional<Zxid> lastZxid, Optional<String> 
 
     ServerState observed(ServerSight now, Instant at) {
         boolean electing = now.role() == Role.LOOKING || now.role() == Role.SILENT;
-        // The log can be ahead of the observation, which then says nothing about the vote.
+        // Keep a vote that is newer than the observation, because the log can be ahead of it.
         return new ServerState(
                 now,
                 now.lastZxid().or(() -> lastZxid),
@@ -34,7 +34,7 @@ record ServerState(ServerSight sight, Optional<Zxid> lastZxid, Optional<String> 
                         now.role() != Role.DOWN && (electing || last.at().isAfter(at))));
     }
 
-    /** A proof shows the new condition before the next observation does. */
+    /** Applies an action's proof, which shows the new condition before the next observation does. */
     ServerState after(Proof proof) {
         NodeId node = sight.node();
         ServerSight now = switch (Verb.of(proof)) {
@@ -54,7 +54,7 @@ record ServerState(ServerSight sight, Optional<Zxid> lastZxid, Optional<String> 
     }
 
     ServerState voted(Event.Voted latest) {
-        // A server without a leader reports no zxid, but its first vote is for itself and has its own.
+        // A server without a leader reports no zxid, but its first vote is for itself and contains its last zxid.
         boolean forItself = latest.leader() == sight.node().number();
         return new ServerState(sight, forItself ? Optional.of(latest.zxid()) : lastZxid, epoch, Optional.of(latest));
     }

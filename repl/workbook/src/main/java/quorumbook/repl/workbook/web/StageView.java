@@ -31,7 +31,7 @@ public record StageView(
         List<EventLine> events) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.S", Locale.ROOT);
     private static final int MAX_EVENTS = 40;
-    /** In the past, the list also has that many later frames. */
+    /** When a past frame is shown, the list of events also includes this many later frames. */
     private static final int LATER_FRAMES = 2;
 
     enum Mode {
@@ -86,7 +86,7 @@ public record StageView(
         captioned
                 .subList(Math.min(captioned.size(), until + LATER_FRAMES), captioned.size())
                 .clear();
-        // Frames are in the order in which their events became known, and a search tells of a case only after it.
+        // Sort by time. Frames are in the order of arrival, and a fault search reports a case only after it has ended.
         captioned.sort(Comparator.comparing(Frame::at));
         List<EventLine> lines = new ArrayList<>();
 

@@ -9,8 +9,8 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.workbook.html.Markdown;
 
 /**
- * Finds the commands that one of our messages suggests. It reads only the literals of our own classes, and spans that are marked as
- * commands. So no text from a server, a program or a teacher becomes a suggestion, even if a message quotes it.
+ * Finds the commands that a message of Quorumbook suggests. It reads only string literals of Quorumbook's classes, and spans that are
+ * marked as commands. So text from a server, a program or a teacher never becomes a suggestion, even if a message quotes it.
  */
 final class SuggestedCommands {
     private static final Pattern IN_TEMPLATE = Pattern.compile(

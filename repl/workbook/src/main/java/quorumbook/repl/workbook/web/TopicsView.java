@@ -10,10 +10,10 @@ import quorumbook.labs.observe.replica.LogGrid;
 import quorumbook.labs.text.Texts;
 
 /**
- * Each partition as a row of the table, and with the records or a bar of each replica, and a bar for each consumer group.
+ * The view of Kafka's topics: a table row for each partition, records or a bar for each replica, and a bar for each consumer group.
  *
- * @param blocks in the order of the table's rows
- * @param note why there are none, or how many are left out; may be empty
+ * @param blocks the details of each partition, in the order of the table's rows
+ * @param note why there are no partitions, or how many are left out; may be empty
  */
 public record TopicsView(
         Age age, Age groupAge, PartitionTable table, List<Block> blocks, String followed, String note) {
@@ -59,7 +59,7 @@ public record TopicsView(
                 note);
     }
 
-    /** Whether it is drawn without a click. A long table needs the room, unless logs differ. */
+    /** Whether the block is expanded without a click. With many partitions it is not, unless the replicas' logs differ. */
     public boolean isFeatured(Block block) {
         boolean deservesRoom = block.grid()
                 .filter(grid -> blocks.size() <= FEW_PARTITIONS || grid.hasDifferences())

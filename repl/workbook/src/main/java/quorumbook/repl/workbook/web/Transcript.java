@@ -10,12 +10,12 @@ import java.util.Optional;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.page.look.Ink;
 
-/** The latest inputs with their output, from the page and the terminal alike. Later output joins the last input. Thread-safe. */
+/** The latest inputs with their output, from both the page and the terminal. Later output is added to the last input. Thread-safe. */
 public final class Transcript {
     static final int MAX_ENTRIES = 200;
     private static final int MAX_LINES = 2000;
     private static final String TRY = "/try";
-    /** A notice that comes so soon after an example, as a watch event does, is taken for its result. */
+    /** A notice that arrives within this time after an example, such as a watch event, is shown as the example's output. */
     private static final Duration AFTER_EXAMPLE = Duration.ofSeconds(3);
 
     private final Deque<Recorded> recorded = new ArrayDeque<>(List.of(new Recorded(0, "", "")));
@@ -33,11 +33,11 @@ public final class Transcript {
 
     /**
      * @param slot the {@linkplain LessonView#slot example or prediction} that it ran, or empty
-     * @param jobLines what jobs have printed since the input began, kept apart so that it cannot displace the answer
+     * @param jobLines what jobs have printed since the input began; separate, so that it cannot displace the input's own output
      */
     public record Entry(
             long id, String input, String slot, State state, List<OutputLine> lines, List<OutputLine> jobLines) {
-        /** Whether it runs all lines to try, and not a single step. */
+        /** Whether it runs all steps of {@code /try}, and not a single step. */
         public boolean isRun() {
             return input.equals(TRY);
         }
@@ -46,7 +46,7 @@ public final class Transcript {
             return Command.in(input).equals(Optional.of(Command.CHECK));
         }
 
-        /** Whether it may have changed what a check judges. A hint or a time line has not. */
+        /** Whether it may have changed what a check judges, unlike {@code /hint} or {@code /timeline}. */
         boolean isAction() {
             return !input.isEmpty() && Command.in(input).map(Command::isSaved).orElse(true);
         }
@@ -102,7 +102,7 @@ public final class Transcript {
         activity = Activity.NONE;
     }
 
-    /** The page folds the output of a failed check, which must not hide what comes later, such as a teacher's message. */
+    /** Makes later output, such as a teacher's message, start a new entry. The page collapses the output of a failed check. */
     synchronized void closeLastEntry() {
         isLastClosed = true;
     }
@@ -114,24 +114,24 @@ public final class Transcript {
         }
         Recorded last = recorded.getLast();
         if (last.state == State.RUNNING) {
-            // The reports of its jobs belong to the steps of a run.
+            // During /try, the output of jobs is part of the steps' output.
             return isOfJob && !last.input.startsWith(TRY) ? last.jobOutput : last.output;
         }
         // A notice such as the end of a job must stay below that job's lines.
         return isOfJob || !last.jobOutput.isEmpty() ? last.jobOutput : last.output;
     }
 
-    /** The page folds the entries before the last one. */
+    /** Makes the page collapse all entries before the last one. */
     synchronized void beginSection() {
         sectionStart = recorded.getLast().id;
     }
 
-    /** The id of the first entry that is not folded. */
+    /** The id of the first entry that is not collapsed. */
     synchronized long sectionStart() {
         return sectionStart;
     }
 
-    /** After a reset, the lesson's examples are without output again. */
+    /** Detaches all entries from the lesson's examples, which have no output after a reset. */
     synchronized void clearSlots() {
         recorded.forEach(entry -> entry.slot = "");
     }
@@ -155,7 +155,7 @@ public final class Transcript {
                 && last.state != State.RUNNING
                 && Instant.now().isAfter(lastEnd.plus(AFTER_EXAMPLE));
         if (isExampleOver) {
-            // The example may be out of sight by now.
+            // Start a new entry, because the learner may have scrolled away from the example.
             closeLastEntry();
         }
         lines.forEach(line -> output(isOfJob).add(line));

@@ -18,7 +18,7 @@ import quorumbook.labs.observe.Watches;
  * The watches on the servers that answered.
  *
  * @param sessions for each path, how many sessions watch its data, and the first few of them
- * @param onChildren ZooKeeper only counts child watches, and does not tell their paths
+ * @param onChildren the number of child watches; ZooKeeper does not report their paths
  */
 record WatchList(Map<String, Watchers> sessions, long onChildren) {
     private static final int MAX_PATHS = 120;

@@ -9,7 +9,7 @@ import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.Translator;
 
-/** The first lesson explains how to use the terminal. A reader of the page gets other paragraphs in those places. */
+/** Replaces the paragraphs of the first lesson that explain the terminal by paragraphs that explain the live page. */
 final class WelcomeInPage {
     /** Each key finds the English paragraph to replace. */
     private static final Map<Pattern, String> PARAGRAPHS = Map.of(
@@ -24,7 +24,7 @@ final class WelcomeInPage {
 
     private WelcomeInPage() {}
 
-    /** Returns what adapts that lesson's Markdown, which is in the current language. */
+    /** Returns a function that adapts the lesson's Markdown in the current language. */
     static UnaryOperator<String> adapter(Lesson english) {
         if (!english.id().toString().equals(PracticeCluster.WELCOME.toString())) {
             return UnaryOperator.identity();

@@ -23,9 +23,9 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private static final Duration FILES_GAP = Duration.ofMillis(80);
     private static final Duration REQUESTS_GAP = Duration.ofMillis(150);
     private static final Duration MAX_GAP = Duration.ofSeconds(1);
-    /** A replica truncates its log just after a change that has made a poll slow, such as its broker's start. */
+    /** Shorter than {@link #MAX_GAP}: a replica truncates its log just after an event that slows a poll, such as its broker's start. */
     private static final Duration MAX_PARTITIONS_GAP = Duration.ofMillis(300);
-    /** A poll that took long waits this many times as long, which bounds its share of a processor. */
+    /** After a slow poll, the pause is this many times the poll's duration, which limits its use of the CPU. */
     private static final int BACKOFF = 3;
 
     private final Workbook workbook;
@@ -37,7 +37,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private final List<String> passedClaims = new CopyOnWriteArrayList<>();
     private volatile Optional<AttemptMonitor> current = Optional.empty();
     private volatile Optional<Instant> lastCheckEnd = Optional.empty();
-    /** Kept during a visit to the playground or another lesson. */
+    /** The monitor of the lesson's attempt, retained during a visit to the playground or another lesson. */
     private Optional<AttemptMonitor> ofLesson = Optional.empty();
 
     private long nextId = 1;
@@ -83,7 +83,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         return gate.isClosed();
     }
 
-    /** Those of the check that is running. */
+    /** The claims that the running check has passed so far. */
     List<String> passedClaims() {
         return passedClaims.stream().distinct().toList();
     }
@@ -114,7 +114,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         return monitor;
     }
 
-    /** Files of containers are read through the container engine, which a check needs for its faults. */
+    /** With containers, this pauses during a check, because files are read through the container engine, which the check needs. */
     private void pollFiles() throws Exception {
         Optional<AttemptMonitor> monitor = attempt();
         if (monitor.isPresent() && monitor.get().cluster().runtime().equals(RuntimeChoice.PROCESSES.word())) {

@@ -21,7 +21,7 @@ record ZnodeTree(String source, List<Row> rows) {
     static final int MAX_ROWS = 120;
     static final int MAX_CHILDREN = 25;
     private static final int MAX_PATH = 300;
-    /** ZooKeeper's own znodes would take room from the learner's. */
+    /** The children of this znode are not drawn, because ZooKeeper's own znodes would take rows from the learner's. */
     static final String SYSTEM = "/zookeeper";
 
     /** @param hiddenChildren how many of its children have no row */
@@ -65,7 +65,7 @@ record ZnodeTree(String source, List<Row> rows) {
         List<String> changed = after.keySet().stream()
                 .filter(path -> before.containsKey(path) && !Objects.equals(before.get(path), after.get(path)))
                 .toList();
-        // Several writes can fall between two readings.
+        // Count the writes by the versions, because several can happen between two reads.
         int writes = changed.stream()
                 .mapToInt(path -> Objects.requireNonNull(after.get(path)).version()
                         - Objects.requireNonNull(before.get(path)).version())

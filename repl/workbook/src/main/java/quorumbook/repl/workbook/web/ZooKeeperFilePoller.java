@@ -20,10 +20,10 @@ import quorumbook.labs.observe.StoredTree;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.text.Texts;
 
-/** Reads votes, epochs and the znode tree from the servers' files, so no server notices it. Not thread-safe. */
+/** Reads votes, epochs and the znode tree from the servers' files, so it sends no request to a server. Not thread-safe. */
 final class ZooKeeperFilePoller {
     private static final String FOLDER = "version-2/";
-    /** The files are read into the workbook's small heap. */
+    /** A limit is needed, because the files are read into the workbook's small heap. */
     private static final long MAX_BYTES = 24L << 20;
 
     private final Cluster cluster;
@@ -38,7 +38,7 @@ final class ZooKeeperFilePoller {
     private long bytesRead;
     private boolean tooLarge;
 
-    /** @param since earlier votes are in the recording already, or belong to another attempt */
+    /** @param since the time from which votes are read; earlier ones are in the recording already, or belong to another attempt */
     ZooKeeperFilePoller(Cluster cluster, Recording recording, Instant since) {
         this.cluster = cluster;
         this.recording = recording;
@@ -75,7 +75,8 @@ final class ZooKeeperFilePoller {
         observation.servers().stream()
                 .filter(sight -> sight.role() == Role.LEADER || sight.role() == Role.STANDALONE)
                 .filter(sight -> sight.lastZxid().isPresent())
-                // An isolated leader may not know yet that it has a successor.
+                // Take the leader with the highest zxid, because an isolated leader may not know yet that it has a
+                // successor.
                 .max(Comparator.comparing(sight -> sight.lastZxid().orElseThrow()))
                 .ifPresent(leader -> updateTree(leader, observation.at()));
     }
@@ -111,7 +112,8 @@ final class ZooKeeperFilePoller {
                     Texts.of("The tree is not drawn: no snapshot of {0} was found. Use zk ls.", node));
             return;
         }
-        // The first zxid of an epoch is no transaction. Any other may be committed before the leader has written it.
+        // The first zxid of an epoch is not a transaction. Any other zxid may be committed before the leader has
+        // written it.
         boolean complete = committed.counter() == 0 || tree.get().zxid().equals(committed);
         upToDateWith = complete ? Optional.of(leader) : Optional.empty();
         lastRead = tree;
