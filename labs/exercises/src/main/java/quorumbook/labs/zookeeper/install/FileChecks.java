@@ -27,8 +27,8 @@ import quorumbook.labs.kit.Typos;
 record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, String text) {
 
     /**
-     * Servers are started only with the folders and ports of the lesson's table, and only if the run can finish. Without server lines each
-     * is a standalone server, which the learner should see. With server lines, other limits could make them wait for hours.
+     * Servers are started only with the folders and ports of the lesson's table. Without server lines each is a standalone server, which
+     * the learner should see. With server lines, the limits must match the table too, or the servers could wait for each other for hours.
      */
     static boolean mayBeStarted(History history) {
         Evidence evidence = Evidence.of(history);

@@ -33,7 +33,7 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
             "electionAlg",
             "peerType",
             "standaloneEnabled",
-            // Harmless, because only a super user may then change the list of servers, and there is no super user.
+            // Harmless, because only a super user may change the list of servers, and there is no super user.
             "reconfigEnabled",
             "syncEnabled",
             "leaderServes",
