@@ -44,7 +44,8 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
             "maxSessionTimeout",
             "autopurge.snapRetainCount",
             "4lw.commands.whitelist",
-            // Harmless, because nothing listens on this port as long as the settings in the next set are off.
+            // Harmless, because nothing listens on this port while the admin server is off, and the file may not turn
+            // it on.
             "admin.serverPort");
 
     private static final int SHORTEST_TICK = 100;
