@@ -233,10 +233,7 @@ public final class SubmissionRunner implements Runner {
                 doubt);
     }
 
-    /**
-     * Runs the inputs, and adds the program's trial lines to {@code trialLines}. Returns false if an input did not stop, and its thread was
-     * abandoned.
-     */
+    /** Runs the inputs, and fills {@code trialLines}. Returns false if an input did not stop, and its thread was abandoned. */
     private boolean runInputs(AttemptSession session, TimedInputs inputs, String submission, List<TrialLine> trialLines)
             throws InterruptedException {
         BackgroundTask<Object> task = BackgroundTask.run("quorumbook-submission", () -> {
@@ -291,10 +288,7 @@ public final class SubmissionRunner implements Runner {
         }
     }
 
-    /**
-     * Closes the session. Also stops the servers if this submission could affect the next, because it may still be running or has filled
-     * their memory.
-     */
+    /** Closes the session. Also stops the servers if the submission may still be running or has filled their memory. */
     private void cleanUp(SessionHost host, Optional<Attempt> attempt) throws InterruptedException {
         BackgroundTask<Object> closing = BackgroundTask.run("quorumbook-leaving", () -> {
             try (host) {
