@@ -22,10 +22,7 @@ record DueTime(Place place) {
     private static final DateTimeFormatter DATE = strict("uuuu-M-d");
     private static final DateTimeFormatter TIME = strict("H:mm[:ss]");
 
-    /**
-     * The zones that abbreviations probably mean. They are only suggested, because an abbreviation can be ambiguous and ignores summer
-     * time.
-     */
+    /** Likely zones for abbreviations. They are only suggested, because an abbreviation can be ambiguous and ignores summer time. */
     private static final Map<String, String> SUGGESTIONS = Map.of(
             "e[sd]?t|eastern.*", "America/New_York",
             "c[sd]?t", "America/Chicago, or for China Asia/Shanghai",

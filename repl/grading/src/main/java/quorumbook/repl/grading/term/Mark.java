@@ -10,10 +10,7 @@ import quorumbook.repl.grading.rubric.Score;
  * @param points empty if the grader's points apply
  */
 public record Mark(Optional<BigDecimal> points, String comment, Basis basis) {
-    /**
-     * The mark as text, such as {@code 7.5 “Close”}; empty if it only confirms the points. Saving the line in a spreadsheet does not change
-     * it.
-     */
+    /** Such as {@code 7.5 “Close”}; empty if the mark only confirms the points. Saving the line in a spreadsheet does not change it. */
     public String quoted() {
         String words = comment.isEmpty() ? "" : " “" + comment.replaceAll("\\s+", " ") + "”";
         return (points.map(Score::plain).orElse("") + words).strip();
