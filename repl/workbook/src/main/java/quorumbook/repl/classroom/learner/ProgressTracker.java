@@ -176,8 +176,8 @@ public final class ProgressTracker {
                     .filter(each -> each.verdict() instanceof Verdict.Fail)
                     .map(each -> each.check().id())
                     .toList();
-            // Send only the digests of known mistakes. Any other would let the teacher confirm a guess at the learner's
-            // text in the messages.
+            // Send only digests of known mistakes. Others would let the teacher confirm a guess at the learner's quoted
+            // text.
             Optional<String> mistake = Optional.of(MistakeDigest.of(judged)).filter(welcome.knownMistakes()::contains);
             return new CheckSummary(result, (int) achieved, failed, mistake);
         }
