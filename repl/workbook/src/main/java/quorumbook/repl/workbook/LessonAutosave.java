@@ -56,10 +56,7 @@ final class LessonAutosave {
         }
     }
 
-    /**
-     * {@code /restore} uses the journal's last seed. So this records the seed again if another workbook has opened the lesson with a
-     * different one.
-     */
+    /** Also records the seed again if another workbook has changed it, because {@code /restore} uses the journal's last seed. */
     private void saveUnfinished(String inputs) {
         if (data.progress()
                 .standing()
