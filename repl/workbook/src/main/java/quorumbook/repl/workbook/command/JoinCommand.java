@@ -18,8 +18,8 @@ final class JoinCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, Words typed) throws InterruptedException {
-        // Learners may paste the whole line that the teacher projects. So remove a repeated "/join", and the
-        // placeholder before the name.
+        // Learners may paste the teacher's whole projected line, so remove a repeated "/join" and the placeholder for
+        // the name.
         Words words = new Words(
                 typed.text().replaceFirst("^\\s*/join\\s+", "").replaceFirst("\\s(?:YOUR )?NAME(?=\\s+\\S)", ""));
         if (words.isEmpty()) {

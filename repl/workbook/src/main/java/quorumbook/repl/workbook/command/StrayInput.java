@@ -15,10 +15,7 @@ import quorumbook.repl.input.ShellLines;
 
 /** Recognises typed input that is neither Java nor a command, such as {@code exit?}, {@code check} or {@code what now}. */
 final class StrayInput {
-    /**
-     * Words with the punctuation of a sentence. A question mark after a space does not match, because it may be Java's conditional
-     * operator.
-     */
+    /** Words with the punctuation of a sentence. A "?" after a space does not match, because it may be Java's conditional operator. */
     private static final Pattern WORDS = Pattern.compile(
             "[:\\\\]?(?<first>\\p{L}[\\p{L}\\d]*+)(?:['’]\\p{L}++)?(?<more>(?:[,，]?\\h++[\\p{L}\\d][\\p{L}\\d'’-]*+){0,30}+)(?<end>[?!？！。]*+|\\.++)");
 

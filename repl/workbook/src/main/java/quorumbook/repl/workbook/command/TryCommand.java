@@ -45,8 +45,8 @@ final class TryCommand implements CommandHandler<Workbook> {
         }
         Start start = new Start(session.attempt(), session.typed().all().size());
         List<NodeId> faulty = TryRun.serversNotRunning(start.attempt());
-        // If the learner has typed nothing since the last run, that run was interrupted while it restarted the servers.
-        // Do not refuse then.
+        // If nothing was typed since the last run, that run was interrupted while restarting the servers, so do not
+        // refuse.
         if (!faulty.isEmpty() && !lastStart.equals(Optional.of(start))) {
             return Reply.refused(Message.of(
                     "The lines to try need all servers, so bring back {0} first. /cluster shows their state.", faulty));
