@@ -162,10 +162,7 @@ public final class Markdown {
         return "ink-" + ink.name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Whether the text is a single command line for the prompt. Abbreviated commands do not count, because they look like paths such as
-     * {@code /app}.
-     */
+    /** Whether the text is one non-Java line for the prompt. Abbreviated commands are excluded: they look like paths ({@code /app}). */
     public static boolean isCommand(String text) {
         boolean isKnown = switch (Language.of(text)) {
             case COMMAND ->
