@@ -34,8 +34,8 @@ public final class JobVariables {
         List<ParsedInput> users = new ArrayList<>(source.inputs());
         users.add(call);
         copyVariables(program.helpersOf(users));
-        // Compute the helpers again: a copy may need other imports than the original declaration, and none of the
-        // variables that it used.
+        // Compute the helpers again: a copy may need other imports than its declaration, and none of the variables that
+        // it used.
         List<ParsedInput> declared =
                 program.helpersOf(Stream.concat(users.stream(), copies.stream()).toList());
         this.helpers = ParsedInput.neededBy(users, withCopies(declared));
