@@ -106,7 +106,7 @@ public final class Standing {
         return followsCorePath;
     }
 
-    /** Creates a journal entry with the current time. */
+    /** Creates a journal entry with the current time and these details. */
     static Journal.Entry entry(String kind, String lesson, String words) {
         return new Journal.Entry(Instant.now(), kind, lesson, words);
     }
