@@ -8,15 +8,15 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.MarkedWork;
 
 /**
- * The present state of a class that is marked in the browser.
+ * The current state of a class that the teacher marks in the browser.
  *
  * @param uncounted gives a draft, or work from an import for other exercises, where a result has no work that counts
- * @param problem why the files in the grades folder lack the present marks
+ * @param problem why the files in the grades folder lack the current marks
  * @param hasLostMarks whether another program has reverted marks that were saved in the page
- * @param toAccept identifies what has gone since the last run, if anything has
- * @param toRescale the exercises that have marks for another maximum
- * @param downloads the names of formats
- * @param notes what to know before a gradebook is imported
+ * @param toAccept identifies what has disappeared since the last run, if anything, so that the teacher can accept that
+ * @param toRescale the exercises whose marks were given for a different maximum
+ * @param downloads the names of the formats that can be downloaded
+ * @param notes advice to read before a gradebook is imported
  */
 public record ServedReport(
         List<Scored> results,
@@ -30,17 +30,14 @@ public record ServedReport(
         List<String> toRescale,
         List<String> downloads,
         List<String> notes) {
-    /**
-     * @param scored without the late rule
-     * @param source the name of its import
-     */
+    /** Work that does not count, with its points before the late rule and the name of its import. */
     public record Uncounted(Scored scored, String source) {}
 
     /**
-     * The last change, which may be that of another tab.
+     * The last change of marks, which can be undone. It may have been made in another browser tab.
      *
-     * @param number is never used for another change
-     * @param marks the learner and exercise of each
+     * @param number identifies the change, and is never reused
+     * @param marks the learner and exercise of each changed mark
      */
     public record Undo(int number, List<String> marks) {}
 }

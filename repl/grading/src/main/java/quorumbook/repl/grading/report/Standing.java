@@ -5,7 +5,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/** How an exercise stands with a learner, by sign, word and colour: nobody needs to tell the colours apart. */
+/** A learner's status in one exercise. Each has a symbol and a word besides its colour, so that colour is never the only indication. */
 public enum Standing {
     PASS("✓", Texts.of("pass"), "all claims hold"),
     FAIL("✗", Texts.of("fail"), "a claim does not hold"),
@@ -45,7 +45,7 @@ public enum Standing {
         return meaning;
     }
 
-    /** Its class in the style sheet. */
+    /** The CSS class of this status. */
     public String look() {
         return (this == MISSING ? SKIPPED : this).name().toLowerCase(Locale.ROOT);
     }

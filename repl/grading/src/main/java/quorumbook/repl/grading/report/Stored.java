@@ -17,11 +17,11 @@ import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.SourceFile;
 
 /**
- * What a learner's page shows from the receipt of a result.
+ * The parts of a result's receipt that a learner's page shows. Stored texts have lost their translation templates, which this restores.
  *
- * @param translatable for a stored check, the same one with texts that have their templates
+ * @param translatable maps a stored check to the same check with texts that have their templates
  * @param translatableNote does the same for the note of a limit, or the reason for refusing a file
- * @param today the history as this version judges it, if a check has failed
+ * @param today the report from judging the history again with the current version, if a check has failed
  */
 public record Stored(
         Optional<History> history,
@@ -53,7 +53,7 @@ public record Stored(
                 .toList();
     }
 
-    /** Those that the page of the class may repeat. */
+    /** The translatable texts that the class's page may quote. */
     Stream<String> translatableTexts(AttemptResult result) {
         return Stream.concat(
                 result.trouble().map(translatableNote).stream(),
@@ -61,7 +61,7 @@ public record Stored(
                         .flatMap(check -> Stream.of(check.claim(), check.expected(), check.actual(), check.why())));
     }
 
-    /** Of a failed check. It is neutral unless the history still shows that failure. */
+    /** The headline of a failed check. It is the neutral one unless the current version finds the same failure in the history. */
     public Headline headline(CheckResult check) {
         return today.flatMap(report -> report.judged().stream()
                         .filter(each -> each.check().id().equals(check.id())

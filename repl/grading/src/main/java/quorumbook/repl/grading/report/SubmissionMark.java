@@ -2,7 +2,7 @@ package quorumbook.repl.grading.report;
 
 import quorumbook.labs.text.Texts;
 
-/** What the class's table says about a submitted text. It never changes points, and is on no learner's page. */
+/** A label that the class's table shows for a submitted text. It never changes points, and does not appear on a learner's page. */
 public enum SubmissionMark {
     SAME_AS_ANOTHER("same code", "another learner has the same program"),
     PUBLISHED(Texts.of("published"), "it has the code or a comment of a published answer"),
@@ -38,7 +38,7 @@ public enum SubmissionMark {
         return meaning;
     }
 
-    /** Whether a person who reads the submission may well give it other points. */
+    /** Whether a teacher who reads the submission is likely to change its points. */
     public boolean questionsThePoints() {
         return switch (this) {
             case LOST_PASS,

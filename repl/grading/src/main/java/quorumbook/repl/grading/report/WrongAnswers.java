@@ -14,17 +14,14 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/**
- * The failed results of one exercise, those together that are the same mistake: a known one by its checks and their
- * evidence, any other by the claims that failed.
- */
+/** Groups the failed results of one exercise by mistake: by the failed checks, and by the known wrong answers with the same evidence. */
 public final class WrongAnswers {
     private WrongAnswers() {}
 
     /**
-     * One mistake and who made it.
+     * One mistake, and the results that show it.
      *
-     * @param names the known wrong answers with the same evidence. The learners' code may have another mistake, so these must not name the group.
+     * @param names the known wrong answers with the same evidence. The learners' code may have another mistake, so these are not the title.
      */
     public record Group(List<Mistake> names, List<AttemptResult> results) {
         public Group {
@@ -32,7 +29,7 @@ public final class WrongAnswers {
             results = List.copyOf(results);
         }
 
-        /** The failed checks with what they said, each kind of evidence once, in the order of the exercise. */
+        /** The failed checks by id, in the exercise's order. Each distinct pair of expected and actual text occurs once. */
         public Map<String, List<CheckResult>> evidence() {
             Map<String, List<CheckResult>> evidence = new LinkedHashMap<>();
             Set<String> seen = new LinkedHashSet<>();
@@ -50,10 +47,10 @@ public final class WrongAnswers {
         }
     }
 
-    /** What two wrong answers have in common that are shown as one. */
+    /** Results with the same key are shown as one group. */
     private record Key(List<Mistake> names, List<String> failed) {}
 
-    /** The most frequent first. */
+    /** The groups, with the most frequent mistake first. */
     static List<Group> in(Stream<AttemptResult> results, Function<AttemptResult, List<Mistake>> known) {
         Map<Key, List<AttemptResult>> groups = new LinkedHashMap<>();
         results.filter(result -> result.verdict() == Outcome.FAIL).forEach(result -> {

@@ -1,7 +1,6 @@
 /**
- * Results as pages for a browser: one for the class, one for each learner, each a file that fetches nothing and runs no
- * script. Every text in them may come from a learner and is shown, never obeyed. Knows nothing of grading, of clusters, nor of
- * where results are kept.
+ * Renders results as HTML: one page for the class and one for each learner. Each file loads no other resources. Any text may come from a
+ * learner, and is therefore escaped. This package does not depend on grading, clusters, or the place where results are stored.
  */
 @NullMarked
 package quorumbook.repl.grading.report;
