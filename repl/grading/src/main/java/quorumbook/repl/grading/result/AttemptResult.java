@@ -7,23 +7,23 @@ import java.util.Optional;
 import quorumbook.labs.ExtendedCheck;
 
 /**
- * One learner's submission to one exercise, judged: the one result that all formats are written from.
+ * The result of judging one learner's submission to one exercise. All formats are written from it.
  *
- * @param learner the name of the submission's folder or archive, made harmless: the key of the learner in all files
+ * @param learner the learner's key in all files: the sanitised name of the submission's folder or archive
  * @param exercise such as {@code zookeeper/tree}
- * @param title the lesson's
+ * @param title the title of the exercise's lesson
  * @param attempt a UUID
- * @param seed what the names and values of the attempt were drawn from
+ * @param seed the seed from which the attempt's given values were drawn
  * @param submitted SHA-256 of the judged text, in hexadecimal digits; empty if none was judged
- * @param gradedAt when the verdict was there
- * @param took from a ready cluster to the verdict
- * @param trouble why nothing or not all could be judged, a sentence: no file, an unreadable file, a fault of ours
- * @param blame whose the trouble is
- * @param limits what was ended since it was too long, too large, or not allowed, such as {@code limit: processes}
- * @param declared how many checks the exercise has: fewer results than that is never a pass
+ * @param gradedAt when the verdict was reached
+ * @param took the time from a ready cluster to the verdict
+ * @param trouble a sentence on why some or all checks could not be judged: no file, an unreadable file, or an infrastructure failure
+ * @param blame who is responsible for the trouble
+ * @param limits notes on what was stopped because it was too long, too large, or not allowed, such as {@code limit: processes}
+ * @param declared how many checks the exercise has; a result with fewer checks never passes
  * @param checks in the exercise's order
- * @param output what the learner would have seen, bounded
- * @param again whether a first run came to unknown and this is the second, on a fresh cluster
+ * @param output the output that the learner would have seen, limited in length
+ * @param again whether this is a second run on a new cluster, because the first one's verdict was unknown
  */
 public record AttemptResult(
         String learner,
@@ -42,7 +42,7 @@ public record AttemptResult(
         List<CheckResult> checks,
         String output,
         boolean again) {
-    /** The trouble of a missing submission. Stored results have no other mark for it, so it never changes. */
+    /** The {@link #trouble} of a missing submission. Stored results are recognised by this exact text, so it must never change. */
     public static final String NOTHING_HANDED_IN = "nothing was handed in";
 
     public static final String NOT_GRADED_YET = "this was handed in, but the exercise has not been graded since";
@@ -52,7 +52,7 @@ public record AttemptResult(
         checks = List.copyOf(checks);
     }
 
-    /** The same without a verdict, for trouble of ours. */
+    /** A copy that reports an infrastructure failure, so that it cannot pass. */
     public AttemptResult troubled(String why) {
         return new AttemptResult(
                 learner,
@@ -94,21 +94,21 @@ public record AttemptResult(
                 false);
     }
 
-    /** The same under another learner's key. */
+    /** A copy under another learner's key. */
     public AttemptResult of(String key) {
         return new AttemptResult(
                 key, exercise, title, attempt, seed, submitted, gradedAt, took, engine, trouble, blame, limits,
                 declared, checks, output, again);
     }
 
-    /** The same with another {@code gradedAt}. */
+    /** A copy with another {@code gradedAt}. */
     public AttemptResult at(Instant time) {
         return new AttemptResult(
                 learner, exercise, title, attempt, seed, submitted, time, took, engine, trouble, blame, limits,
                 declared, checks, output, again);
     }
 
-    /** The same with checks added or taken out, which changes {@code declared} by as many. */
+    /** A copy with other checks. {@code declared} changes by the number of checks that were added or removed. */
     public AttemptResult withChecks(List<CheckResult> others) {
         int count = declared + others.size() - checks.size();
         return new AttemptResult(
@@ -120,7 +120,7 @@ public record AttemptResult(
         return checks.stream().filter(check -> check.id().equals(id)).findFirst();
     }
 
-    /** Whose fault it is that an exercise was not passed. */
+    /** Who is responsible when an exercise was not passed. */
     public enum Blame {
         NOBODY,
         LEARNER,
@@ -128,8 +128,8 @@ public record AttemptResult(
     }
 
     /**
-     * A failed check fails the exercise; else trouble of ours, an unknown, or a check that is missing makes it unknown;
-     * else trouble of the learner's skips it; a pass is what is left, if anything was judged at all.
+     * FAIL if any check failed. Otherwise SKIPPED if the trouble is the learner's fault, PASS if there is no trouble and all declared
+     * checks (at least one) passed, and UNKNOWN in every other case.
      */
     public Outcome verdict() {
         if (has(Outcome.FAIL)) {
@@ -157,7 +157,7 @@ public record AttemptResult(
         return checks.stream().anyMatch(check -> check.shares().isPresent());
     }
 
-    /** Whether an ordinary check has failed, so that those rules decide its points. */
+    /** Whether a check other than the extended one has failed, so that the rules for partial credit decide the points. */
     public boolean failsOrdinaryCheck() {
         return checks.stream()
                 .anyMatch(
@@ -168,7 +168,6 @@ public record AttemptResult(
         return checks.stream().anyMatch(CheckResult::needsAnotherRun);
     }
 
-    /** Whether any check has that verdict. */
     public boolean has(Outcome outcome) {
         return checks.stream().anyMatch(check -> check.verdict() == outcome);
     }

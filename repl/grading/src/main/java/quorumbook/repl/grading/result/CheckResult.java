@@ -6,19 +6,19 @@ import java.util.Optional;
 import quorumbook.labs.PartialShare;
 
 /**
- * What one declared check said. Every text may hold what a learner wrote: each renderer makes it harmless in its own way.
+ * The result of one check. Any text may contain what a learner wrote, so each renderer must sanitise it for its own format.
  *
  * @param id kebab-case, unique in its exercise
  * @param claim the sentence that was judged
- * @param why the evidence of a pass, the reason of an unknown or a skip; empty for a fail
+ * @param why the evidence for a pass, or the reason for an unknown or skipped check; empty for a fail
  * @param expected what would have been right; empty unless it failed
  * @param actual what was observed instead; empty unless it failed
- * @param see the command that shows it, of a fail, or what to do next, of an unknown; else empty
- * @param hint the first rung of the lesson's ladder of hints, if it has one
- * @param needs the check that must pass before this one says anything
- * @param events indices into the events of the kept history that show where it broke
+ * @param see for a fail, a command that shows the problem; for an unknown verdict, what to do next; otherwise empty
+ * @param hint the first of the lesson's hints, if it has any
+ * @param needs the id of the check that must pass before this one is judged
+ * @param events the indices of the stored history's events at which the check failed
  * @param shares its weight when it was judged; empty if the exercise declared none then, so that all checks weigh the same
- * @param partial what it earns although it has not passed
+ * @param partial the partial credit that it earns although it has not passed
  */
 public record CheckResult(
         String id,
@@ -59,7 +59,7 @@ public record CheckResult(
         return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, shares, share);
     }
 
-    /** The checks before this one that have failed with the same words, as each does after one compile error. */
+    /** The earlier checks that have failed with the same texts, as all checks do after a compile error. */
     public List<CheckResult> sameFailuresBefore(List<CheckResult> checks) {
         return checks.stream()
                 .takeWhile(earlier -> !earlier.id.equals(id))
@@ -72,7 +72,7 @@ public record CheckResult(
         return bothFailed && expected.equals(other.expected) && actual.equals(other.actual);
     }
 
-    /** Whether trouble has kept the grader from deciding its verdict or its partial share. */
+    /** Whether the grader could not decide its verdict or its partial credit. */
     public boolean needsAnotherRun() {
         return verdict == Outcome.UNKNOWN || partial.filter(PartialShare::open).isPresent();
     }

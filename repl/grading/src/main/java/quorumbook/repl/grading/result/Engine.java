@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
 
 /**
- * What judged.
+ * The versions and the environment with which a result was judged.
  *
  * @param version of Quorumbook
  * @param zookeeper version of the ZooKeeper servers
  * @param kafka version of the brokers with KRaft
  * @param kafkaOnZooKeeper version of the brokers in ZooKeeper mode
- * @param runtime what the servers ran as: {@code processes} or {@code containers}
- * @param sandbox what the learner's code was locked in: {@code container}, or {@code none}
+ * @param runtime how the servers ran: {@code processes} or {@code containers}
+ * @param sandbox what confined the learner's code: {@code container}, or {@code none}
  * @param java the version of the JVM that judged
  * @param course the digest of the course that {@code --course} named
  */

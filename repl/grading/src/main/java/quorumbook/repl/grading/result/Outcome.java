@@ -1,6 +1,6 @@
 package quorumbook.repl.grading.result;
 
-/** The four words; in the files they are written in lower case. */
+/** The verdict of a check or of a whole exercise. Result files have these names in lower case. */
 public enum Outcome {
     PASS,
     FAIL,

@@ -10,7 +10,9 @@ import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Our own format: {@code quorumbook-result/1}. Later versions may add fields; they never change what a field means. */
+/**
+ * Reads and writes a result in the format {@code quorumbook-result/1}. Later versions may add fields, but never change a field's meaning.
+ */
 public final class ResultJson {
     public static final String FORMAT = "quorumbook-result/1";
 
@@ -24,7 +26,7 @@ public final class ResultJson {
 
     private ResultJson() {}
 
-    /** As text, with a line end. */
+    /** The result as JSON, with a final line break. */
     public static String write(AttemptResult result) {
         ObjectNode tree = MAPPER.createObjectNode();
         tree.put("format", FORMAT);
@@ -33,9 +35,7 @@ public final class ResultJson {
         return MAPPER.writeValueAsString(tree) + "\n";
     }
 
-    /**
-     * @throws IllegalArgumentException if the text is no result, or one of a format that this version does not know
-     */
+    /** @throws IllegalArgumentException if the text is not a result, or has a format that this version does not know */
     public static AttemptResult read(String text) {
         try {
             JsonNode tree = MAPPER.readTree(text);

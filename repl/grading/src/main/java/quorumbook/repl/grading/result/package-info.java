@@ -1,6 +1,6 @@
 /**
- * What was found of one learner's exercise, as data: kept in receipts and read by every renderer. Knows nothing of how it
- * was found, nor of how it is shown.
+ * The result of grading one learner's exercise, as plain data that is stored in receipts and read by every renderer. This package does not
+ * depend on how a result is computed or shown.
  */
 @NullMarked
 package quorumbook.repl.grading.result;
