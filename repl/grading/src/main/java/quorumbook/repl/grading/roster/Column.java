@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The columns of a roster that are understood, each with the headings that sites and people give it. */
+/** The recognised columns of a roster, each with the headings that course sites and teachers use for it. */
 public enum Column {
     NAME("name", "names", "fullname", "student", "studentname", "learner", "vollstandigername", "姓名", "学生姓名", "名字"),
     FIRST_NAME("firstname", "givenname", "vorname"),
     LAST_NAME("lastname", "surname", "familyname", "nachname"),
-    /** Canvas's user id, Moodle's participant, or a student number: the other columns tell which. */
+    /** Canvas's user id, Moodle's participant number, or a student number. The other columns determine which one it is. */
     ID("id", "identifier"),
     NUMBER(
             "sisuserid",
@@ -29,7 +29,7 @@ public enum Column {
     EMAIL("email", "emailaddress", "emailadresse", "邮箱", "电子邮箱", "电子邮件"),
     SECTION("section"),
     ROLE("role"),
-    /** Added by a teacher, to say whose a submission is. */
+    /** A column that the teacher adds, to assign submissions to a student by their keys. */
     KEYS("quorumbook"),
     GRADE("grade", "bewertung"),
     MAXIMUM_GRADE("maximumgrade", "bestwertung"),
@@ -42,7 +42,7 @@ public enum Column {
 
     private static final Pattern PARTS = Pattern.compile("[/／]");
 
-    @SuppressWarnings("ImmutableEnumChecker") // made with Set.of
+    @SuppressWarnings("ImmutableEnumChecker") // the set comes from Set.of, so it is immutable
     private final Set<String> headings;
 
     Column(String... headings) {

@@ -18,7 +18,7 @@ public final class LastingIds {
                                 .add(person)));
     }
 
-    /** What to store: the keys of their submissions, and digests of their name and ids, as far as nobody else has the same. */
+    /** The ids to store for a person: their submissions' keys and the digests of their name and ids, except those that others share. */
     public List<String> of(Person person) {
         return all(person).filter(this::isUnique).toList();
     }

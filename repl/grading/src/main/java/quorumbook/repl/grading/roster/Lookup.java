@@ -40,7 +40,7 @@ final class Lookup {
         }
     }
 
-    /** What a match rests on. */
+    /** Whether a match is based on an id, or only on a name. */
     enum Basis {
         ID,
         NAME
@@ -61,13 +61,13 @@ final class Lookup {
         }
     }
 
-    /** The teacher's word comes first, then ids, then the name. */
+    /** Tries the teacher's assignment in the roster first, then the ids, and then the name. */
     Candidates candidates(String key, Identity identity) {
         List<Student> assigned = byId(Field.KEY, key);
         if (!assigned.isEmpty()) {
             return new Candidates(assigned, Basis.ID);
         }
-        // In a classroom anybody can type anybody's id, so it proves no more than a name.
+        // In a classroom a learner can type another student's id, so an id is no stronger evidence than a name.
         Basis byId = identity.site() == Identity.Site.CLASSROOM ? Basis.NAME : Basis.ID;
         List<Student> identified = identified(identity);
         if (!identified.isEmpty()) {
@@ -81,7 +81,10 @@ final class Lookup {
                 : new Candidates(named, Basis.NAME);
     }
 
-    /** For a text such as {@code Berg_Mia_20230420_hw2}: one student if id and name agree, several if they disagree, none if one is missing. */
+    /**
+     * Searches a text such as {@code Berg_Mia_20230420_hw2}. Gives one student if id and name agree, several if not, none if one is
+     * missing.
+     */
     private List<Student> byIdAndName(String text) {
         List<String> parts = Spelling.parts(text);
         List<List<Student>> names = mentions(parts, run -> find(Field.NAME, run));
@@ -101,7 +104,7 @@ final class Lookup {
         return names.stream().allMatch(namesakes -> namesakes.containsAll(numbered)) ? numbered : both(numbered, named);
     }
 
-    /** What each run of parts stands for. The longest run wins, so 张三丰 does not mention 张三. */
+    /** The students that each sequence of adjacent parts matches. The longest sequence wins, so 张三丰 does not match 张三. */
     private static List<List<Student>> mentions(List<String> parts, Function<String, List<Student>> find) {
         List<List<Student>> mentions = new ArrayList<>();
         int covered = 0;
@@ -127,7 +130,7 @@ final class Lookup {
         };
     }
 
-    /** Such a student only has the same name. Moodle's numbers differ between assignments, so they exclude nobody. */
+    /** Whether the student is only a namesake, with a different id. Moodle's numbers differ between assignments, so they prove nothing. */
     private static boolean hasAnotherId(Student student, Identity identity) {
         return switch (identity.site()) {
             case CANVAS -> !identity.id().isEmpty() && !student.canvasId().isEmpty();

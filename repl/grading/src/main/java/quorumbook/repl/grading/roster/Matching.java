@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import quorumbook.repl.grading.intake.Identity;
 
 /**
- * Which submission belongs to which student. A pure function of its arguments that does not depend on their order.
+ * Which submission belongs to which student. The result is a pure function of the arguments, and does not depend on their order.
  *
- * @param matched by the learner's key; a student has several keys if they handed in by several ways
- * @param unmatched by the learner's key, the students whom it could belong to; none if it fits nobody
- * @param left the keys of those who were on an earlier roster; they are in neither map
- * @param ofChangedRows the keys that fitted a row which the roster no longer has
+ * @param matched by the learner's key; a student has several keys if they handed in through several channels
+ * @param unmatched by the learner's key, the students whom it could belong to; an empty list if it matches no student
+ * @param left the keys of learners who were only on an earlier roster; they are in neither map
+ * @param ofChangedRows the keys that matched a row which the roster no longer has
  */
 public record Matching(
         Roster roster,
@@ -96,7 +96,7 @@ public record Matching(
         return remarks;
     }
 
-    /** The problems, and who has left or has no submission. */
+    /** The problems, followed by the students who have left the course or have no submission. */
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>(problems());
         if (!left.isEmpty()) {

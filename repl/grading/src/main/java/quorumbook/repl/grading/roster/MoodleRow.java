@@ -28,7 +28,7 @@ public record MoodleRow(Student cells, Instant saved, Arrival submitted, Arrival
         return DRAFT.matcher(cells.cell(Column.STATUS)).lookingAt();
     }
 
-    /** The days that had begun since the student's due time in Moodle. */
+    /** The number of started days by which the submission missed the student's due time in Moodle. */
     public long daysLate() {
         Matcher late = LATE.matcher(cells.cell(Column.STATUS));
         return late.find() ? 1 + Long.parseLong(Objects.requireNonNullElse(late.group(1), "0")) : 0;
@@ -40,7 +40,7 @@ public record MoodleRow(Student cells, Instant saved, Arrival submitted, Arrival
         return isAfter && cells.cell(Column.SUBMISSION_MODIFIED).equals("-");
     }
 
-    /** The end of an extension, which is the last part of the status, or else the due date of an override. */
+    /** The student's own due time: the end of an extension, which is the last part of the status, or else the due date of an override. */
     public Arrival ownDue() {
         String status = cells.cell(Column.STATUS);
         Arrival extension = Student.time(status.substring(status.lastIndexOf(": ") + 1));

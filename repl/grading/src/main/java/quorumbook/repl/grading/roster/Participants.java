@@ -23,11 +23,11 @@ public final class Participants {
     private static final List<Column> IDS = List.of(Column.NUMBER, Column.LOGIN, Column.EMAIL);
 
     private final List<Student> students = new ArrayList<>();
-    // All give positions in that list.
+    // The values of these three maps are indices into the list of students.
     private final Map<String, Integer> byParticipant = new HashMap<>();
     private final Map<String, Integer> byId = new HashMap<>();
     private final Map<String, Set<Integer>> byName = new HashMap<>();
-    /** Also the ids that older worksheets have for each participant, because an address may have changed. */
+    /** Each participant's ids, including those in older worksheets, because an email address may have changed. */
     private final Map<String, Set<String>> idsOfParticipant = new HashMap<>();
 
     private final Set<String> perhapsSplit = new TreeSet<>();
@@ -35,7 +35,7 @@ public final class Participants {
 
     /**
      * @param worksheets the newest first
-     * @param replaced those that a newer one has replaced
+     * @param replaced the worksheets that a newer one has replaced
      */
     public Participants(Optional<Roster> given, List<Roster> worksheets, List<Roster> replaced) {
         Stream.concat(worksheets.stream(), replaced.stream())
@@ -43,7 +43,7 @@ public final class Participants {
                 .forEach(row -> ids(row).forEach(idsOfParticipant.computeIfAbsent(
                         row.participant(), any -> new LinkedHashSet<>())::add));
         given.ifPresent(own -> own.students().forEach(each -> index(each, add(each))));
-        // A later worksheet may reveal who an anonymous participant is.
+        // Join the anonymous worksheets last, because a later worksheet may reveal who an anonymous participant is.
         worksheets.stream()
                 .sorted(Comparator.comparing(each -> each.students().get(0).isAnonymous()))
                 .forEach(this::join);
@@ -84,7 +84,7 @@ public final class Participants {
         return only;
     }
 
-    /** The caller has found no id that they share. */
+    /** The caller has found no shared id, so any kind of id that both rows have must differ. */
     private static boolean differInAnId(Student one, Student other) {
         return IDS.stream()
                 .anyMatch(id -> !one.cell(id).isEmpty() && !other.cell(id).isEmpty());
@@ -125,7 +125,7 @@ public final class Participants {
         return Optional.ofNullable(byParticipant.get(participant)).map(students::get);
     }
 
-    /** The names that have two rows with different ids, although no list has both. */
+    /** The names that may be one student split into two rows: their ids differ, but no single list has both rows. */
     public Set<String> perhapsSplit() {
         return Collections.unmodifiableSet(perhapsSplit);
     }

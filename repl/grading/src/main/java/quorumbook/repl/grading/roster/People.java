@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 
-/** Who is who in a class. The classroom, the gradebooks, extensions and overrides all identify people through this. */
+/** The people of a class, with their keys. The classroom, the gradebooks, extensions and overrides all identify people through this. */
 public final class People {
     private final List<Person> all = new ArrayList<>();
     private final Map<String, Person> byKey = new HashMap<>();
@@ -70,7 +70,7 @@ public final class People {
             if (own.isEmpty() && student.isTestStudent()) {
                 continue;
             }
-            // A site's key goes first: its identity has the id that the site's import needs.
+            // Prefer a course site's key, because its identity has the id that the site's import needs.
             String key = own.stream()
                     .min(Comparator.comparing(
                             each -> !learners.identity(each).site().isCourseSite()))
@@ -120,16 +120,16 @@ public final class People {
         return Optional.ofNullable(byStudent.get(student));
     }
 
-    /** Whose submission has that key. */
+    /** The person whose submission has that key. */
     public Optional<Person> owner(String key) {
         return Optional.ofNullable(byKey.get(key));
     }
 
     /**
-     * Whom the teacher means by a key, a student id, a login, an email address or a name.
+     * Finds the person whom the teacher has named by a key, a student id, a login, an email address or a name.
      *
      * @param where the file and line that has the text
-     * @throws IllegalArgumentException if it fits several people
+     * @throws IllegalArgumentException if it matches several people
      */
     public Optional<Person> find(String text, String where) {
         List<Student> students = lookup.map(
@@ -154,7 +154,7 @@ public final class People {
         return found.stream().findFirst();
     }
 
-    /** Gradescope gives the student id and the email address, whereas the ids of other sites are their own numbers. */
+    /** Only Gradescope gives ids that a teacher knows: the student id and the email address. Other sites use their internal numbers. */
     private static Stream<String> lastingIds(Person person) {
         Identity identity = person.identity();
         return identity.site() == Identity.Site.GRADESCOPE
@@ -162,7 +162,7 @@ public final class People {
                 : Stream.of(person.key());
     }
 
-    /** The message for a text for which {@link #find} has nobody. */
+    /** The error message for a text for which {@link #find} has found no person. */
     public static String unknown(String text, String where) {
         return "%s: '%s' is nobody in this class. Write a name or key as the class report shows it, or an id from --roster."
                 .formatted(where, text);

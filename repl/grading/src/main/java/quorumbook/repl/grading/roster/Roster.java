@@ -31,7 +31,7 @@ public record Roster(
         remarks = List.copyOf(remarks);
     }
 
-    /** @throws IllegalArgumentException if the file is no roster; the message names it and says what to do */
+    /** @throws IllegalArgumentException if the file is not a roster; the message names it and says what to do */
     public static Roster read(Path file) {
         return new RosterFile(file).read();
     }

@@ -63,7 +63,7 @@ final class RosterFile {
         return new Roster(students, headings, maximums, grades(table, maximums.keySet()), remarks);
     }
 
-    /** In every language, a worksheet's rows begin with one word and a number, and have a maximum such as 10.00. */
+    /** Rejects a Moodle worksheet in an unsupported language. Its rows begin with a word and a number, and have a maximum such as 10.00. */
     private void refuseForeignWorksheet(Table<Column> table) {
         List<Row> rows =
                 table.rows().stream().skip(table.header().isEmpty() ? 1 : 0).toList();
@@ -132,7 +132,7 @@ final class RosterFile {
                 : Optional.empty();
     }
 
-    /** A first row that is as full as the others, and the only one without a number, has headings. */
+    /** The first row counts as headings if it has as many cells as any other row, and is the only row without a digit. */
     private static boolean beginsWithHeadings(List<Row> rows) {
         if (rows.size() <= 2) {
             return false;
@@ -197,7 +197,8 @@ final class RosterFile {
                 participant.matches() && (id.startsWith("Participant") || cells.containsKey(Column.GRADE_MODIFIED));
         boolean isCanvas = isCanvas(table);
         if (!isMoodle) {
-            // Other lists repeat a student for each of their groups.
+            // Drop these columns, because other lists repeat a student for each of their groups, and those rows must be
+            // equal to count once.
             cells.keySet().removeAll(Set.of(Column.STATUS, Column.GROUP, Column.DUE));
         }
         if (!isMoodle && !isCanvas) {
@@ -206,7 +207,7 @@ final class RosterFile {
         return new Student(row.line(), name(cells), isCanvas ? id : "", isMoodle ? participant.group(1) : "", cells);
     }
 
-    /** Every Canvas export has this column; a list of one's own may have "Student", "ID" and "Section" too. */
+    /** Every Canvas export has "SIS Login ID". A teacher's own list may have "Student", "ID" and "Section" too, so those prove nothing. */
     private static boolean isCanvas(Table<Column> table) {
         return table.header().stream().map(Spelling::letters).anyMatch("sisloginid"::equals);
     }
@@ -214,7 +215,7 @@ final class RosterFile {
     private static String name(Map<Column, String> cells) {
         String first = cells.getOrDefault(Column.FIRST_NAME, "");
         String whole = cells.getOrDefault(Column.NAME, "");
-        // Beside a first name, "Name" is the family name unless it has the first name in it.
+        // If there is a first-name column, "Name" is the family name, unless it contains the first name.
         String last = cells.getOrDefault(Column.LAST_NAME, "");
         if (!whole.isEmpty()
                 && (!last.isEmpty() || List.of(whole.split("[ ,]+", -1)).containsAll(List.of(first.split(" ", -1))))) {
@@ -241,11 +242,11 @@ final class RosterFile {
     }
 
     private static String clean(String cell) {
-        // A program that took the ids for numbers writes 2021001.0.
+        // A spreadsheet that has treated the ids as numbers writes 2021001.0.
         return CONTROL.matcher(cell).replaceAll(" ").strip().replaceFirst("^(\\d+)[.,]0$", "$1");
     }
 
-    /** Canvas has this row below its header, and one without a name for the posting policy. */
+    /** Recognises the row "Points Possible" below Canvas's header. Canvas also adds a row without a name, for the posting policy. */
     private static boolean isPointsRow(Student student) {
         return !hasId(student) && Spelling.letters(student.name()).equals("pointspossible");
     }

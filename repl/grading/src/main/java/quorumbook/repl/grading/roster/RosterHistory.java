@@ -14,7 +14,7 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Learners;
 
 /**
- * Tells the work of a student who has left the course from work that was never matched, which may be anybody's.
+ * Distinguishes the work of a student who has left the course from work that was never matched, which may belong to any student.
  *
  * @param students see {@link Learners#students}
  */
@@ -48,7 +48,7 @@ public record RosterHistory(Map<String, List<String>> students) {
         return new Matching(now.roster(), now.matched(), unmatched, List.copyOf(left), ofChangedRows);
     }
 
-    /** What to store for the next run. A new student stays new for as long as unmatched work may be theirs. */
+    /** The history to store for the next run. A new student is not stored as known while unmatched work may be theirs. */
     public Map<String, List<String>> after(Matching now) {
         Map<String, List<String>> next = new HashMap<>();
         students.forEach((student, keys) -> next.put(student, new ArrayList<>(keys)));
@@ -62,14 +62,14 @@ public record RosterHistory(Map<String, List<String>> students) {
         return next;
     }
 
-    /** A corrected row keeps its name or an id. Where a row has only one of them, nobody can tell. */
+    /** A corrected row keeps its name or an id. If a row has only one such value, a correction cannot be ruled out. */
     private static boolean mayBeSame(String former, String newcomer) {
         List<String> old = List.of(former.split(" "));
         List<String> present = List.of(newcomer.split(" "));
         return old.size() == 1 || present.size() == 1 || !Collections.disjoint(old, present);
     }
 
-    /** Of the name and of each id, with spaces between them. */
+    /** The digests of the student's name and of each id, separated by spaces. */
     static String digests(Student student) {
         String nameInAnyOrder =
                 Spelling.rotations(student.name()).stream().sorted().findFirst().orElse("");

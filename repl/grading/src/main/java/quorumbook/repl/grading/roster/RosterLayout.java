@@ -11,14 +11,14 @@ import quorumbook.repl.grading.table.Layout;
 import quorumbook.repl.grading.table.Row;
 import quorumbook.repl.grading.table.Table;
 
-/** What a roster's cells look like, which tells a student from a title, and shows a cell that is in the wrong column. */
+/** Recognises a roster's cells by their form, to distinguish a student's row from a title, and to find cells in the wrong column. */
 final class RosterLayout implements Layout<Column> {
     private static final Pattern ID =
             Pattern.compile("(Participant |Teilnehmer/in ?|\\p{Alpha}{0,3})\\d{3,}\\p{Alpha}?");
     private static final Pattern ADDRESS = Pattern.compile("\\S+@\\S+");
     private static final Pattern DIGIT = Pattern.compile("\\d");
 
-    /** Such as 2.021E+11 and #N/A. */
+    /** An id that a spreadsheet has damaged, such as 2.021E+11 or #N/A. */
     private static final Pattern DAMAGED = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+|#[A-Z/0]+[!?]?");
 
     @Override

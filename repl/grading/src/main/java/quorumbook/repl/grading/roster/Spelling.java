@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Normal forms of names and ids, for comparing them. */
 public final class Spelling {
-    /** Latin accents and the like. The vowel signs of other scripts tell names apart, and stay. */
+    /** Latin accents and similar marks. The vowel signs of other scripts are kept, because they distinguish names. */
     private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
 
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}\\p{M}]+");
@@ -27,7 +27,7 @@ public final class Spelling {
         return String.join("", words(text));
     }
 
-    /** The letters of a name with each of its words first, since the family name may be first or last. */
+    /** The name's letters, once for each rotation of its words, since the family name may be first or last. */
     static Set<String> rotations(String name) {
         List<String> words = new ArrayList<>(words(name));
         Set<String> rotations = new HashSet<>();
@@ -38,13 +38,13 @@ public final class Spelling {
         return rotations;
     }
 
-    /** Without leading zeros, because a spreadsheet saves 007123 as 7123. */
+    /** Normalises an id. It removes leading zeros, because a spreadsheet saves 007123 as 7123. */
     static String id(String id) {
         String lower = Normalizer.normalize(id.strip(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
         return LEADING_ZEROS.matcher(lower).replaceFirst("");
     }
 
-    /** The words, numbers and single Chinese characters of a text, in which they may follow each other without a space. */
+    /** Splits a text into words, numbers and single Chinese characters, even where no space separates them. */
     public static List<String> parts(String text) {
         return words(text).stream().flatMap(WITHIN_A_WORD::splitAsStream).toList();
     }

@@ -44,7 +44,7 @@ public record Student(long line, String name, String canvasId, String participan
         return cell(Column.EMAIL);
     }
 
-    /** A time of Moodle's English or German grading worksheet. */
+    /** Parses a cell with a time, as Moodle's English or German grading worksheet writes it. */
     public Arrival time(Column column) {
         return time(cell(column));
     }
@@ -59,7 +59,7 @@ public record Student(long line, String name, String canvasId, String participan
                 .orElse(Arrival.UNKNOWN);
     }
 
-    /** The group as Moodle's download calls it, which leaves out some signs. */
+    /** The group's name, normalised for comparison with Moodle's download, which omits some special characters. */
     public String group() {
         return groupOf(cell(Column.GROUP));
     }
@@ -74,7 +74,7 @@ public record Student(long line, String name, String canvasId, String participan
         return !participant.isEmpty() && label().equals(cell(Column.ID));
     }
 
-    /** Canvas adds this one for its student view. */
+    /** Whether this is the "Test Student" that Canvas adds for its student view. */
     boolean isTestStudent() {
         return !canvasId.isEmpty() && Spelling.rotations(name).contains("teststudent");
     }

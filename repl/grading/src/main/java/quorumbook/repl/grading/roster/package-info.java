@@ -1,6 +1,6 @@
 /**
- * The students of a course, read from a course site's export or a plain list, and which submission belongs to whom. Knows nothing of
- * results or points.
+ * The students of a course, read from a course site's export or a plain list, and which submission belongs to whom. This package does not
+ * depend on results or points.
  */
 @NullMarked
 package quorumbook.repl.grading.roster;
