@@ -21,7 +21,10 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/** The instances of one case and their job counts. The counts are read before each own change, to learn what the program did. */
+/**
+ * The instances of one case, with their job counts. This class reads the counts before it changes them, so it knows what the program did in
+ * between.
+ */
 final class Pool {
     private final Case run;
     private final String root;
