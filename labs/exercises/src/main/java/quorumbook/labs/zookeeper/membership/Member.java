@@ -29,7 +29,10 @@ final class Member {
     private boolean hasJoined;
     private boolean inWalk;
 
-    /** Waits for the end of an action that a walk has begun. One runs at a time, because the task calls only a connected member. */
+    /**
+     * Waits for the end of the action that a walk has begun, if any. A member has one action at a time, because the task promises that only
+     * a connected member is called.
+     */
     private Optional<Trial.Action> unfinished = Optional.empty();
 
     /**
@@ -129,7 +132,10 @@ final class Member {
         unfinished = Optional.empty();
     }
 
-    /** Reads the tree directly, because the monitor's last report may be from before the old znode was deleted. */
+    /**
+     * Waits until the member has a znode in its new session. The monitor's last report cannot show this, since it may be from before the
+     * old znode was deleted.
+     */
     void awaitNewZnode() throws Exception {
         run.charge(
                 Membership.REJOINS,
