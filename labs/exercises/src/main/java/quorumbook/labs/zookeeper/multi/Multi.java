@@ -185,7 +185,10 @@ public final class Multi extends Exercise {
         refusedMeanwhile(run, bank, "another client closes the bank", () -> bank.setStatus("closed"));
     }
 
-    /** The payment forces a retry, so that the change is also injected there. A change after the transaction refuses nothing. */
+    /**
+     * Makes the change during a transfer. A payment forces a retry, so that the change is also injected into that retry. If the change
+     * comes after the program's transaction, the transfer must still succeed.
+     */
     private static void refusedMeanwhile(Case run, Bank bank, String description, Trial.Action change)
             throws Exception {
         Worker teller = run.worker("teller");
