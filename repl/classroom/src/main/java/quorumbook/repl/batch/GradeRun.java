@@ -39,7 +39,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Optional<Judged> judge(List<Paper> papers, Results results) throws IOException, InterruptedException;
     }
 
-    /** The judged results. If servers could no longer be started, {@code standstill} says why the remaining tasks were not judged. */
+    /** The judged results. If servers could no longer be started, it also has the reason why the remaining tasks were not judged. */
     public record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
 
     public record Finished(
