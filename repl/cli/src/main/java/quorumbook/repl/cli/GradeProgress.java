@@ -60,7 +60,7 @@ final class GradeProgress implements Grading.Watcher, GradeListener {
                 "Stopped. What is judged is kept in " + out + "; type the same command to go on from there.")));
     }
 
-    /** Kept short, so that 80 columns also show who is being judged. Tasks judged by earlier runs are not listed separately. */
+    /** Kept short, so that 80 columns also show who is being judged. The bar and the count include the tasks of earlier runs. */
     static String line(Course course) {
         return bar(course) + " " + (course.earlier() + course.done()) + " of " + course.all() + rate(course) + "  "
                 + String.join(", ", course.now());
