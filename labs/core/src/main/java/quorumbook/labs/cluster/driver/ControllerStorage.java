@@ -20,7 +20,7 @@ import quorumbook.labs.text.Texts;
 final class ControllerStorage {
     private ControllerStorage() {}
 
-    /** Returns the evidence, which is empty for any other node and for a formatted one. */
+    /** Returns the evidence. It is empty if the node is not the KRaft controller of a migration, or is already formatted. */
     static List<String> formatIfNeeded(ClusterDriver driver, NodeId id) throws IOException {
         NodeSpec node = driver.spec().node(id);
         if (!node.equals(KafkaOnZooKeeper.KRAFT_CONTROLLER)

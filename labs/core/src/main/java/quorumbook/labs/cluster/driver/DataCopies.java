@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.DataSum;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
-/** Copies data folders and puts them back, with checksums as the evidence. */
+/** Backs up and restores data folders, with checksums as the evidence. */
 final class DataCopies {
     private final ClusterDriver driver;
     private final AtomicInteger made = new AtomicInteger();
@@ -19,7 +19,7 @@ final class DataCopies {
         this.driver = driver;
     }
 
-    /** An unused path for a copy. */
+    /** An unused path for a backup. */
     Path next(NodeId node) {
         return driver.copyFolder().resolve(node + "-" + made.incrementAndGet());
     }

@@ -33,7 +33,10 @@ import quorumbook.labs.machine.Resources;
 import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
-/** The cluster of every runtime. It gives each operation its precondition and its verb, and a driver carries it out. */
+/**
+ * The {@link Cluster} implementation for all runtimes. It checks each operation's precondition and names the action in its proof, and a
+ * {@link ClusterDriver} carries the operation out.
+ */
 public final class DriverCluster implements Cluster {
     private static final Consumer<NodeId> IN_ANY_CONDITION = node -> {};
 
@@ -193,7 +196,7 @@ public final class DriverCluster implements Cluster {
         return driver.machine();
     }
 
-    /** The shortage that a server has died of. */
+    /** The resource shortage that has made a server crash, if there is one. */
     public Optional<Shortage> fatalShortage() {
         try {
             return conditions().entrySet().stream()
@@ -203,7 +206,7 @@ public final class DriverCluster implements Cluster {
                             driver.causeOfDeath(node, String.join("\n", serverLog(node, LastLines.SEARCHED))).stream())
                     .findFirst();
         } catch (RuntimeException e) {
-            // It must not replace the failure that it was meant to explain.
+            // An error during this diagnosis must not replace the failure that it was meant to explain.
             Unexpected.logFailedPoll("The servers could not be examined.", e);
             return Optional.empty();
         }

@@ -10,8 +10,8 @@ import quorumbook.labs.cluster.DataSum;
 import quorumbook.labs.cluster.config.NodeFiles;
 
 /**
- * The data folder and the configuration file of one node. Paths are relative to the data folder, and never lead out of it.
- * The data folder is changed or copied only while the node is not running.
+ * Accesses the data folder and the configuration file of one node. Paths are relative to the data folder, and never lead out of it. The
+ * data folder is changed or copied only while the node is not running.
  */
 public interface FileDriver {
     /** The files as they were when the cluster was created. */
@@ -26,14 +26,14 @@ public interface FileDriver {
     /** The size of each file below the folder, by its path in that folder. */
     Map<String, Long> list(String folder) throws IOException;
 
-    /** Empty if there is no such file, or if it would have to be read. */
+    /** The file's size in bytes. Empty if there is no such file, or if it would have to be read to find the size. */
     default OptionalLong size(String path) {
         return OptionalLong.empty();
     }
 
     void write(String path, byte[] content) throws IOException;
 
-    /** Leaves what the data folder holds before a first start, and returns the evidence. */
+    /** Resets the data folder to its contents before the first start, and returns the evidence. */
     List<String> wipe() throws IOException;
 
     /** Copies the data folder to a path that does not exist yet, in a form of the driver's choice. */

@@ -6,20 +6,20 @@ import java.util.Set;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * Cuts, delays and heals the links between the nodes of one cluster. A fault lasts while its nodes stop and start. It is only
- * asked for what the cluster's capabilities list, and each operation returns its evidence.
+ * Cuts, delays and heals the links between the nodes of one cluster. A fault lasts while its nodes stop and start. Callers request only
+ * faults that the cluster's capabilities list, and each operation returns its evidence.
  */
 public interface LinkDriver {
     List<String> isolate(NodeId node) throws InterruptedException;
 
-    /** The link is intact, and {@code one} runs. After a {@code RuntimeException} the link is still intact. */
+    /** Cuts an intact link, while the node {@code one} is running. If it throws a {@code RuntimeException}, the link is still intact. */
     List<String> cut(NodeId one, NodeId other) throws InterruptedException;
 
-    /** Under the same conditions as {@link #cut}. */
+    /** Delays the traffic on a link, with the same preconditions and guarantee as {@link #cut}. */
     List<String> delay(NodeId one, NodeId other, Duration by) throws InterruptedException;
 
     /**
-     * Undoes every fault of the node. Other nodes stay isolated from it.
+     * Heals every link fault of the node, except that other nodes which are isolated stay cut off from it.
      *
      * @param isolated the nodes that are isolated now, which may include this one
      */

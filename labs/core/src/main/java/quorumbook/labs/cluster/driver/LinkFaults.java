@@ -13,10 +13,10 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.text.Texts;
 
-/** Remembers which nodes are isolated and which links are cut or slow, and refuses a fault that does not fit with that. */
+/** Tracks which nodes are isolated and which links are cut or slow, and refuses a fault that conflicts with an existing one. */
 final class LinkFaults {
     private final ClusterDriver driver;
-    /** Read from any thread. */
+    /** Concurrent, because any thread may read it. */
     private final Set<NodeId> isolated = ConcurrentHashMap.newKeySet();
     /** By the two ends of the link. Guarded by the cluster's lock. */
     private final Map<Set<NodeId>, LinkFault> faulty = new HashMap<>();
@@ -49,7 +49,7 @@ final class LinkFaults {
 
     private boolean mayHavePeers(NodeId node) {
         if (driver.spec() instanceof HandInstalled) {
-            // The learner's own file names them.
+            // The learner's own configuration file names the peers.
             return true;
         }
         boolean isZooKeeper = node.kind() == NodeId.Kind.ZK;
@@ -60,7 +60,7 @@ final class LinkFaults {
 
     List<String> isolate(NodeId node) throws InterruptedException {
         mustNotBeIsolated(node);
-        // First, because a cluster must not be taken for intact after an isolation that failed half-way.
+        // Record the isolation first, so that the cluster does not count as intact if the operation fails halfway.
         isolated.add(node);
         return driver.links().isolate(node);
     }

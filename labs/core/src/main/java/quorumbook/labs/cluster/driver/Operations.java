@@ -51,7 +51,7 @@ final class Operations {
     }
 
     private Proof prove(String verb, NodeId node, Action action) {
-        // Before the action, so that everything it causes is later.
+        // Take the time before the action, so that everything it causes is later.
         Instant began = Instant.now();
         try {
             return new Proof(node, verb, began, action.on(node));
