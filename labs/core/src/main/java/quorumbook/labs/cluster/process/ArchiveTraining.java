@@ -18,8 +18,8 @@ import quorumbook.labs.io.LockFile;
 import quorumbook.labs.machine.Resources;
 
 /**
- * Runs a small cluster once, at the lowest priority, so that one of its servers writes down the classes that it needed. Never
- * two at a time on a machine, and never for a line-up that has its archive.
+ * Creates CDS archives with a training run: a small cluster runs once at the lowest priority, and one of its servers writes the classes
+ * that it has loaded. A lock prevents two training runs at a time, and a kind of server that has an archive is skipped.
  */
 final class ArchiveTraining {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -57,7 +57,7 @@ final class ArchiveTraining {
         try (Cluster cluster = backend.launch(shape(software), run, commands, Progress.silent())) {
             cluster.awaitReady(PATIENCE, Progress.silent());
             if (software == Software.ZOOKEEPER) {
-                // Once a follower, once the leader: it is to know both.
+                // Kill the leader, so that the training node loads the classes of both a follower and a leader.
                 cluster.kill(NodeId.zk(3));
                 cluster.awaitReady(PATIENCE, Progress.silent());
             }

@@ -20,15 +20,17 @@ import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.io.AtomicFiles;
 
 /**
- * The class-data archives of this state folder: what a server's JVM would otherwise read, parse and verify at every start.
- * One per installation, line-up and JDK build, named by all that it depends on, so that an update makes it missing rather
- * than wrong. A JVM checks that an archive fits but not that it is whole: its checksum lies beside it, with the folder of the
- * installation.
+ * Manages the CDS archives in the state folder. An archive holds the classes that a server's JVM would otherwise read, parse and verify at
+ * every start. There is one per installation, kind of server and JDK build. Its file name has hashes of everything that it depends on, so
+ * after an update the archive is missing rather than wrong.
+ *
+ * <p>A JVM checks that an archive is compatible, but not that it is undamaged. So a file next to each archive holds its checksum, and the
+ * folder of its installation.
  */
 final class Archives {
     private final Path folder;
     private final GuardedClassPath classPath;
-    /** When the archives whose checksum was found right were written: summing up is not for every start. */
+    /** The modification time of each archive whose checksum has been verified, so that it is not computed again at every server start. */
     private final Map<Path, FileTime> whole = new ConcurrentHashMap<>();
 
     Archives(Path state, GuardedClassPath classPath) {
@@ -36,26 +38,26 @@ final class Archives {
         this.classPath = classPath;
     }
 
-    /** The archive for the line-up, if there is one that fits and is whole. */
+    /** The archive for this kind of server, if there is one that is up to date and undamaged. */
     Optional<Path> of(Software software) {
         Path archive = file(software);
         try {
             return Files.exists(archive) && isWhole(archive) ? Optional.of(archive) : Optional.empty();
         } catch (IOException e) {
-            // As good as none: an archive is never needed.
+            // Treat an unreadable archive as missing, because servers also start without one.
             return Optional.empty();
         }
     }
 
-    /** Where a JVM in training writes; {@link #adopt} then makes it the archive of the line-up. */
+    /** The file that the JVM of a training run writes. {@link #adopt} then makes it the archive for this kind of server. */
     Path draft(Software software, String run) throws IOException {
         Files.createDirectories(folder);
         return folder.resolve(software.lineup() + "-" + run + ".draft");
     }
 
     /**
-     * Takes the draft into use, and away what this installation had before for the line-up and this JDK. What another one has
-     * stays for as long as that one is there.
+     * Makes the draft the current archive, and deletes this installation's older archives for the same kind of server and JDK. The archives
+     * of another installation are deleted only when its folder no longer exists.
      */
     void adopt(Software software, Path draft) throws IOException {
         Path archive = file(software);
@@ -82,7 +84,7 @@ final class Archives {
         return noted.size() < 2 || !Files.exists(Path.of(noted.get(1)));
     }
 
-    /** The checksum, and the folder of the installation. */
+    /** The lines of the archive's checksum file: the checksum, and the folder of the installation. */
     private static List<String> noted(Path archive) throws IOException {
         return Files.exists(checksum(archive)) ? Files.readAllLines(checksum(archive)) : List.of();
     }
@@ -102,7 +104,7 @@ final class Archives {
                 + installation + "-";
     }
 
-    /** Which build of the JDK: hashes of text alone are the same in every JVM. */
+    /** A hash that identifies the JDK build. It hashes only strings, because their hash codes are the same in every JVM. */
     private static int jdk() {
         return Stream.of("java.home", "java.vm.version", "java.vm.vendor", "os.arch")
                 .map(System::getProperty)

@@ -20,8 +20,8 @@ import quorumbook.labs.machine.OwnNameLookup;
 import quorumbook.labs.text.Texts;
 
 /**
- * What {@code kafka-storage format} writes about a new cluster's features: made once per version of Kafka by that very tool,
- * then laid into every node's data folder, which spares each of them a JVM.
+ * Provides the KRaft checkpoint file in which {@code kafka-storage format} records a new cluster's features. That tool runs once per Kafka
+ * version. Its cached result is copied into each node's data folder, which saves one JVM start per node.
  */
 final class Checkpoints {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -34,7 +34,7 @@ final class Checkpoints {
         this.classPath = classPath;
     }
 
-    /** @param scratch a folder that does not exist yet and may be used */
+    /** @param scratch a temporary folder for the format tool, which must not exist yet */
     byte[] bytes(Path scratch) throws IOException {
         Path kept = state.resolve("kafka-" + Versions.built().kafka() + ".bootstrap.checkpoint");
         if (!Files.exists(kept)) {

@@ -4,12 +4,12 @@ import java.util.List;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.config.NodeFiles;
 
-/** The command line of each server. */
+/** Builds the command line that starts a server. */
 interface Commands {
-    /** Run in the node's folder. */
+    /** The command that starts the node. It must be run in the node's folder. */
     List<String> start(NodeSpec node, NodeFiles files);
 
-    /** Whether it formats a KRaft node's data folder itself, so that nothing is to be laid there. */
+    /** Whether the command formats a KRaft node's data folder itself, so that no files must be written there beforehand. */
     default boolean formats() {
         return false;
     }

@@ -6,15 +6,15 @@ import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.machine.Platform;
 
 /**
- * How Ctrl-C at the prompt is kept away from the servers: the terminal sends it to every process of its foreground group,
- * and a child is born into the group of its parent.
+ * The ways to protect the servers from Ctrl-C at the prompt. The terminal sends that signal to every process in its foreground process
+ * group, and a child process inherits the group of its parent.
  */
 enum Detachment {
-    /** A session, and so a process group, of its own. */
+    /** Starts the server with {@code setsid}, in a POSIX session and process group of its own. */
     SESSION("each server has a session of its own (setsid)"),
-    /** No setsid, as on macOS: born with the terminal's signals ignored, which a JVM then leaves so. */
+    /** For systems without {@code setsid}, such as macOS. A shell ignores the terminal's signals, and the server's JVM inherits that. */
     DEAF("each server ignores the terminal's signals (no setsid on the PATH)"),
-    /** No POSIX shell: the server's JVM is told to ignore them when it begins. */
+    /** For systems without a POSIX shell. A system property makes the server's JVM ignore Ctrl-C when it starts. */
     DEAFENED("each server ignores Ctrl-C (Windows)");
 
     private final String words;
@@ -34,7 +34,7 @@ enum Detachment {
         return Platform.isOnPath("setsid") ? SESSION : DEAF;
     }
 
-    /** The command that starts {@code java} so, without another process in between: the pid is the server's. */
+    /** Wraps the {@code java} command line. No extra process remains, so the pid of the child is the server's. */
     List<String> command(List<String> java) {
         return switch (this) {
             case SESSION -> joined(List.of("setsid"), java);
@@ -43,7 +43,7 @@ enum Detachment {
         };
     }
 
-    /** The same at the lowest priority, where there is a way to say so. */
+    /** Like {@link #command}, but at the lowest CPU priority if {@code nice} is available. */
     List<String> politeCommand(List<String> java) {
         return command(
                 !Platform.IS_WINDOWS && Platform.isOnPath("nice") ? joined(List.of("nice", "-n", "19"), java) : java);

@@ -13,23 +13,23 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.text.Texts;
 
-/** Where a server's data lies, and what that place holds before a first start. */
+/** The folders in which a server stores its data, with the operations to initialize and wipe them. */
 sealed interface Disk {
     Path data();
 
-    /** Lays what is there before a first start. */
+    /** Writes the files that the server needs before its first start. */
     void lay(NodeFiles files) throws IOException;
 
     /** The folders that the server writes to. */
     List<Path> written();
 
-    /** Takes away what the server has written. */
+    /** Deletes everything that the server has written. */
     void wipe() throws IOException;
 
-    /** What is left after a wipe, as a sentence. */
+    /** Describes the folder's contents after a wipe, as a sentence for the proof. */
     String emptiness(NodeFiles files);
 
-    /** A data folder of ours. */
+    /** A data folder that Quorumbook creates and owns. */
     record Own(Path data) implements Disk {
         @Override
         public void lay(NodeFiles files) throws IOException {
@@ -63,7 +63,7 @@ sealed interface Disk {
         }
     }
 
-    /** The folders of a server that somebody else installs: nothing is laid there, and a wipe takes the server's part alone. */
+    /** The folders of a server that the learner installs. Quorumbook writes nothing there, and a wipe deletes only the server's data. */
     record Others(HandInstalled spec, NodeId server) implements Disk {
         private static final String VERSION = "version-2";
 
@@ -74,7 +74,7 @@ sealed interface Disk {
 
         @Override
         public void lay(NodeFiles files) {
-            // Theirs to do.
+            // The learner creates these files.
         }
 
         @Override
@@ -94,7 +94,7 @@ sealed interface Disk {
             }
         }
 
-        /** A link may lead to the data of a server that has nothing to do with us. */
+        /** Refuses a symbolic link that leads outside, because it could point to the data of an unrelated server. */
         private void mustLieInside(Path written) throws IOException {
             if (!written.toRealPath().startsWith(spec.folder().toRealPath())) {
                 throw new ClusterException(Texts.of(

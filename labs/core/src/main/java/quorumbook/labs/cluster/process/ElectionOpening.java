@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 
 /**
- * How a ZooKeeper server introduces itself at another's election port: protocol, sid, and the address at which it can be
- * called back. Of two servers the one with the greater sid makes the connection, so it hangs up on a lesser one and calls back:
- * at that address, past every relay, unless the address is that of the door which leads back to the caller.
+ * Rewrites the first message that a ZooKeeper server sends to another's election port: the protocol version, its sid, and the address at
+ * which it can be reached. Of two servers, the one with the greater sid must open the connection. So it closes a connection from a lesser
+ * sid, and connects to the address in that message. That would bypass the proxy, so the address is replaced with the proxy port that leads
+ * back to the sender.
  */
 record ElectionOpening(int doorBack) implements Opening {
     private static final int BEFORE_ADDRESS = Long.BYTES + Long.BYTES + Integer.BYTES;
@@ -20,7 +21,7 @@ record ElectionOpening(int doorBack) implements Opening {
             return false;
         }
         if (received.getLong(0) >= 0) {
-            // Before 3.5 it was the sid alone, with no address to replace.
+            // Before ZooKeeper 3.5 the message was only the sid, with no address to replace.
             return true;
         }
         if (end < BEFORE_ADDRESS) {
@@ -28,7 +29,7 @@ record ElectionOpening(int doorBack) implements Opening {
         }
         int length = received.getInt(BEFORE_ADDRESS - Integer.BYTES);
         if (length < 0 || length > LONGEST_ADDRESS) {
-            // Not what we know; the server that is called will say so.
+            // The format is unknown. Forward the message unchanged, and let the receiving server report the error.
             return true;
         }
         if (end < BEFORE_ADDRESS + length) {

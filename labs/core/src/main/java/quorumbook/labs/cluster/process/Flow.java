@@ -9,15 +9,15 @@ import java.util.Deque;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** One direction of a connection: what has come in and not gone out, and when it may. */
+/** Buffers one direction of a proxied connection: the bytes that have been read but not yet written, and when they may be written. */
 final class Flow {
     private static final int SIZE = 64 * 1024;
 
-    /** @param due on the clock of {@link System#nanoTime} */
+    /** @param due the {@link System#nanoTime} at which these bytes may be written */
     private record Batch(int bytes, long due) {}
 
     private final ByteBuffer buffer = ByteBuffer.allocate(SIZE);
-    /** What came in over a slow link, oldest first. It lies at the end of the buffer. */
+    /** The batches that are still delayed, oldest first. Their bytes are at the end of the buffer. */
     private final Deque<Batch> late = new ArrayDeque<>();
 
     private boolean ended;
@@ -34,7 +34,7 @@ final class Flow {
         return buffer.hasRemaining();
     }
 
-    /** Whether nothing more comes in. */
+    /** Whether the input has ended. */
     boolean hasEnded() {
         return ended;
     }
@@ -44,9 +44,10 @@ final class Flow {
     }
 
     /**
-     * Returns how many bytes came in.
+     * Reads into the buffer, and returns the number of bytes read.
      *
-     * @param delay after which they may go out; asked when they have come, or those that follow a slowing down would be early
+     * @param delay how long the bytes must wait. It is evaluated after the read, or bytes that were sent just after the link was slowed
+     *     down could miss their delay.
      */
     int readFrom(SocketChannel from, Supplier<Duration> delay) throws IOException {
         int read = hasRoom() && !ended ? from.read(buffer) : 0;
@@ -58,7 +59,7 @@ final class Flow {
         return Math.max(read, 0);
     }
 
-    /** Whether there is something that may go out. */
+    /** Whether some bytes may be written now. */
     boolean isDue() {
         return due() > 0;
     }
@@ -67,25 +68,25 @@ final class Flow {
         return buffer.position() - late.stream().mapToInt(Batch::bytes).sum();
     }
 
-    /** Lets out what has been late for long enough; whether there was any. */
+    /** Releases the batches whose delay has passed, and returns whether there were any. */
     boolean ripens() {
         long now = System.nanoTime();
         return late.removeIf(batch -> batch.due() - now <= 0);
     }
 
-    /** How long until more may go out; empty if nothing is late. */
+    /** The time until the next delayed batch may be written. Empty if nothing is delayed. */
     OptionalLong nanosToDue() {
         return late.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, late.element().due() - System.nanoTime()));
     }
 
-    /** Whatever is late may go out now. */
+    /** Releases all delayed batches at once. */
     void hurry() {
         late.clear();
     }
 
-    /** Writes what may go out, or as much of it as is taken. */
+    /** Writes as many of the released bytes as the channel accepts. */
     void writeTo(SocketChannel to) throws IOException {
         int all = buffer.position();
         int due = due();

@@ -13,8 +13,8 @@ import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.io.AtomicFiles;
 
 /**
- * The jar that carries {@link Guard} to the servers. Made here rather than by the build, and named by its content, so that
- * it keeps its time stamp: a class-data archive does not fit a jar that was touched.
+ * Creates the jar that puts {@link Guard} on the servers' class path. It is created here and not by the build, and is named by its content,
+ * so that its timestamp never changes. A CDS archive becomes invalid when a jar's timestamp changes.
  */
 final class GuardJar {
     private GuardJar() {}

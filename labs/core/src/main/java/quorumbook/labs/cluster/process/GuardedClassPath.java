@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Software;
 
-/** The class path of each line-up: the guard, then the server's jars, in the same order at each start. */
+/** The class path for each kind of server: the {@link GuardJar}, and then the server's jars, in the same order at each start. */
 final class GuardedClassPath {
     private final Path guard;
     private final ServerJars servers;

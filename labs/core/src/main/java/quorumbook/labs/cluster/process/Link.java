@@ -5,13 +5,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * The link between two servers, whichever of them calls the other. It passes bytes on, at once or late, or holds them like a
- * dead cable.
+ * The state of the proxied link between two servers, for connections in both directions. The link forwards bytes at once, delays them, or
+ * holds them as a broken network would.
  */
 final class Link {
     private final NodeId one;
     private final NodeId other;
-    /** Since something was done to the link. */
+    /** The bytes sent since the link was last cut or slowed down. */
     private final AtomicLong bytes = new AtomicLong();
 
     private volatile boolean held;
@@ -34,12 +34,12 @@ final class Link {
         return held;
     }
 
-    /** How late each byte comes out. */
+    /** How long each byte is delayed. */
     Duration delay() {
         return delay;
     }
 
-    /** Whether it passes everything at once. */
+    /** Whether the link forwards everything without delay. */
     boolean isWhole() {
         return !held && delay.isZero();
     }

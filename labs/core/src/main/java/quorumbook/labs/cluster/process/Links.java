@@ -14,8 +14,8 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.config.Address;
 
 /**
- * The links between the servers of an ensemble. Each server calls each other one at doors that nobody else knows, so that one
- * link can be cut without touching any other.
+ * The proxied links between the servers of an ensemble. Each server connects to each peer through proxy ports that only it uses, so that
+ * one link can be cut without affecting any other.
  */
 final class Links implements AutoCloseable {
     private final Relay relay;
@@ -28,7 +28,10 @@ final class Links implements AutoCloseable {
         this.views = views;
     }
 
-    /** Each server needs its own list of addresses from us. The servers of a reconfigurable ensemble share one list. */
+    /**
+     * Proxies need a generated list of peer addresses for each server. The servers of a reconfigurable ensemble share one list, and
+     * hand-installed servers have the learner's.
+     */
     static boolean arePossibleIn(ClusterSpec spec) {
         return !(spec instanceof HandInstalled) && !spec.isReconfigurable();
     }
@@ -56,7 +59,10 @@ final class Links implements AutoCloseable {
         return new Links(relay, List.copyOf(links), views);
     }
 
-    /** The doors to one server: {@code votes} leads to its election port, where callers leave the address of {@code back}. */
+    /**
+     * Opens the proxy ports that lead to one server. {@code votes} leads to its election port, and the address of {@code back} replaces the
+     * sender's address in each new election connection.
+     */
     private static Address doors(
             Relay relay, Link link, Address server, ServerSocketChannel votes, ServerSocketChannel back)
             throws IOException {
@@ -69,7 +75,7 @@ final class Links implements AutoCloseable {
                 new Endpoint(Ports.HOST, Relay.port(votes)));
     }
 
-    /** Where the server finds itself and its peers. */
+    /** The addresses that this server uses for itself and for its peers. */
     Map<NodeId, Address> seenBy(NodeId server) {
         return of(views, server);
     }

@@ -24,8 +24,8 @@ import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
 /**
- * One server of a cluster, whether it runs or not: its folder, its ports, its process. Its effects are guarded by the cluster's
- * lock; its condition may be asked for at any time.
+ * One server of a cluster, running or not, with its folder, its ports and its process. Operations that change it need the cluster's lock.
+ * Its condition may be queried at any time.
  */
 final class Node {
     private static final String LOG = "server.log";
@@ -35,7 +35,7 @@ final class Node {
     private static final Duration SIGNAL_PATIENCE = Duration.ofSeconds(5);
     private static final int KILLED = 128 + 9;
 
-    /** What we last did to the process. */
+    /** The state in which the last operation has left the process. */
     private enum Fate {
         ENDED,
         RUNNING,
@@ -50,7 +50,7 @@ final class Node {
     private volatile @Nullable ServerProcess child;
     private volatile Fate fate = Fate.ENDED;
 
-    /** @param folder in which the server is started: what we write for it and what it prints lie there */
+    /** @param folder the server's working directory, which holds its generated configuration and its output */
     Node(NodeSpec spec, Path folder, Disk disk, NodePorts ports, PidFiles pids) {
         this.spec = spec;
         this.folder = folder;
@@ -75,7 +75,7 @@ final class Node {
         return ports;
     }
 
-    /** Seen from outside; whether it is isolated is not for the node to say. */
+    /** The condition of the process. It is never {@link Condition#ISOLATED}, because the cluster tracks isolation. */
     Condition condition() {
         Fate now = fate;
         ServerProcess current = child;
@@ -88,7 +88,7 @@ final class Node {
         return now == Fate.FROZEN ? Condition.PAUSED : Condition.RUNNING;
     }
 
-    /** Lays what the server reads. */
+    /** Writes the server's configuration files and its initial data. */
     void lay(NodeFiles files) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve(files.name()), files.text());
@@ -96,7 +96,7 @@ final class Node {
         disk.lay(files);
     }
 
-    /** Lays a configuration that somebody else has written, byte by byte, and beside it how the server keeps its log. */
+    /** Copies the learner's configuration file unchanged into the node's folder, and writes the log configuration next to it. */
     void lay(Path configuration, NodeFiles files) throws IOException {
         Files.createDirectories(folder);
         Files.copy(configuration, folder.resolve(files.name()), StandardCopyOption.REPLACE_EXISTING);
@@ -184,19 +184,19 @@ final class Node {
         List<String> log = new ArrayList<>(Tail.of(folder.resolve(LOG), lines));
         log.addAll(Tail.of(folder.resolve(CONSOLE), lines));
         if (condition() == Condition.DIED) {
-            // The server could not write down why it ended.
+            // With a full disk, the server could not log why it exited, so add that reason here.
             Resources.of(folder).lack(Resource.DISK, 1).map(Shortage::problem).ifPresent(log::add);
         }
         return log.subList(Math.max(0, log.size() - lines), log.size());
     }
 
-    /** Linux sends it to a large process when memory runs out. */
+    /** Whether the process has exited by SIGKILL, which Linux sends to a large process when memory runs out. */
     boolean endedBySigkill() {
         ServerProcess current = child;
         return current != null && !current.isAlive() && current.exitCode() == KILLED;
     }
 
-    /** Whether its last words say that it could not bind one of its ports. */
+    /** Whether the end of the server's log says that it could not bind one of its ports. */
     boolean foundPortTaken() {
         try {
             return serverLog(LAST_WORDS).stream().anyMatch(line -> line.contains("Address already in use"));
@@ -205,7 +205,7 @@ final class Node {
         }
     }
 
-    /** Ends the process at once, whatever its condition, without waiting. */
+    /** Kills the process in any condition and releases its ports. Does not wait for it to exit. */
     void end() {
         fate = Fate.ENDED;
         ServerProcess current = child;
@@ -215,7 +215,7 @@ final class Node {
         ports.giveUp();
     }
 
-    /** Waits for the end of a process that {@link #end} has killed. */
+    /** Waits until a process that {@link #end} has killed has exited. */
     void awaitEnd() throws InterruptedException {
         ServerProcess current = child;
         if (current != null && current.awaitEnd(SIGNAL_PATIENCE)) {

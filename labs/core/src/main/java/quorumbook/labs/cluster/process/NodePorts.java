@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandardPort;
 import quorumbook.labs.cluster.config.Address;
 
-/** The ports of one server, the same for its cluster's life. */
+/** The reserved ports of one server. They stay the same for the life of its cluster. */
 final class NodePorts {
     private final List<Ports.Reserved> reserved;
     private final Address address;
@@ -32,14 +32,14 @@ final class NodePorts {
         List<Endpoint> doors = reserved.stream()
                 .map(port -> new Endpoint(Ports.HOST, port.number()))
                 .toList();
-        // Brokers meet at the door for clients: on one machine they would gain nothing from another.
+        // Brokers connect to each other on the client port, because a separate listener has no benefit on one machine.
         Address address = software == Software.ZOOKEEPER
                 ? new Address(doors.get(0), doors.get(1), doors.get(2))
                 : new Address(doors.get(0), doors.get(0), doors.get(1));
         return new NodePorts(reserved, address, "/reset for a cluster on other ports");
     }
 
-    /** Those that somebody else has chosen; other workbooks keep off them from now on. */
+    /** Claims the given ports of a hand-installed server, so that other Quorumbook processes do not use them. */
     static NodePorts claim(HandInstalled.Doors doors) {
         List<Ports.Reserved> claimed = new ArrayList<>();
         try {
@@ -57,7 +57,7 @@ final class NodePorts {
         return new NodePorts(claimed, address, "open the lesson again with /goto for other ports");
     }
 
-    /** How to get other ports, as half a sentence. */
+    /** Tells the learner how to get other ports, as a clause for an error message. */
     String others() {
         return others;
     }
@@ -70,7 +70,7 @@ final class NodePorts {
         reserved.forEach(Ports.Reserved::giveUp);
     }
 
-    /** The first of the ports that somebody else has. */
+    /** The first of these ports that another program is using. */
     Optional<Integer> taken() {
         return reserved.stream()
                 .map(Ports.Reserved::number)

@@ -13,11 +13,12 @@ import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.machine.FixedLocale;
 
 /**
- * Servers started with the flags of {@code zkServer.sh} and {@code kafka-server-start.sh}, after {@code kafka-storage.sh
- * format} where Kafka wants it. Same jars, same configuration, same guard: what differs is what we measure.
+ * Starts servers with the flags of {@code zkServer.sh} and {@code kafka-server-start.sh}, after {@code kafka-storage.sh format} where Kafka
+ * needs it. This is a benchmark baseline. The jars, the configuration and the {@link Guard} are the usual ones, so a benchmark measures
+ * only the difference in how the servers are started.
  */
 final class OfficialCommands implements Commands {
-    /** What {@code kafka-run-class.sh} gives every JVM. */
+    /** The flags that {@code kafka-run-class.sh} passes to every JVM. */
     private static final List<String> KAFKA = List.of(
             "-server",
             "-XX:+UseG1GC",

@@ -3,7 +3,7 @@ package quorumbook.labs.cluster.process;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The clusters of this JVM, which a shutdown hook closes if nobody else has. */
+/** Tracks the open clusters of this JVM, and closes them in a shutdown hook. */
 final class OpenClusters {
     private static final Set<ProcessDriver> OPEN = hooked();
 

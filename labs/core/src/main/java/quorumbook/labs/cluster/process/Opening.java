@@ -2,17 +2,17 @@ package quorumbook.labs.cluster.process;
 
 import java.nio.ByteBuffer;
 
-/** What a relay does with the first bytes of a call before it passes anything on. */
+/** Lets the proxy inspect and rewrite the first bytes of a connection before it forwards anything. */
 @FunctionalInterface
 interface Opening {
-    /** Nothing: every byte goes as it came. */
+    /** Forwards all bytes unchanged. */
     Opening PLAIN = received -> true;
 
     /**
-     * Looks at what has come in so far, and may change it.
+     * Inspects the bytes that have been received so far, and may change them.
      *
-     * @param received as filled by reads: from 0 to its position
-     * @return whether the opening is complete; nothing is passed on before
+     * @param received holds the bytes from index 0 to its position
+     * @return whether the first message is complete; nothing is forwarded until it is
      */
     boolean complete(ByteBuffer received);
 }

@@ -18,12 +18,12 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.text.Texts;
 
 /**
- * Which processes a run has started, written down so that a later run can end those that outlived it. A pid alone proves
- * nothing, for pids are used again: the mark on the command line does, or the moment of birth where command lines are hidden.
+ * Records the processes that a run has started, so that a later run can kill those that have outlived it. Pids are reused, so a pid alone
+ * does not identify a process. It is confirmed by a marker on the command line, or by the start time where command lines are hidden.
  */
 final class PidFiles {
     private static final String FOLDER = "pids";
-    /** The clock by which the kernel reckons a birth may be set; a pid does not come round again so soon. */
+    /** Start times may differ by this much, because the system clock can be adjusted. A pid is not reused within so short a time. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -36,7 +36,7 @@ final class PidFiles {
         this.mark = mark(id);
     }
 
-    /** The flag by which every server of a run can be known. First among the flags: a long command line is shown in part. */
+    /** The JVM flag that marks every server of a run. It must be the first flag, because the system truncates a long command line. */
     static String mark(String run) {
         return "-Dquorumbook.run=" + run;
     }
@@ -56,7 +56,7 @@ final class PidFiles {
         }
     }
 
-    /** Ends those of a dead run that are still there; returns their pids. */
+    /** Kills the recorded processes of a dead run that are still alive, and returns their pids. */
     List<Long> killSurvivors() throws IOException {
         List<ProcessHandle> survivors = new ArrayList<>();
         if (!Files.isDirectory(folder)) {

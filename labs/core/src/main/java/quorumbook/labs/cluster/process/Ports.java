@@ -15,12 +15,12 @@ import quorumbook.labs.cluster.PortTaken;
 import quorumbook.labs.cluster.StandardPort;
 import quorumbook.labs.text.Texts;
 
-/** Ports on loopback for servers. A {@link PortClaim} keeps other clusters from each. */
+/** Reserves loopback ports for servers. A {@link PortClaim} prevents other clusters from choosing the same port. */
 final class Ports {
     static final String HOST = "127.0.0.1";
     /**
-     * How long a socket may outlive its closing: a process that is being forked meanwhile has it too, until it closes what it
-     * was not meant to have.
+     * How long a socket may stay open after it was closed. A process that is forked at that moment inherits the socket, and holds it until
+     * it closes its inherited file descriptors.
      */
     static final Duration INHERITED = Duration.ofSeconds(2);
 
@@ -30,9 +30,9 @@ final class Ports {
         this.random = random;
     }
 
-    /** @param claim gives the port back */
+    /** @param claim releases the claim on the port */
     record Reserved(int number, Runnable claim) {
-        /** Nobody will start a server there any more. */
+        /** Releases the port, once no server will be started on it again. */
         void giveUp() {
             claim.run();
         }
@@ -43,7 +43,7 @@ final class Ports {
         return new Reserved(claim.port(), claim::close);
     }
 
-    /** A port that was chosen elsewhere. Two clusters of this workbook that were given the same port share the claim. */
+    /** Claims a given port. Two clusters of this JVM that were given the same port share the claim. */
     static Reserved claim(int port) {
         if (!SharedClaims.take(port) && !awaitClaim(port)) {
             throw new PortTaken(Texts.of(
@@ -64,7 +64,7 @@ final class Ports {
         return port.claim().map(claim -> new Reserved(port.number(), claim::close));
     }
 
-    /** The claim that is in the way may be that of our own last cluster, {@link #INHERITED}. */
+    /** Retries the claim, because the socket of this JVM's previous cluster may still hold it; see {@link #INHERITED}. */
     private static boolean awaitClaim(int port) {
         try {
             return Eventually.holds(INHERITED, () -> SharedClaims.take(port));

@@ -38,7 +38,7 @@ import quorumbook.labs.machine.Resources;
 import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.text.Texts;
 
-/** Servers as child JVMs: needs a JDK and the jars that the build has laid, no Docker and no network. */
+/** Runs servers as child JVMs. It needs only a JDK and the server jars from the build, and no Docker or network. */
 public final class ProcessBackend implements Backend {
     static final String NAME = "processes";
     private static final String NOT_ON_WINDOWS =
@@ -145,8 +145,8 @@ public final class ProcessBackend implements Backend {
     }
 
     /**
-     * Refuses servers that cannot fit, by what idle ones use. Once threads or memory have run out, the workbook itself may be unable
-     * to say so.
+     * Refuses a cluster that cannot fit on this machine, estimated from what idle servers use. It checks in advance, because Quorumbook
+     * itself may be unable to report the problem once threads or memory have run out.
      */
     private static void requireResources(ClusterSpec spec) {
         long zooKeepers = count(spec, NodeId.Kind.ZK);
@@ -185,7 +185,7 @@ public final class ProcessBackend implements Backend {
             new ArchiveTraining(this, environment(run), run)
                     .trainWhatIsMissing(software.stream().filter(this::canRun).toList());
         } catch (IOException | ClusterException e) {
-            // Nothing is lost: servers start without, more slowly.
+            // This failure is harmless: servers start without an archive, only more slowly.
             LOG.warn("no class-data archive was made", e);
         }
     }
@@ -195,7 +195,7 @@ public final class ProcessBackend implements Backend {
         return Platform.isOnPath("sh") ? Optional.of(new OfficialStart()) : Optional.empty();
     }
 
-    /** The same servers and configuration, with the flags of the official start scripts. */
+    /** The benchmark baseline: the same servers and configuration, with the flags of the official start scripts. */
     private final class OfficialStart implements Rival {
         private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -47,7 +47,7 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
         resources.takeOver(node);
         List<String> evidence = node.start(resources.command(node));
         if (isClosed()) {
-            // close() did not wait for us, and has ended all that ran when it looked.
+            // close() does not take the cluster's lock, so it may have missed this process while it was starting.
             node.end();
         }
         return evidence;
@@ -122,7 +122,7 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
     @Override
     public void close() {
         resources.clear();
-        // Only now: a JVM that is shutting down must also wait for a cluster that is half closed.
+        // Deregister last, because the JVM's shutdown hook must also wait for a cluster that is half closed.
         OpenClusters.remove(this);
     }
 }

@@ -21,9 +21,9 @@ import quorumbook.labs.machine.Resources;
 import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
-/** The server jars, class-data archives and formatted data folders that all clusters of one state folder share. */
+/** The server jars, CDS archives and KRaft checkpoint that all clusters of one state folder share. */
 final class ProcessEnvironment {
-    /** In a run's folder, what is ours. */
+    /** The name of this runtime's subfolder in a run's folder. */
     static final String FOLDER = "processes";
 
     private final GuardedClassPath classPath;
@@ -57,7 +57,7 @@ final class ProcessEnvironment {
         return TunedCommands.usual(run.id(), classPath, archives);
     }
 
-    /** The ground of a new cluster; if it cannot be laid, nothing of it is left. */
+    /** Creates the folder, ports and files of a new cluster. If the files cannot be written, everything is removed again. */
     ProcessResources prepare(ClusterSpec spec, Run run, Commands commands, ClientPorts clientPorts) {
         try {
             Path folder = newFolder(run);
@@ -73,7 +73,7 @@ final class ProcessEnvironment {
         }
     }
 
-    /** Writes the files of a broker that belongs to no lab. */
+    /** Writes the files of a broker that belongs to no exercise. */
     BrokerProcess prepareBroker(Run run, Map<String, String> settings) {
         try {
             Path folder = newFolder(run);
@@ -100,7 +100,7 @@ final class ProcessEnvironment {
         }
     }
 
-    /** Ends what a dead run has left running, and takes away what it has left lying; says what that was. */
+    /** Kills the servers that a dead run has left and deletes their folders. Returns a sentence for each thing that was removed. */
     static List<String> sweep(Run run, String dead) throws IOException {
         Path ours = run.folder(dead).resolve(FOLDER);
         List<String> removed = new ArrayList<>();

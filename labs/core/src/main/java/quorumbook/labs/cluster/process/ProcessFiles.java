@@ -18,7 +18,7 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.driver.FileDriver;
 
-/** A server's files on this machine. A copy is a folder, with one numbered subfolder for each folder that the server writes. */
+/** Accesses a server's files on this machine. A backup is a folder, with a numbered subfolder for each folder that the server writes. */
 record ProcessFiles(ProcessResources resources, Node node) implements FileDriver {
     @Override
     public NodeFiles original() {

@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.driver.LinkDriver;
 import quorumbook.labs.cluster.driver.LinkFault;
 import quorumbook.labs.text.Texts;
 
-/** Link faults between ZooKeeper processes, which reach each other through a relay that can hold or delay their bytes. */
+/** Injects link faults between ZooKeeper processes, which reach each other through a proxy that can hold or delay their bytes. */
 record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
     private static final Duration LOOK_FOR_BYTES = Duration.ofSeconds(1);
 
@@ -67,7 +67,7 @@ record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
                         node);
     }
 
-    /** Servers of a quorum ping each other twice a tick: bytes that get stuck show that the cut is where it should be. */
+    /** Cuts the links. Servers of a quorum ping each other twice per tick, so undelivered bytes prove that the right links were cut. */
     private static List<String> hold(List<Link> cut) throws InterruptedException {
         List<Link> fresh = cut.stream().filter(link -> !link.isHeld()).toList();
         fresh.forEach(Link::hold);

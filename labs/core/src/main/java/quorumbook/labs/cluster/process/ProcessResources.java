@@ -72,7 +72,7 @@ final class ProcessResources {
         return new ProcessResources(spec, folder, writer, commands, List.copyOf(nodes), Links.between(ensemble));
     }
 
-    /** Lays what the servers read, where that is ours to write. */
+    /** Writes each server's files, unless the learner installs the servers. */
     void lay() throws IOException {
         for (Node node : nodes) {
             if (!(spec instanceof HandInstalled)) {
@@ -81,7 +81,10 @@ final class ProcessResources {
         }
     }
 
-    /** Takes over what somebody else has written for the server by now; what it drops beside that will not be theirs. */
+    /**
+     * For a hand-installed server, copies the learner's current configuration into the node's own folder. So any files that the server
+     * writes next to its configuration do not end up in the learner's folder.
+     */
     void takeOver(Node node) throws IOException {
         if (spec instanceof HandInstalled theirs) {
             Path configuration = theirs.configuration(node.id());
@@ -146,7 +149,9 @@ final class ProcessResources {
         return cleared;
     }
 
-    /** Ends every server at once and takes away all that was laid. Whoever was interrupted before waits for it too. */
+    /**
+     * Kills all servers, closes the links and deletes the cluster's folder. It waits for that even if the thread was already interrupted.
+     */
     void clear() {
         cleared = true;
         nodes.forEach(Node::end);

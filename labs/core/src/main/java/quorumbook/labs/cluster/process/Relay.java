@@ -16,20 +16,22 @@ import java.util.concurrent.TimeUnit;
 import quorumbook.labs.io.DaemonThreads;
 
 /**
- * Every relay of one cluster, on one thread: doors on loopback, each of which leads over a {@link Link} to a port of a server.
- * While a link is held, bytes that are on their way wait in the relay, and whoever calls is heard by nobody, as on a network
- * that drops everything. When it passes again, connections from before go on and those from meanwhile end.
+ * The TCP proxy for all links of one cluster, running on one thread. Each of its loopback ports forwards over a {@link Link} to a port of a
+ * server.
+ *
+ * <p>While a link is held, bytes in transit wait in the proxy, and new connections are accepted but not forwarded, as on a network that
+ * drops all packets. When the link is healed, the older connections continue, and those that were opened meanwhile are closed.
  */
 final class Relay implements AutoCloseable {
     private static final long PATIENCE_MILLIS = 2_000;
 
-    /** A port of ours and where it leads. */
+    /** The destination of one proxy port: the link that it belongs to, and the server's port. */
     record Door(Link link, int target, Opening opening) {}
 
     private final Selector selector;
     private final Thread thread;
     private final Queue<Runnable> errands = new ConcurrentLinkedQueue<>();
-    /** Touched by the relay's thread alone. */
+    /** Accessed only by the proxy's thread. */
     private final Set<RelayedConnection> connections = new HashSet<>();
 
     private Relay(Selector selector) {
@@ -41,12 +43,12 @@ final class Relay implements AutoCloseable {
         return new Relay(Selector.open());
     }
 
-    /** Begins to serve the doors. */
+    /** Starts the thread that accepts and forwards connections. */
     void start() {
         thread.start();
     }
 
-    /** A door that nobody can go through yet; {@link #open} says where it leads. */
+    /** Binds a new proxy port. It forwards nothing until {@link #open} gives it a destination. */
     ServerSocketChannel build() throws IOException {
         ServerSocketChannel door = ServerSocketChannel.open();
         door.bind(new InetSocketAddress(Ports.HOST, 0));
@@ -62,7 +64,7 @@ final class Relay implements AutoCloseable {
         return door.socket().getLocalPort();
     }
 
-    /** The link passes again. */
+    /** Makes the link forward again, and resumes its connections. */
     void heal(Link link) {
         link.pass();
         onThread(() -> List.copyOf(connections).stream()
@@ -87,7 +89,7 @@ final class Relay implements AutoCloseable {
         try {
             while (selector.isOpen()) {
                 selector.select(this::handle, millisToNextStep());
-                // Who closes it a second time has nothing to be done any more.
+                // Skip the tasks that are queued after the selector was closed, such as a second close().
                 while (selector.isOpen() && !errands.isEmpty()) {
                     errands.remove().run();
                 }
@@ -102,7 +104,7 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /** As a selector counts: 0 is for ever. */
+    /** The timeout for {@code select}, where 0 means no timeout. */
     private long millisToNextStep() {
         return connections.stream()
                 .flatMapToLong(connection -> connection.nanosToNextStep().stream())
@@ -129,7 +131,7 @@ final class Relay implements AutoCloseable {
                 connections.add(RelayedConnection.begin(selector, door, caller));
             }
         } catch (IOException e) {
-            // The caller has hung up already; it will call again.
+            // The client has already closed the connection, and will connect again.
         }
     }
 

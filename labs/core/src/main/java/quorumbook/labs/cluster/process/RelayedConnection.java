@@ -12,14 +12,15 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** One connection through a relay: two sockets, a buffer each way. Touched by the relay's thread alone. */
+/** One connection through the proxy: two sockets, and a buffer for each direction. Accessed only by the proxy's thread. */
 final class RelayedConnection {
     /**
-     * How long a target that refuses is called again. A server that calls one which is about to open its door would be refused
-     * and call again; we have answered it already, and must not hang up, or it would take the other for lost.
+     * How long the proxy retries a target that refuses the connection. Without a proxy, a server whose peer has not yet opened its port
+     * would be refused, and would retry. But the proxy has already accepted the connection, and closing it would make the server consider
+     * its peer lost.
      */
     private static final Duration CALLING = Duration.ofMillis(500);
-    /** A target on loopback refuses at once: whoever called again at once would do nothing else. */
+    /** A loopback port refuses at once, so retrying without a pause would be a busy loop. */
     private static final Duration BETWEEN_CALLS = Duration.ofMillis(10);
 
     private final Selector selector;
@@ -67,7 +68,7 @@ final class RelayedConnection {
         return over;
     }
 
-    /** How long until there is something to do that no socket tells of; empty if there is nothing. */
+    /** The time until the next timed step, which is a reconnect or a delayed write. Empty if there is none. */
     OptionalLong nanosToNextStep() {
         return LongStream.concat(
                         nanosToNextCall().stream(),
@@ -75,7 +76,7 @@ final class RelayedConnection {
                 .min();
     }
 
-    /** How long until the target, which refused, is to be called again; empty if it is not. */
+    /** The time until the next attempt to connect to a target that has refused. Empty if no attempt is due. */
     private OptionalLong nanosToNextCall() {
         if (over || bornWhileHeld || called.isOpen() || back.hasEnded()) {
             return OptionalLong.empty();
@@ -84,7 +85,7 @@ final class RelayedConnection {
         return OptionalLong.of(Math.max(0, BETWEEN_CALLS.minusNanos(waited).toNanos()));
     }
 
-    /** Does what it is time for. */
+    /** Runs the timed steps that are due: writing delayed bytes, and reconnecting. */
     void goOn() {
         boolean ripe = forth.ripens() | back.ripens();
         if (ripe && !over) {
@@ -113,7 +114,7 @@ final class RelayedConnection {
         go();
     }
 
-    /** The link passes again: a connection from before goes on, one that was begun meanwhile never was. */
+    /** Called when the link is healed. A connection from before the cut continues, and one that was opened during the cut is closed. */
     void resume() {
         if (bornWhileHeld) {
             hangUp();
@@ -130,7 +131,7 @@ final class RelayedConnection {
             try {
                 channel.close();
             } catch (IOException e) {
-                // closed either way
+                // The channel is unusable even if close() fails.
             }
         }
     }
@@ -159,7 +160,7 @@ final class RelayedConnection {
         try {
             called.close();
         } catch (IOException e) {
-            // closed either way
+            // The channel is unusable even if close() fails.
         }
         if (System.nanoTime() - end > 0) {
             back.end();
@@ -183,7 +184,7 @@ final class RelayedConnection {
                 }
             }
         } catch (IOException e) {
-            // One side is gone; over a held link the other does not hear of it.
+            // One side has disconnected. While the link is held, the other side's socket stays open.
             forth.end();
             back.end();
         }
@@ -205,7 +206,7 @@ final class RelayedConnection {
         }
     }
 
-    /** Asks to be called for what can be done next, and for nothing else: a full buffer holds its sender back. */
+    /** Registers only for the I/O that is possible now. A full buffer is not read into, which applies backpressure to the sender. */
     private void listen() {
         interest(caller, wanted(caller, forth, back));
         interest(called, wanted(called, back, forth));

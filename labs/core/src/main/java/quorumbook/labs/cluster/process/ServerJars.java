@@ -12,7 +12,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.text.Texts;
 
-/** Where the build has laid the jars of each line-up. */
+/** Finds the jars of each kind of server in the installation. */
 final class ServerJars {
     private final Path home;
 
@@ -28,7 +28,7 @@ final class ServerJars {
         return home;
     }
 
-    /** What is missing, as a sentence. An exported autograder has an empty folder for each line-up that it does not need. */
+    /** Describes missing jars in a sentence. An empty folder is accepted, because an exported autograder has one for each unused server. */
     Optional<String> missing() {
         for (Software software : Software.values()) {
             if (!Files.isDirectory(folder(software))) {
@@ -38,7 +38,7 @@ final class ServerJars {
         return Optional.empty();
     }
 
-    /** The jars in the same order at each start (a class-data archive fits only that), or what to do without them. */
+    /** The jars in the same order at each start, because a CDS archive is valid only for that order. Throws if there are none. */
     List<Path> required(Software software) {
         List<Path> jars = list(software);
         if (jars.isEmpty()) {

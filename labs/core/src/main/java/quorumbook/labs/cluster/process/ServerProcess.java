@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
 
 /** One server's operating-system process. It exits when its standard input closes, so it cannot outlive this JVM. */
 final class ServerProcess {
-    /** Would speak to every JVM that we start: banners on its console, flags that contradict ours, foreign classes. */
+    /** These variables would affect every child JVM: they print a banner, override the server's flags, or add unrelated classes. */
     private static final List<String> FOREIGN =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "CLASSPATH");
 
@@ -27,7 +27,7 @@ final class ServerProcess {
         this.process = process;
     }
 
-    /** Starts it in {@code folder}; what it prints, {@code console} keeps. */
+    /** Starts the command in {@code folder}, and appends its output to the file {@code console}. */
     static ServerProcess start(List<String> command, Path folder, Path console) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
@@ -61,15 +61,15 @@ final class ServerProcess {
     }
 
     /**
-     * Asks it to end in its own time. {@link Process#destroy} would let go of the rope as well, and the guard would not wait
-     * for a broker that hands over what it leads.
+     * Requests a graceful shutdown. {@link Process#destroy} would also close standard input, so {@link Guard} would halt the JVM before a
+     * broker has handed over the partitions that it leads.
      */
     void terminate() {
         if (process.supportsNormalTermination()) {
             process.toHandle().destroy();
             return;
         }
-        // Windows has no SIGTERM, and destroy() kills there.
+        // Windows has no SIGTERM, and destroy() would kill the process, so send the request over standard input.
         try {
             process.getOutputStream().write(Guard.SHUT_DOWN);
             process.getOutputStream().flush();
@@ -93,7 +93,7 @@ final class ServerProcess {
         process.destroyForcibly();
     }
 
-    /** Waits for its end; tells whether it came in time. */
+    /** Waits until the process has exited, and returns false if the timeout passes first. */
     boolean awaitEnd(Duration patience) throws InterruptedException {
         return process.waitFor(patience.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.cluster.PortClaim;
 
-/** The claims of this JVM on ports that were chosen elsewhere: as many clusters as were given a port may hold it. */
+/** Reference-counted port claims, so that several clusters of this JVM that were given the same port can share one claim. */
 final class SharedClaims {
     private static final Map<Integer, Held> HELD = new HashMap<>();
 
@@ -13,7 +13,7 @@ final class SharedClaims {
 
     private record Held(PortClaim claim, int holders) {}
 
-    /** Tells whether the port is ours now. */
+    /** Claims the port or joins an existing claim of this JVM. Returns false if the port cannot be claimed. */
     static synchronized boolean take(int port) {
         Held held = HELD.get(port);
         if (held != null) {

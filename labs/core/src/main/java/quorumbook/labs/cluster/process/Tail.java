@@ -9,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The last lines of a file that grows, read from its end. */
+/** Reads the last lines of a growing file, without reading the whole file. */
 final class Tail {
     private static final int BYTES_PER_LINE = 512;
     private static final int MOST = 4 << 20;
@@ -27,7 +27,7 @@ final class Tail {
             bytes.seek(length - size);
             bytes.readFully(end);
             List<String> all = new String(end, UTF_8).lines().toList();
-            // The first may have lost its beginning.
+            // Skip the first line if the read began in the middle of the file, because that line may be incomplete.
             int from = size < length ? Math.min(1, all.size()) : 0;
             return all.subList(Math.max(from, all.size() - lines), all.size());
         } catch (NoSuchFileException e) {

@@ -13,14 +13,14 @@ import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.labs.machine.OwnNameLookup;
 
-/** The command line of each server: the same for all of a kind, but for the one that may be in training. */
+/** Builds the usual command line of a server, tuned for a fast start. In a training run, one server also writes a CDS archive. */
 final class TunedCommands implements Commands {
     private final String run;
     private final GuardedClassPath classPath;
     private final Archives archives;
     private final Optional<Training> training;
 
-    /** A server that writes its class-data archive when it ends, as everything in its cluster waits for its turn. */
+    /** The node of a training run that writes its CDS archive on exit. All servers of that cluster run at the lowest priority. */
     record Training(NodeId node, Path draft) {}
 
     private TunedCommands(String run, GuardedClassPath classPath, Archives archives, Optional<Training> training) {
