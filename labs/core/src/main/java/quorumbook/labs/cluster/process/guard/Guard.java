@@ -5,14 +5,14 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 
 /**
- * The dead man's switch around a server's {@code main}: the workbook holds the other end of standard input, and the kernel
- * closes it when the workbook ends, even by SIGKILL. Then the server halts.
+ * Runs a server's {@code main} method, and halts the JVM when standard input closes. Quorumbook holds the other end of that pipe, and the
+ * kernel closes it when Quorumbook exits, even by SIGKILL. So a server cannot outlive Quorumbook.
  */
 public final class Guard {
-    /** System property: ignore the interrupt signal, where nothing else keeps Ctrl-C away from this JVM. */
+    /** The system property that makes this JVM ignore SIGINT, for systems on which nothing else protects it from Ctrl-C. */
     public static final String DEAF = "quorumbook.guard.deaf";
 
-    /** The byte on standard input that takes the place of SIGTERM, where there is no such signal. */
+    /** The byte on standard input that requests a graceful shutdown, on systems without SIGTERM. */
     public static final int SHUT_DOWN = 'T';
 
     // The exit codes after SIGKILL and SIGTERM.
@@ -37,7 +37,7 @@ public final class Guard {
         }
     }
 
-    /** By reflection: the only way to say this in Java is in jdk.unsupported, which the compiler warns of. */
+    /** Uses reflection, because the only signal API is in jdk.unsupported, and the compiler warns about direct use of it. */
     private static void ignoreInterrupts() throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         Class<?> handler = Class.forName("sun.misc.SignalHandler");
@@ -57,7 +57,7 @@ public final class Guard {
                 }
             }
         } catch (IOException e) {
-            // A broken pipe says the same as its end.
+            // A broken pipe means the same as the end of the input.
         }
         Runtime.getRuntime().halt(HALTED);
     }

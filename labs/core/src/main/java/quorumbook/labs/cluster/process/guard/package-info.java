@@ -1,6 +1,6 @@
 /**
- * What runs inside each server's JVM besides the server. Goes there in a jar of its own: java.base and nothing else, and
- * knows nothing of the workbook.
+ * The code that runs inside each server's JVM besides the server. It is shipped in a jar of its own, so it may depend only on
+ * {@code java.base} and not on the rest of Quorumbook.
  */
 @NullMarked
 package quorumbook.labs.cluster.process.guard;
