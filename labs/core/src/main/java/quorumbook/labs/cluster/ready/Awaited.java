@@ -2,17 +2,19 @@ package quorumbook.labs.cluster.ready;
 
 import quorumbook.labs.cluster.NodeId;
 
-/** One look at a cluster that is to become ready. */
+/** The result of one poll while waiting for a cluster to become ready. */
 sealed interface Awaited {
     record Ready() implements Awaited {}
 
     /**
-     * @param phase what is under way, for the learner: {@code "electing"}
-     * @param node who is awaited first
-     * @param words what of it is awaited and what is seen instead: {@code "to serve; it says …"}
+     * The cluster is not ready yet.
+     *
+     * @param phase the current phase, for the learner: {@code "electing"}
+     * @param node the first node that is not ready
+     * @param words what the node is expected to do and what was observed instead: {@code "to serve; it says …"}
      */
     record Waiting(String phase, NodeId node, String words) implements Awaited {}
 
-    /** It will not become ready by waiting. */
+    /** The cluster cannot become ready, however long the caller waits. */
     record Hopeless(NodeId node, String words) implements Awaited {}
 }

@@ -11,17 +11,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.cluster.Endpoint;
 
-/** Asks one ZooKeeper server about itself ({@code srvr}, {@code mntr}…), without a session. */
+/** Sends a four-letter command such as {@code srvr} or {@code mntr} to one ZooKeeper server. That needs no session. */
 public final class FourLetterWord {
     private static final Pattern MODE = Pattern.compile("^Mode: (\\w+)", Pattern.MULTILINE);
 
     private FourLetterWord() {}
 
     /**
-     * The whole answer.
+     * Returns the server's whole answer.
      *
-     * @param patience for connecting, and again for each piece of the answer
-     * @throws IOException if the server does not answer: not running, paused, or unreachable
+     * @param patience the timeout for connecting, and again for each read
+     * @throws IOException if the server does not answer, because it is not running, paused or unreachable
      */
     public static String ask(Endpoint server, String word, Duration patience) throws IOException {
         int millis = (int) patience.toMillis();
@@ -34,7 +34,7 @@ public final class FourLetterWord {
         }
     }
 
-    /** The mode in an answer to {@code srvr}: leader, follower, observer, standalone; empty while it does not serve. */
+    /** The mode in an answer to {@code srvr}: leader, follower, observer or standalone. Empty while the server is not serving. */
     public static Optional<String> mode(String srvr) {
         Matcher matcher = MODE.matcher(srvr);
         return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();

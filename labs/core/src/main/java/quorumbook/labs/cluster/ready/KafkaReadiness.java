@@ -29,7 +29,10 @@ import quorumbook.labs.cluster.ready.Awaited.Ready;
 import quorumbook.labs.cluster.ready.Awaited.Waiting;
 import quorumbook.labs.text.Texts;
 
-/** Every running broker is registered, and a partition with a replica on each takes a record that all of them have. */
+/**
+ * Checks that Kafka is ready: every running broker is registered, and a partition with a replica on each of them accepts a record with
+ * {@code acks=all}.
+ */
 final class KafkaReadiness implements AutoCloseable {
     private static final String TOPIC = "__quorumbook_ready";
     private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -44,7 +47,7 @@ final class KafkaReadiness implements AutoCloseable {
         this.admin = Admin.create(settings(Map.of("default.api.timeout.ms", (int) PATIENCE.toMillis())));
     }
 
-    /** Sockets first: a client that knocks at closed doors complains in its log. */
+    /** Checks the brokers' ports with plain sockets first, because a Kafka client logs a message for each refused connection. */
     static Awaited open(Cluster cluster, List<NodeSpec> running) {
         long voters = voters(cluster.spec().nodes().stream()
                 .filter(node -> !cluster.spec().isSpare(node.id()))
@@ -100,7 +103,7 @@ final class KafkaReadiness implements AutoCloseable {
         }
     }
 
-    /** The replicas are told, not asked for, so that no running broker is left out. */
+    /** Assigns the replicas explicitly, so that every running broker has one. */
     private void create() throws InterruptedException, ExecutionException, TimeoutException {
         List<Integer> replicas = brokers.stream().map(NodeSpec::serverId).toList();
         try {
@@ -135,7 +138,7 @@ final class KafkaReadiness implements AutoCloseable {
         return future.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** No trace: the topic is gone for every client before the cluster is called ready. */
+    /** Deletes the test topic, and reports ready only when it is no longer listed, so that no client sees it afterwards. */
     Awaited tidy() throws InterruptedException {
         try {
             if (!within(admin.listTopics().names()).contains(TOPIC)) {

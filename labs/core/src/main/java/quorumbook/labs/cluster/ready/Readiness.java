@@ -20,7 +20,7 @@ import quorumbook.labs.cluster.ready.Awaited.Ready;
 import quorumbook.labs.cluster.ready.Awaited.Waiting;
 import quorumbook.labs.text.Texts;
 
-/** Waits until a cluster serves, asked as a client asks; a log is read only to explain why it does not. */
+/** Waits until a cluster serves, by querying it as a client would. It reads a server's log only to explain a failure. */
 public final class Readiness {
 
     private final Cluster cluster;
@@ -42,17 +42,18 @@ public final class Readiness {
     }
 
     /**
-     * For a cluster that was ready and that nobody has used since: ZooKeeper still serves, and every broker is still registered.
-     * No record is written again, which takes young brokers a second.
+     * A quicker check for a cluster that was ready and has not been used since: ZooKeeper still serves, and every broker is still
+     * registered. It does not write a test record again, because that takes a second on newly started brokers.
      *
-     * @throws ClusterException if that is not so by the deadline
+     * @throws ClusterException if the cluster is not ready within the timeout
      */
     public static void confirm(Cluster cluster, Duration deadline) {
         new Readiness(cluster, deadline, Progress.silent()).await(false);
     }
 
     private void await(boolean writing) {
-        // Of each by itself: one whose death is not listed yet would be left out of those who are awaited.
+        // Query each node directly. The cached conditions may miss a crash, and the crashed node would then not be
+        // waited for at all.
         until(() -> died(node -> cluster.condition(node) == Condition.DIED));
         List<NodeSpec> zooKeepers = running(Kind.ZK);
         List<NodeSpec> kafkas = running(Kind.KAFKA, Kind.CONTROLLER);

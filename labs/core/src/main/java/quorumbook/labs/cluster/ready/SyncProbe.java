@@ -22,8 +22,8 @@ import org.apache.zookeeper.proto.SyncRequest;
 import quorumbook.labs.text.Texts;
 
 /**
- * The shortest session there is: begin, sync, end. Spoken by hand, for ZooKeeper's own client takes a tenth of a second to
- * hang up, and somebody waits at the prompt.
+ * Opens a ZooKeeper session, sends one sync request and closes the session. It implements the protocol itself, because ZooKeeper's own
+ * client takes a tenth of a second to close, and the learner is waiting at the prompt.
  */
 final class SyncProbe {
     private static final int SESSION_MILLIS = 10_000;
@@ -39,10 +39,10 @@ final class SyncProbe {
     }
 
     /**
-     * Has a sync served, which goes through the leader.
+     * Sends a sync request, which passes through the leader.
      *
-     * @return what came instead; empty if it was served
-     * @throws IOException if the server does not answer in time, or hangs up
+     * @return why the request failed; empty if it succeeded
+     * @throws IOException if the server does not answer in time, or closes the connection
      */
     static Optional<String> failure(InetSocketAddress server, Duration patience) throws IOException {
         try (Socket socket = new Socket()) {

@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.ready.Awaited.Ready;
 import quorumbook.labs.cluster.ready.Awaited.Waiting;
 import quorumbook.labs.text.Texts;
 
-/** A quorum has formed around one leader, every running server serves, and a client's sync comes back. */
+/** Checks that ZooKeeper is ready: a quorum has one leader, every running server is serving, and a client's sync succeeds. */
 final class ZooKeeperReadiness {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -63,7 +63,7 @@ final class ZooKeeperReadiness {
                         Texts.of("and its peers to have one leader; they say {0}", String.valueOf(modes)));
     }
 
-    /** That each server says so is not enough: one is to bring a client's request to the leader and back. */
+    /** The servers' own status reports are not enough, so one server must also pass a client's request to the leader and answer it. */
     Awaited serves() {
         NodeSpec server = running.get(0);
         Endpoint address = cluster.client(server.id());

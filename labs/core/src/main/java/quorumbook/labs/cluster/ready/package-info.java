@@ -1,6 +1,6 @@
 /**
- * When a cluster is ready, as a client sees it: every backend's {@code awaitReady}. Knows a cluster only by its addresses and
- * conditions, and nothing of how its servers run.
+ * Determines when a cluster is ready from a client's point of view, for every backend's {@code awaitReady}. The package uses only a
+ * cluster's addresses and conditions, and does not depend on how its servers run.
  */
 @NullMarked
 package quorumbook.labs.cluster.ready;
