@@ -17,15 +17,18 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /**
- * Brokers tell clients where brokers are. In these replies each real port is replaced by that of our link to it, both on
- * loopback.
+ * Rewrites the broker addresses in Kafka's replies, so that a client keeps using the proxy. It replaces each broker's port with the port of
+ * the {@link ClientLink} to that broker. Both are on the loopback address.
  *
- * @param links from a broker's port to its link's
+ * @param links the link's port for each broker's port
  */
 record BrokerNames(Map<Integer, Integer> links) {
     private static final int LENGTH = 4;
 
-    /** A constant set would make ZooKeeper's proxies load all of Kafka's protocol classes too. */
+    /**
+     * Whether this kind of reply can contain broker addresses. A constant set would make ZooKeeper's proxies load all of Kafka's protocol
+     * classes too.
+     */
     static boolean areIn(ApiKeys reply) {
         return switch (reply) {
             case METADATA, FIND_COORDINATOR, DESCRIBE_CLUSTER, PRODUCE, FETCH, SHARE_FETCH, SHARE_ACKNOWLEDGE -> true;
@@ -33,7 +36,7 @@ record BrokerNames(Map<Integer, Integer> links) {
         };
     }
 
-    /** @param frame a whole reply to that request, with its length in front */
+    /** @param frame the whole reply to the request with this header, including its length prefix */
     byte[] rewritten(byte[] frame, RequestHeader header) {
         ByteBuffer body = ByteBuffer.wrap(frame).position(LENGTH);
         AbstractResponse response = AbstractResponse.parseResponse(body, header);
@@ -53,7 +56,7 @@ record BrokerNames(Map<Integer, Integer> links) {
                 .array();
     }
 
-    /** Tells whether there was anything to rename. */
+    /** Replaces the ports in the reply, and returns whether it has any broker addresses. */
     private boolean rename(ApiMessage data) {
         if (data instanceof MetadataResponseData metadata) {
             metadata.brokers().forEach(broker -> broker.setPort(port(broker.port())));
@@ -68,7 +71,7 @@ record BrokerNames(Map<Integer, Integer> links) {
             cluster.brokers().forEach(broker -> broker.setPort(port(broker.port())));
             return true;
         }
-        // Since KIP-951 a broker that no longer leads says who does.
+        // Since KIP-951, a broker that is no longer the leader includes the new leader's address in these replies.
         if (data instanceof ProduceResponseData produced) {
             produced.nodeEndpoints().forEach(broker -> broker.setPort(port(broker.port())));
             return !produced.nodeEndpoints().isEmpty();

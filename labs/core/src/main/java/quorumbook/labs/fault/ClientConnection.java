@@ -9,7 +9,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One client's connection through a link: a reader and a writer each way, so that what is late delays nothing behind it. */
+/**
+ * One client's connection through a {@link ClientLink}. Each direction has a reader thread and a writer thread, so the delay of one frame
+ * does not add to the delay of the next.
+ */
 final class ClientConnection {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
     private static final Parcel END = new Parcel(new byte[0], 0, true);
@@ -58,7 +61,7 @@ final class ClientConnection {
         return over;
     }
 
-    /** Ends both sides at once, whatever is on its way. */
+    /** Closes both sockets at once, and discards any frames in transit. */
     void hangUp() {
         over = true;
         forth.add(END);
@@ -101,7 +104,7 @@ final class ClientConnection {
             Optional<byte[]> next = text ? frames.some() : frames.next();
             Optional<byte[]> passed = text || next.isEmpty() ? next : conversation.request(next.get());
             if (passed.isEmpty()) {
-                // The connection is lost with a request that is, but not what was asked before.
+                // A lost request ends the connection, but the requests that are already queued are still delivered.
                 forth.add(END);
                 return;
             }
@@ -111,7 +114,7 @@ final class ClientConnection {
 
     private void readReplies() throws IOException {
         Frames frames = new Frames(server.getInputStream());
-        // A server says nothing before it is asked, so the first byte comes when it is known whether it is text.
+        // Wait for the first byte. A server only ever answers, so by then the request reader has set the text flag.
         frames.isText();
         while (true) {
             Optional<byte[]> next = text ? frames.some() : frames.next();
@@ -121,7 +124,7 @@ final class ClientConnection {
             }
             Optional<byte[]> passed = text ? next : conversation.reply(next.get());
             if (passed.isEmpty()) {
-                // The connection is lost with the reply, but not what was answered before.
+                // A lost reply ends the connection, but the replies that are already queued are still delivered.
                 back.add(END);
                 return;
             }

@@ -23,14 +23,15 @@ import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.text.Texts;
 
 /**
- * A relay in front of one server's door for clients, in either backend. Whoever calls {@link #endpoint} reaches the server,
- * unless one of the verbs is at work; each brings back its proof, at the latest when the link passes again.
+ * A TCP proxy in front of one server's client port, in either runtime. A client that connects to {@link #endpoint} reaches the server,
+ * unless a fault such as {@link #cut} or {@link #hold} is active. Only one fault can be active at a time. {@link #pass} heals it, and by
+ * then at the latest there is a proof that it took effect.
  */
 public final class ClientLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientLink.class);
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /** What the link is doing, and how it proves afterwards that it did; empty: it did not. */
+    /** The active fault. Its function returns the evidence that it took effect, or empty if it did not. */
     private record Disturbance(String words, Function<FrameRules, Optional<String>> bite) {}
 
     private final NodeId node;
@@ -72,12 +73,12 @@ public final class ClientLink implements AutoCloseable {
         return node;
     }
 
-    /** Where clients call. */
+    /** The address to which clients connect. */
     public Endpoint endpoint() {
         return new Endpoint(door.getInetAddress().getHostAddress(), door.getLocalPort());
     }
 
-    /** Hangs up on everybody, and on whoever calls from now on. */
+    /** Closes all client connections, and closes each new one at once until {@link #pass} is called. */
     public Proof cut() {
         disturb(new Disturbance(LinkVerb.CUT_FROM_CLIENTS.id(), nothing -> Optional.of("calls were refused")));
         rules.cut();
@@ -90,14 +91,14 @@ public final class ClientLink implements AutoCloseable {
         }
     }
 
-    /** Closes all connections, and leads new ones to another server of the same ensemble, as a load balancer may. */
+    /** Closes all connections, and forwards new ones to another server of the same ensemble, as a load balancer may. */
     public void redirect(Endpoint server) {
         requireZooKeeper("sessions of ");
         target = server;
         hangUpAll();
     }
 
-    /** Hangs up on everybody, and from now on on whoever calls to go on with that session. ZooKeeper's alone. */
+    /** Closes all connections, and from now on refuses any client that tries to resume this session. Only for ZooKeeper. */
     public Proof keepOff(long session) {
         requireZooKeeper("sessions of ");
         disturb(new Disturbance(
@@ -113,12 +114,12 @@ public final class ClientLink implements AutoCloseable {
         rules.abandon(session.granted());
     }
 
-    /** How often somebody has called in vain to go on with the session that is kept off now. */
+    /** How many attempts to resume the session have been refused since {@link #keepOff}. */
     public long callsInVain() {
         return rules.callsInVain();
     }
 
-    /** Keeps what is said in both directions until the link passes again. */
+    /** Holds all frames in both directions until {@link #pass} is called. */
     public Proof hold() {
         disturb(new Disturbance(
                 "held",
@@ -128,12 +129,12 @@ public final class ClientLink implements AutoCloseable {
         return proof(LinkVerb.HELD.id(), Texts.of("{0} connections of clients are held from now on", open()));
     }
 
-    /** For a link to a broker. It works beside any fault on the link. */
+    /** The control that makes consumers lag, for a link to a broker. It works independently of any fault on the link. */
     public ConsumerLag lag() {
         return rules.lag();
     }
 
-    /** Passes each frame so much later, in both directions. */
+    /** Delays each frame by the given time, in both directions. */
     public Proof delay(Duration by) {
         disturb(new Disturbance(
                 "delayed",
@@ -144,9 +145,9 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /**
-     * Loses the reply to the next request of that kind which the server carries out, and the connection with it.
+     * Drops the reply to the next request of this kind that the server carries out, and closes that connection.
      *
-     * @param below a path: requests about another one pass; empty for whatever path, the only choice with Kafka
+     * @param below a path prefix that the request must match; empty for any path, which is the only choice for Kafka
      */
     public Proof loseNextReply(RequestKind kind, String below) {
         requireAskable(kind, below);
@@ -158,9 +159,9 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /**
-     * Loses the next request of that kind before the server gets it, and the connection with it.
+     * Drops the next request of this kind before the server gets it, and closes that connection.
      *
-     * @param below as above
+     * @param below a path prefix, as in {@link #loseNextReply}
      */
     public Proof loseNextRequest(RequestKind kind, String below) {
         requireAskable(kind, below);
@@ -170,11 +171,11 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /**
-     * Holds the reply to the next request of that kind, and all that is said behind it in either direction: whatever is
-     * done to the server now happens between that request and the client's next one. A Kafka client's requests that
-     * were sent before the reply came are not held.
+     * Holds the reply to the next request of this kind, and all later frames in both directions. So whatever is done to the server now
+     * happens between that request and the client's next one. A Kafka client's requests that were sent before the reply arrived are not
+     * held.
      *
-     * @param below as above
+     * @param below a path prefix, as in {@link #loseNextReply}
      */
     public Proof holdNextReply(RequestKind kind, String below) {
         requireAskable(kind, below);
@@ -185,11 +186,11 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /**
-     * From now on does that whenever the server has answered a request of that kind, or one is lost, before its client hears of
-     * it: what the client reads may be old when it comes. No disturbance; it goes on beside any. On a link to a broker it
-     * runs only for replies, and the client's other connections go on.
+     * From now on, runs {@code act} whenever a request of this kind has been answered or dropped, before the client learns the result. So
+     * the data that the client reads may already be stale when it arrives. This is not a fault, and works alongside any fault. On a link to
+     * a broker, it runs only for replies, and the client's other connections continue.
      *
-     * @param below as above
+     * @param below a path prefix, as in {@link #loseNextReply}
      */
     public void meanwhile(RequestKind kind, String below, Runnable act) {
         rules.meanwhile(kind, below, act);
@@ -211,17 +212,17 @@ public final class ClientLink implements AutoCloseable {
         return below.isEmpty() ? kind.words() : Texts.of("{0} of {1}", kind.words(), below);
     }
 
-    /** Whether the reply that {@link #holdNextReply} waits for has come, and is held now. */
+    /** Whether the reply that {@link #holdNextReply} waits for has arrived, and is being held. */
     public boolean holdsReply() {
         return rules.heldReply().isPresent();
     }
 
-    /** How many requests clients have made on this link; what a ZooKeeper client says by itself does not count. */
+    /** How many requests clients have sent on this link. A ZooKeeper client's housekeeping, such as pings, does not count. */
     public long requests() {
         return rules.requests();
     }
 
-    /** How many of them were of that kind. */
+    /** How many requests of this kind clients have sent on this link. */
     public long requests(RequestKind kind) {
         return rules.requests(kind);
     }
@@ -231,25 +232,25 @@ public final class ClientLink implements AutoCloseable {
         return rules.longestPacket();
     }
 
-    /** How many notifications of watches have come back on this link. */
+    /** How many watch notifications the server has sent on this link. */
     public long notifications() {
         return rules.notifications();
     }
 
-    /** How many calls were hung up on at once while the link was cut, the one that proved it among them. */
+    /** How many new connections were closed at once because the link was cut. That includes the test connection of {@link #cut}. */
     public long refusals() {
         return refusals.get();
     }
 
-    /** How clients of ZooKeeper have connected by this link, the first one first. */
+    /** The handshakes of the ZooKeeper clients that have connected through this link, oldest first. */
     public List<Handshake> handshakes() {
         return rules.handshakes();
     }
 
     /**
-     * Passes everything again, and proves what was done until now.
+     * Heals the active fault, and returns the proof that it took effect.
      *
-     * @throws ClusterException if nothing was done: no client said anything meanwhile
+     * @throws ClusterException if no fault is active, or if it had no effect because no client sent a matching request
      */
     public synchronized Proof pass() {
         Disturbance was = disturbance.orElseThrow(
@@ -276,7 +277,7 @@ public final class ClientLink implements AutoCloseable {
         return new Proof(node, verb, Instant.now(), List.of(evidence));
     }
 
-    /** Calls the link as a client would. */
+    /** Connects to the link as a client would, and returns the evidence that the connection was closed. */
     private String refusal() {
         try (Socket caller = new Socket()) {
             caller.connect(
@@ -320,7 +321,7 @@ public final class ClientLink implements AutoCloseable {
             } catch (IOException e) {
                 LOG.debug("no connection through the link to {}", node, e);
             } catch (RuntimeException e) {
-                // The link must go on: whoever calls next would wait for ever.
+                // Keep accepting, or the next client that connects would wait forever.
                 LOG.warn("no connection through the link to {}", node, e);
             }
         }
@@ -377,7 +378,7 @@ public final class ClientLink implements AutoCloseable {
         }
     }
 
-    /** Ends every connection and the link with them; the server goes on. */
+    /** Closes the proxy's port and all connections. The server keeps running. */
     @Override
     public void close() {
         try {

@@ -13,7 +13,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.text.Texts;
 
-/** A {@link ClientLink} to each server of a cluster. A client that is given these addresses stays on these links. */
+/** A {@link ClientLink} to each server of a cluster. A client that is given these addresses connects only through these proxies. */
 public final class ClientLinks implements AutoCloseable {
     private final Map<NodeId, ClientLink> links;
 
@@ -21,12 +21,12 @@ public final class ClientLinks implements AutoCloseable {
         this.links = links;
     }
 
-    /** Opens them all; what clients are told of brokers leads to these links too. */
+    /** Opens a link to each ZooKeeper server and broker. Broker addresses in Kafka's replies are rewritten to point to the links. */
     public static ClientLinks to(Cluster cluster) {
         return to(cluster, node -> Optional.empty());
     }
 
-    /** The same, with an interceptor on the links to some servers. */
+    /** Like {@link #to(Cluster)}, with an interceptor on the links to some servers. */
     public static ClientLinks to(Cluster cluster, Function<NodeId, Optional<? extends Interceptor>> interceptors) {
         Map<NodeId, ClientLink> links = new LinkedHashMap<>();
         Map<Integer, Integer> ports = new HashMap<>();
@@ -56,12 +56,12 @@ public final class ClientLinks implements AutoCloseable {
         return interceptor.isPresent() ? new InterceptedKafka(relay, interceptor.get()) : relay;
     }
 
-    /** Drops all connections with what is on its way, and refuses new ones from now on. The ports stay bound. */
+    /** Closes all connections, discards the frames in transit, and refuses new connections from now on. The ports stay bound. */
     public void disconnect() {
         links.values().forEach(ClientLink::disconnect);
     }
 
-    /** Closes the ZooKeeper sessions that were opened through these links. One whose server does not answer is left to expire. */
+    /** Closes the ZooKeeper sessions that were opened through these links. A session whose server does not answer is left to expire. */
     public void closeSessions() {
         links.values().forEach(ClientLink::closeSessions);
     }
@@ -86,12 +86,12 @@ public final class ClientLinks implements AutoCloseable {
         return link;
     }
 
-    /** As the cluster's own, by way of the links. */
+    /** Like {@link Cluster#connectString}, with the addresses of the links. */
     public String connectString() {
         return addresses(NodeId.Kind.ZK);
     }
 
-    /** As the cluster's own, by way of the links. */
+    /** Like {@link Cluster#bootstrapServers}, with the addresses of the links. */
     public String bootstrapServers() {
         return addresses(NodeId.Kind.KAFKA);
     }

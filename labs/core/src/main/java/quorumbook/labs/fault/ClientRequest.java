@@ -16,7 +16,7 @@ public record ClientRequest(String operation, String path, String details, boole
         kinds = Set.copyOf(kinds);
     }
 
-    /** The operation with that {@code OpCode}; empty for a client's housekeeping. */
+    /** The name of the operation with this {@code OpCode}. Empty for a client's housekeeping, such as a ping. */
     public static Optional<String> zooKeeperOperation(int type) {
         return Optional.ofNullable(ZooKeeperDecoder.OPERATIONS.get(type));
     }

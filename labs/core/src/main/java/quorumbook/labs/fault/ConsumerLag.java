@@ -10,8 +10,8 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
- * Makes the consumers on one {@link ClientLink} lag, by holding or refusing fetch replies that have records. Later replies on the same connection
- * wait behind a held one. Producers and admin clients have their own connections, and go on.
+ * Makes the consumers on one {@link ClientLink} lag, by holding or refusing fetch replies that have records. Later replies on the same
+ * connection wait behind a held one. Producers and admin clients have their own connections, and are not affected.
  */
 public final class ConsumerLag {
     // Guarded by this.
@@ -49,7 +49,7 @@ public final class ConsumerLag {
         refusing = true;
     }
 
-    /** Returns the reply that the client gets, when it may get it. */
+    /** Returns the reply that the client is to get, and blocks for as long as that reply is held. */
     synchronized byte[] pass(RequestHeader request, byte[] reply) throws InterruptedIOException {
         if (!(holding || refusing) || request.apiKey() != ApiKeys.FETCH) {
             return reply;

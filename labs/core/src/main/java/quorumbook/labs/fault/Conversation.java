@@ -3,12 +3,12 @@ package quorumbook.labs.fault;
 import java.io.IOException;
 import java.util.Optional;
 
-/** What one connection says in both directions, understood just far enough to know which request a reply answers. */
+/** Decodes the frames of one connection in both directions, only as far as is needed to match each reply to its request. */
 interface Conversation {
-    /** A frame of the client's as the server is to get it; empty: it is lost. */
+    /** Returns the frame to forward to the server for this client frame, or empty to drop it. */
     Optional<byte[]> request(byte[] frame) throws IOException;
 
-    /** A frame of the server's as the client is to get it; empty: it is lost. */
+    /** Returns the frame to forward to the client for this server frame, or empty to drop it. */
     Optional<byte[]> reply(byte[] frame) throws IOException;
 
     /** The ZooKeeper session on this connection, or 0 if it has none. */

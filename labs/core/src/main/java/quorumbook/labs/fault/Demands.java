@@ -7,7 +7,10 @@ import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.text.Texts;
 
-/** What an exercise needs done to its servers, asked before it begins: a gentler fault in its place would teach something false. */
+/**
+ * Checks before an exercise begins that the runtime supports the faults that it needs. A milder fault is never substituted, because it
+ * would teach something false.
+ */
 public final class Demands {
     private static final Map<Capability, String> WORDS = Map.of(
             Capability.KILL, "kill a server",
@@ -21,7 +24,7 @@ public final class Demands {
     private Demands() {}
 
     /**
-     * Why the servers cannot do what the exercise needs, if they cannot: a sentence with what to do.
+     * Explains in a sentence which faults the runtime lacks and what to do. Empty if it supports all that are needed.
      *
      * @param runtime the backend's name, for the sentence
      */
@@ -38,7 +41,8 @@ public final class Demands {
     }
 
     /**
-     * The same for the learner's program, if it runs as a process of this machine. Windows needs a native library for that.
+     * Like {@link #refusal}, for pausing the learner's program when it runs as a process of this machine. Windows needs a native library
+     * for that.
      *
      * @param system the value of {@code os.name}
      */

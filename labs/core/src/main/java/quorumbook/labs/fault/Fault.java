@@ -12,7 +12,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.text.Texts;
 
-/** Something that goes wrong on purpose. It either leaves proof that it did, or throws; so does its healing. */
+/** A failure that is injected on purpose. Injecting it either returns proof that it took effect or throws, and so does healing it. */
 public sealed interface Fault
         permits Fault.Crash,
                 Fault.CleanStop,
@@ -25,23 +25,23 @@ public sealed interface Fault
                 PowerLoss,
                 Fault.OnClientLink,
                 Fault.SessionExpired {
-    /** What is so while it lasts, as it is shown and as events call it: {@code "zk3 paused"}. */
+    /** Describes the state while the fault lasts, as it is shown and stored in events: {@code "zk3 paused"}. */
     String words();
 
-    /** What a backend must be able to do. */
+    /** The capabilities that the backend must have for this fault. */
     Set<Capability> needs();
 
-    /** Inflicts it; returns once it is proved. */
+    /** Injects the fault, and returns once its effect has been verified. */
     List<Proof> inflict(Cluster cluster) throws InterruptedException;
 
     /**
-     * Heals it; nothing to prove if it has healed already. A fault whose bite is seen only afterwards proves it here.
+     * Heals the fault. Returns no proof if it has already healed. A fault whose effect is visible only afterwards is proved here.
      *
-     * @throws ClusterException if it did not heal, or never bit
+     * @throws ClusterException if the fault did not heal, or never took effect
      */
     List<Proof> heal(Cluster cluster);
 
-    /** The server ends without warning and is started again. */
+    /** Kills the server. Healing starts it again. */
     record Crash(NodeId node) implements Fault {
         @Override
         public String words() {
@@ -64,7 +64,7 @@ public sealed interface Fault
         }
     }
 
-    /** The server is asked to end, does, and is started again. */
+    /** Stops the server gracefully. Healing starts it again. */
     record CleanStop(NodeId node) implements Fault {
         @Override
         public String words() {
@@ -87,7 +87,7 @@ public sealed interface Fault
         }
     }
 
-    /** The server is frozen: its sockets stay open and nothing answers. */
+    /** Freezes the server. Its sockets stay open, but it does not answer. */
     record Pause(NodeId node) implements Fault {
         @Override
         public String words() {
@@ -110,7 +110,7 @@ public sealed interface Fault
         }
     }
 
-    /** The server hears none of its peers, nor they it; clients still reach it. */
+    /** Cuts all traffic between the server and its peers. Clients can still reach it. */
     record Isolation(NodeId node) implements Fault {
         @Override
         public String words() {
@@ -133,7 +133,7 @@ public sealed interface Fault
         }
     }
 
-    /** Two servers do not hear each other; all others do. */
+    /** Cuts the traffic between two servers. All other links keep working. */
     record CutLink(NodeId one, NodeId other) implements Fault {
         @Override
         public String words() {
@@ -156,7 +156,7 @@ public sealed interface Fault
         }
     }
 
-    /** What two servers tell each other arrives late: whoever asks the one hears less than the other knows. */
+    /** Delays the traffic between two servers, so a client of one server may read older data than the other has. */
     record SlowLink(NodeId one, NodeId other, Duration by) implements Fault {
         @Override
         public String words() {
@@ -179,7 +179,7 @@ public sealed interface Fault
         }
     }
 
-    /** The server ends, its data is gone, and it is started again with nothing but its name. */
+    /** Kills the server and deletes its data. Healing starts it again with nothing but its id. */
     record Wipe(NodeId node) implements Fault {
         @Override
         public String words() {
@@ -204,7 +204,7 @@ public sealed interface Fault
         }
     }
 
-    /** Clients that use the link are hung up on, and so is whoever calls again. */
+    /** Closes the connections of all clients on the link, and each new connection too. */
     record ClientsCut(ClientLink link) implements OnClientLink {
         @Override
         public String words() {
@@ -218,9 +218,9 @@ public sealed interface Fault
     }
 
     /**
-     * The client of a ZooKeeper session loses its connection and gets none for that session; whoever begins another one does.
+     * Closes the connection of a ZooKeeper client, and refuses its attempts to resume the session. A new session can still connect.
      *
-     * @param client whose session it is, as events call it
+     * @param client the session's owner, as events name it
      */
     record SessionCutOff(String client, ClientLink link, long session) implements OnClientLink {
         @Override
@@ -234,7 +234,7 @@ public sealed interface Fault
         }
     }
 
-    /** What clients say on the link, and what they are told, does not arrive before it heals. */
+    /** Holds all requests and replies on the link until the fault is healed. */
     record ClientsHeld(ClientLink link) implements OnClientLink {
         @Override
         public String words() {
@@ -247,7 +247,7 @@ public sealed interface Fault
         }
     }
 
-    /** What clients say on the link, and what they are told, arrives late. */
+    /** Delays all requests and replies on the link. */
     record ClientsDelayed(ClientLink link, Duration by) implements OnClientLink {
         @Override
         public String words() {
@@ -261,15 +261,15 @@ public sealed interface Fault
     }
 
     /**
-     * The server does what the next request of that kind asks; the client that asked loses its connection instead of hearing
-     * so. A request that is refused does not count.
+     * The server carries out the next request of this kind, but the client loses its connection instead of getting the reply. A request
+     * that the server refuses does not count.
      *
-     * @param below a path: only requests about it, or a path that begins so, count
+     * @param below only requests for a path with this prefix count
      * @deprecated use {@code Disturbance.lostReply()} in a search
      */
     @Deprecated
     record LostReply(ClientLink link, RequestKind kind, String below) implements OnClientLink {
-        /** Whatever the request is about. */
+        /** Matches a request for any path. */
         public LostReply(ClientLink link, RequestKind kind) {
             this(link, kind, "");
         }
@@ -286,10 +286,9 @@ public sealed interface Fault
     }
 
     /**
-     * The next request of that kind never reaches the server; the client that asked loses its connection, as if only the reply
-     * were lost.
+     * The next request of this kind never reaches the server. The client loses its connection, as it would if only the reply were lost.
      *
-     * @param below a path: only requests about it, or a path that begins so, count
+     * @param below only requests for a path with this prefix count
      * @deprecated use {@code Disturbance.lostRequest()} in a search
      */
     @Deprecated
@@ -306,9 +305,9 @@ public sealed interface Fault
     }
 
     /**
-     * The answer to the next request of that kind is held, so that something happens before its client asks again.
+     * Holds the reply to the next request of this kind, so that something can happen before the client sends another request.
      *
-     * @param below a path: only requests about it, or a path that begins so, count
+     * @param below only requests for a path with this prefix count
      * @deprecated use {@code Disturbance.change} in a search
      */
     @Deprecated
@@ -324,7 +323,7 @@ public sealed interface Fault
         }
     }
 
-    /** A fault of the way between clients and a server. */
+    /** A fault on the connection between clients and a server. */
     sealed interface OnClientLink extends Fault {
         ClientLink link();
 
@@ -340,9 +339,9 @@ public sealed interface Fault
     }
 
     /**
-     * A client's ZooKeeper session ends, as if its time-out had passed: somebody with its id and password has closed it.
+     * Ends a client's ZooKeeper session as if it had timed out. A second connection closes the session, using its id and password.
      *
-     * @param client who loses it, as events call it
+     * @param client the session's owner, as events name it
      */
     record SessionExpired(String client, long session, byte[] password) implements Fault {
         public SessionExpired {
@@ -369,7 +368,7 @@ public sealed interface Fault
             return List.of(SessionExpirer.end(cluster, session, password));
         }
 
-        /** Nothing brings a session back. */
+        /** Does nothing, because an expired session cannot be restored. */
         @Override
         public List<Proof> heal(Cluster cluster) {
             return List.of();

@@ -3,8 +3,8 @@ package quorumbook.labs.fault;
 import java.util.regex.Pattern;
 
 /**
- * The kinds of fault that checks ask about. History format 1 stores a fault only as its description, so this is the one place
- * that reads descriptions.
+ * The kinds of fault that checks look for in a history. History format 1 stores a fault only as its description, so this enum is the one
+ * place that parses descriptions.
  */
 public enum FaultKind {
     CUT_OFF(".* cut off"),
@@ -18,7 +18,7 @@ public enum FaultKind {
         this.description = Pattern.compile(description);
     }
 
-    /** @param fault as {@link Fault#words()} returns it */
+    /** @param fault the fault's description, as {@link Fault#words()} returns it */
     public boolean matches(String fault) {
         return description.matcher(fault).matches();
     }

@@ -15,21 +15,21 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Recorder;
 import quorumbook.labs.text.Texts;
 
-/** Runs something while a fault lasts. */
+/** Runs code while a fault is active, and records the fault in the history. */
 public final class Faults {
     private static final Logger LOG = LoggerFactory.getLogger(Faults.class);
 
     private Faults() {}
 
-    /** What happens meanwhile. */
+    /** The code that runs while the fault is active. */
     @FunctionalInterface
     public interface Body<T> {
         T run() throws Exception;
     }
 
     /**
-     * Inflicts the fault, runs the body once that is proved, and heals it however the body ends. All of it is noted; where
-     * proof is missing, that is noted too, and every invariant of the history then says that it cannot tell.
+     * Injects the fault, runs the body once the fault is proved, and heals the fault even if the body throws. Each step is recorded. A
+     * missing proof is recorded too, and every invariant then judges the history as unknown.
      *
      * @throws ClusterException if the fault left no proof, or did not heal
      */
@@ -59,7 +59,8 @@ public final class Faults {
             }
         } catch (InterruptedException | RuntimeException e) {
             unproved(fault, recorder, e);
-            // What was refused, such as killing a server that the learner has stopped, is not ours to heal.
+            // Do not heal a fault that was refused and changed nothing, such as killing a server that the learner has
+            // stopped.
             if (!conditions(cluster).equals(before)) {
                 healAfter(e, fault, cluster, recorder);
             }
@@ -83,7 +84,7 @@ public final class Faults {
         }
     }
 
-    /** Whoever is interrupted still heals, and is interrupted then. */
+    /** Heals even if the thread was interrupted, and restores the interrupt flag afterwards. */
     private static void heal(Fault fault, Cluster cluster, Recorder recorder) {
         boolean interrupted = Thread.interrupted();
         try {

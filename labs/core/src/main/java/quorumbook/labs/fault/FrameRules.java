@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Decides which frames a client link drops or holds, and records what it did. Its own lock guards all of its state. */
+/** Decides which frames a {@link ClientLink} drops, holds or delays, and records what it did. Thread-safe. */
 final class FrameRules {
     private final ConsumerLag lag = new ConsumerLag();
     private boolean cut;
@@ -27,7 +27,7 @@ final class FrameRules {
     private Optional<String> heldReply = Optional.empty();
     private long heldFrames;
     private long delayedFrames;
-    // Counted as long as the link lives, whatever it does.
+    // The fields below last for the life of the link, and are not reset when a fault is healed.
     private final Map<Integer, Long> asked = new HashMap<>();
     private final List<Handshake> handshakes = new ArrayList<>();
     private final Set<Long> abandoned = new HashSet<>();
@@ -37,19 +37,19 @@ final class FrameRules {
     private int longestPacket;
     private Optional<Meanwhile> meanwhile = Optional.empty();
 
-    /** A request that is wanted; {@code below}: what it is about begins so, the empty text for whatever it is about. */
+    /** Selects requests by kind and by the path prefix {@code below}. An empty prefix matches every path. */
     private record Wanted(RequestKind kind, String below) {}
 
-    /** What is done whenever such a request has been answered or lost, before its client hears of it. */
+    /** An action to run whenever a matching request has been answered or dropped, before the client learns the result. */
     private record Meanwhile(Wanted request, Runnable act) {}
 
-    /** What becomes of the request that is wanted, or of its reply. */
+    /** What the fault does to the targeted request or its reply. */
     enum Fate {
-        /** The reply is lost. */
+        /** The reply is dropped. */
         LOST,
-        /** The reply waits here, and with it all that is said behind it in either direction. */
+        /** The reply is held in the proxy, together with all later frames in both directions. */
         HELD,
-        /** The request is lost before the server gets it. */
+        /** The request is dropped before the server gets it. */
         NEVER_ARRIVES
     }
 
@@ -57,7 +57,7 @@ final class FrameRules {
         return lag;
     }
 
-    /** Forgets what was and passes everything. */
+    /** Clears the active fault and its counters, and releases all held frames. */
     synchronized void open() {
         cut = false;
         held = false;
@@ -95,14 +95,16 @@ final class FrameRules {
         keptOff = OptionalLong.of(session);
     }
 
-    /** Hears that somebody calls who has that session; tells whether they are hung up on. */
+    /** Returns whether an attempt to connect with this session must be refused, and counts the attempts for the blocked session. */
     synchronized boolean keepsOff(long session) {
         boolean inVain = keptOff.isPresent() && keptOff.getAsLong() == session;
         callsInVain += inVain ? 1 : 0;
         return inVain || (unreachable && !isAbandoned(session));
     }
 
-    /** Refuses every session. An abandoned one still gets its answer, which stands for the client's own timeout. */
+    /**
+     * Makes the link refuse every session. An abandoned session still gets the answer Expired, which simulates the client's own timeout.
+     */
     synchronized void setUnreachable(boolean value) {
         unreachable = value;
     }
@@ -132,7 +134,11 @@ final class FrameRules {
         fate = then;
     }
 
-    /** Whether that request is wanted, which is asked what it is about; yes once, then {@link #claimed} has it. */
+    /**
+     * Returns whether this request is the one that the fault targets. It matches only once, and the filter then moves to {@link #claimed}.
+     *
+     * @param isAbout tests whether the request has a path with the given prefix
+     */
     synchronized boolean claims(int code, Predicate<String> isAbout) {
         Optional<Wanted> met = wanted.filter(each -> each.kind().hasCode(code) && isAbout.test(each.below()));
         if (met.isPresent()) {
@@ -142,7 +148,7 @@ final class FrameRules {
         return met.isPresent();
     }
 
-    /** Hears that the wanted request has come; tells whether the server never gets it. */
+    /** Called when the targeted request arrives. Returns whether it must be dropped before the server gets it. */
     synchronized boolean losesRequest(String evidence) {
         if (fate == Fate.NEVER_ARRIVES) {
             lost(evidence);
@@ -150,17 +156,17 @@ final class FrameRules {
         return fate == Fate.NEVER_ARRIVES;
     }
 
-    /** Whether the reply to the wanted request is to be held. */
+    /** Whether the reply to the targeted request is to be held. */
     synchronized boolean holdsWanted() {
         return fate == Fate.HELD;
     }
 
-    /** Hears that the request was refused: nothing was done, and the next one is wanted in its place. */
+    /** Called when the server has refused the targeted request. It changed nothing, so the next matching request is targeted instead. */
     synchronized void refused() {
         wanted = claimed;
     }
 
-    /** Hears that the wanted reply has come; tells whether it is lost. One that is held is held before it goes on. */
+    /** Called when the targeted reply arrives. Returns true if it must be dropped. Otherwise the link holds it before it is forwarded. */
     synchronized boolean loses(String evidence) {
         if (fate == Fate.LOST) {
             lost(evidence);
@@ -175,12 +181,12 @@ final class FrameRules {
         return heldReply;
     }
 
-    /** Whatever else the link does, from now on, in place of what was to be done so far. */
+    /** Sets the action for matching requests, in place of any earlier one. It is independent of the active fault. */
     synchronized void meanwhile(RequestKind kind, String below, Runnable act) {
         meanwhile = Optional.of(new Meanwhile(new Wanted(kind, below), act));
     }
 
-    /** What is to be done once that request has been answered, or is lost. */
+    /** The action to run once this request has been answered or dropped, if there is one. */
     synchronized Optional<Runnable> meanwhile(int code, Predicate<String> isAbout) {
         return meanwhile
                 .filter(each -> each.request().kind().hasCode(code)
@@ -188,7 +194,6 @@ final class FrameRules {
                 .map(Meanwhile::act);
     }
 
-    /** Counts a request of a client's. */
     synchronized void asked(int code) {
         asked.merge(code, 1L, Long::sum);
     }
@@ -204,12 +209,11 @@ final class FrameRules {
         return List.copyOf(handshakes);
     }
 
-    /** Counts a notification of the server's. */
     synchronized void told() {
         told++;
     }
 
-    /** Hears of a request or a reply, with its length in front. */
+    /** Updates the size of the longest packet. The frame includes its length prefix. */
     synchronized void saw(byte[] frame) {
         longestPacket = Math.max(longestPacket, frame.length - Integer.BYTES);
     }
@@ -249,7 +253,7 @@ final class FrameRules {
         return delayedFrames;
     }
 
-    /** Lets a frame that came at {@code nanos} wait as long as it has to, or until its connection is over. */
+    /** Blocks a frame that arrived at {@code nanos} for as long as it is held or delayed, or until its connection is closed. */
     synchronized void pass(long nanos, BooleanSupplier over) throws InterruptedException {
         boolean wasHeld = false;
         boolean wasDelayed = false;
@@ -269,7 +273,7 @@ final class FrameRules {
         }
     }
 
-    /** Lets frames of a connection that is over go. */
+    /** Wakes the waiting frames, so that those of a closed connection stop waiting. */
     synchronized void wake() {
         notifyAll();
     }

@@ -8,9 +8,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import quorumbook.labs.io.FrameScanner;
 
-/** Cuts what comes in into frames: four bytes of length, then so many bytes. */
+/** Splits a stream into frames. A frame is a four-byte length, followed by that many bytes. */
 final class Frames {
-    /** Four letters (srvr, ruok) are no length; no frame that we relay is as long as they would say. */
+    /** The limit on a frame's length. A four-letter word such as srvr or ruok, read as a length, exceeds it, and no real frame does. */
     private static final int LONGEST = 0x20000000;
 
     private static final int CHUNK = 8 * 1024;
@@ -25,7 +25,7 @@ final class Frames {
         this.in = in;
     }
 
-    /** The next frame with its length in front; empty at the end. */
+    /** The next frame, including its length prefix. Empty at the end of the stream. */
     Optional<byte[]> next() throws IOException {
         ByteArrayOutputStream frame = new ByteArrayOutputStream();
         while (fill()) {
@@ -45,7 +45,7 @@ final class Frames {
         return Optional.empty();
     }
 
-    /** Whatever has come in; empty at the end. */
+    /** The bytes that have arrived, without regard to frames. Empty at the end of the stream. */
     Optional<byte[]> some() throws IOException {
         if (!fill()) {
             return Optional.empty();
@@ -55,7 +55,7 @@ final class Frames {
         return Optional.of(rest);
     }
 
-    /** Whether text comes instead of frames: a four-letter word. Waits for the first bytes. */
+    /** Whether the stream has a four-letter word as text instead of frames. Waits for the first bytes. */
     boolean isText() throws IOException {
         return fill() && Byte.toUnsignedInt(chunk[position]) >= LONGEST >>> 24;
     }

@@ -3,12 +3,12 @@ package quorumbook.labs.fault;
 import java.time.Duration;
 
 /**
- * How a ZooKeeper client came by a link: what it asked for and what it got.
+ * A ZooKeeper client's connect request through a {@link ClientLink}, and the server's answer.
  *
- * @param asked the session that it wanted to go on with, 0 for a new one
- * @param granted the session that it got, 0 if it was told that its own has expired
- * @param timeout as the server decided it
- * @param password with which somebody else can go on with the session too
+ * @param asked the session that the client wanted to resume, or 0 for a new one
+ * @param granted the session that the client got, or 0 if the server answered that its session has expired
+ * @param timeout the session timeout that the server has granted
+ * @param password the session's password, with which another connection can take the session over
  */
 public record Handshake(long asked, long granted, Duration timeout, byte[] password) {
     public Handshake {
@@ -20,7 +20,7 @@ public record Handshake(long asked, long granted, Duration timeout, byte[] passw
         return password.clone();
     }
 
-    /** Whether the client came back to the session that it had. */
+    /** Whether the client has reconnected to this session. */
     public boolean isReturnTo(long session) {
         return asked == session && granted == session;
     }

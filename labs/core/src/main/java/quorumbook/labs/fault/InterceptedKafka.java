@@ -15,7 +15,7 @@ import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import quorumbook.labs.fault.Interceptor.Reply;
 
-/** Shows the requests of a Kafka connection that change something to an {@link Interceptor}: those that {@link KafkaDecoder} describes. */
+/** Passes the requests of a Kafka connection that change something to an {@link Interceptor}. {@link KafkaDecoder} selects them. */
 final class InterceptedKafka implements Conversation {
     private static final int LENGTH = 4;
     private static final int SHORTEST_REQUEST = 12;
@@ -54,7 +54,10 @@ final class InterceptedKafka implements Conversation {
         return passes ? relay.request(frame) : Optional.empty();
     }
 
-    /** A consumer may commit the same offsets after every poll. How often depends on the machine's speed. */
+    /**
+     * Repeated commits are not intercepted. A consumer may commit the same offsets after every poll, as often as the machine's speed
+     * allows.
+     */
     private boolean repeatsLastCommit(AbstractRequest request) {
         if (!(request instanceof OffsetCommitRequest commit)) {
             return false;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.apache.zookeeper.WatchedEvent;
 import quorumbook.labs.history.Event;
 
-/** Shows a ZooKeeper connection to an {@link Interceptor}. It holds no lock while the interceptor runs. */
+/** Passes the frames of a ZooKeeper connection to an {@link Interceptor}. It holds no lock while the interceptor runs. */
 final class InterceptedZooKeeper implements Conversation {
     private static final int XID = 4;
     private static final int NOTIFICATION = -1;
@@ -14,7 +14,7 @@ final class InterceptedZooKeeper implements Conversation {
     private final ZooKeeperConversation relay;
     private final Interceptor interceptor;
     private final Interception interception;
-    // Each is used by the reader of one direction only.
+    // These flags need no lock, because each is used only by the reader thread of one direction.
     private boolean connectSent;
     private boolean connectAnswered;
 

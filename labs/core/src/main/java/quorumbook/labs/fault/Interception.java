@@ -12,7 +12,7 @@ import quorumbook.labs.fault.Interceptor.ReplyHandler;
 
 /** Matches one connection's replies to its requests, and passes both to an {@link Interceptor}. */
 final class Interception {
-    /** A server that closes the connection sends no reply. */
+    /** Limits the wait for a reply, because a server that closes the connection sends none. */
     private static final long MAX_HOLD_SECONDS = 30;
 
     private static final int MAX_PENDING = 10_000;
@@ -28,7 +28,7 @@ final class Interception {
         this.interceptor = interceptor;
     }
 
-    /** Waits for a reply that later requests must not overtake. Returns false if the connection was lost with it. */
+    /** Waits for a reply that later requests must not overtake. Returns false if that reply was dropped, which closes the connection. */
     boolean awaitTurn() throws InterruptedIOException {
         try {
             return hold.await(MAX_HOLD_SECONDS, TimeUnit.SECONDS) && !lost;

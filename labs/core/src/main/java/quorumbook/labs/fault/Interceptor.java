@@ -3,22 +3,22 @@ package quorumbook.labs.fault;
 import java.util.Optional;
 
 /**
- * Sees the requests on a {@link ClientLink}, except for a client's housekeeping such as pings, and can hold or lose each one. Its
+ * Receives the requests on a {@link ClientLink}, except for a client's housekeeping such as pings, and can hold or drop each one. Its
  * methods run on the proxy's threads, and the frame waits until they return.
  */
 public interface Interceptor {
     /** For a request whose number is not known. */
     int NO_ID = -1;
 
-    /** Called before the server gets the request. Empty loses the request, and the connection with it. */
+    /** Called before the server gets the request. Return empty to drop the request and close the connection. */
     Optional<ReplyHandler> request(ClientRequest request);
 
-    /** The same with the request's number on its connection, which is ZooKeeper's xid or Kafka's correlation id. */
+    /** Like {@link #request(ClientRequest)}, with the request's number on its connection: ZooKeeper's xid or Kafka's correlation id. */
     default Optional<ReplyHandler> request(ClientRequest request, int id) {
         return request(request);
     }
 
-    /** Called instead for a write with {@code acks=0}, which a broker never answers. False loses the request and the connection. */
+    /** Called instead for a write with {@code acks=0}, which a broker never answers. Return false to drop it and close the connection. */
     default boolean requestWithoutReply(ClientRequest request) {
         return request(request).isPresent();
     }
@@ -32,10 +32,10 @@ public interface Interceptor {
     /** Decides what happens to the reply to one request. */
     @FunctionalInterface
     interface ReplyHandler {
-        /** Called before the client gets the reply. False loses the reply, and the connection with it. */
+        /** Called before the client gets the reply. Return false to drop the reply and close the connection. */
         boolean passes(Reply reply);
 
-        /** Whether a ZooKeeper client's later requests wait for {@link #passes}, so that it acts between two requests. */
+        /** Whether a ZooKeeper client's later requests wait for {@link #passes}, so that the handler can act between two requests. */
         default boolean holdsLaterRequests() {
             return false;
         }

@@ -12,8 +12,8 @@ import org.apache.kafka.common.requests.RequestHeader;
 import quorumbook.labs.text.Texts;
 
 /**
- * Kafka's protocol: requests (api key, version, correlation id, …) and replies (correlation id, …). Replies that name
- * brokers are rewritten, so that the client goes on calling our links. Both readers of a connection come here.
+ * Decodes Kafka's requests (api key, version, correlation id, …) and replies (correlation id, …) on one connection. It rewrites replies
+ * that contain broker addresses, so that the client keeps using the proxy. Both reader threads of the connection call it.
  */
 final class KafkaConversation implements Conversation {
     private static final int SHORTEST_REQUEST = 12;
@@ -22,7 +22,7 @@ final class KafkaConversation implements Conversation {
 
     private final FrameRules rules;
     private final BrokerNames names;
-    /** Requests whose replies name brokers, by correlation id. */
+    /** The pending requests whose replies may contain broker addresses, by correlation id. */
     private final Map<Integer, RequestHeader> naming = new ConcurrentHashMap<>();
 
     private final Map<Integer, Runnable> beforeReply = new ConcurrentHashMap<>();
@@ -73,7 +73,7 @@ final class KafkaConversation implements Conversation {
         if (header == null) {
             return Optional.of(frame);
         }
-        // Outside the lock, so that requests go on while a reply is held.
+        // This runs outside the lock, so that requests are still forwarded while a reply is held.
         return Optional.of(names.rewritten(rules.lag().pass(header, frame), header));
     }
 

@@ -112,7 +112,7 @@ final class KafkaDecoder {
         return type == 0 ? "gap" : AcknowledgeType.forId(type).toString();
     }
 
-    /** From the batch headers, so that nothing is decompressed. */
+    /** Counts the records from the batch headers, so that nothing is decompressed. */
     private static int records(ProduceRequest produce) {
         return produce.data().topicData().stream()
                 .flatMap(topic -> topic.partitionData().stream())

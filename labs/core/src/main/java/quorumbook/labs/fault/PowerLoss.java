@@ -12,9 +12,9 @@ import quorumbook.labs.observe.RecoveryPoints;
 import quorumbook.labs.text.Texts;
 
 /**
- * Stages a power loss: the brokers are killed, and partition 0 of each topic loses everything after its recovery point. The
- * caller must first wait for a checkpoint that was written after the last record, or flushed records would be cut too.
- * Only the first segment is cut, so the topics must not have rolled.
+ * Simulates a power loss: the brokers are killed, and partition 0 of each topic loses everything after its recovery point. The caller must
+ * first wait for a checkpoint that was written after the last record, or flushed records would be cut too. Only the first segment is cut,
+ * so the topics must not have rolled.
  *
  * <p>Set {@code log.flush.offset.checkpoint.interval.ms} low, so that a checkpoint comes soon.
  */

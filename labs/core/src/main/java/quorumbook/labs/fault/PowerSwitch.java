@@ -6,7 +6,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 
-/** Ends and starts a server whose condition somebody else may have changed already: then there is nothing to prove. */
+/** Kills or starts a server unless it is already in the requested state. In that case there is no proof to return. */
 final class PowerSwitch {
     private PowerSwitch() {}
 

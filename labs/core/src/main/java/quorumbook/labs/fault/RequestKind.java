@@ -5,32 +5,32 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a client may ask a server, as far as a reply to it is worth losing or holding back. */
+/** The kinds of client request that a fault can target, for example by dropping or holding the reply. */
 public enum RequestKind {
-    /** All four that create a znode, and a transaction, which may do so too (org.apache.zookeeper.ZooDefs.OpCode). */
+    /** The four opcodes that create a znode, and multi, which may create one too. See {@code org.apache.zookeeper.ZooDefs.OpCode}. */
     CREATE(1, 14, 15, 19, 21),
     DELETE(2),
-    /** Alone, or several in one request. */
+    /** A single getData, or a multi-read. */
     GET_DATA(4, 22),
     SET_DATA(5),
-    /** With what the server knows of the znode itself, or without. */
+    /** With or without the znode's {@code Stat}. */
     GET_CHILDREN(8, 12),
     MULTI(14),
     /** Any request that reads a znode: exists, get data, get children. */
     READ(3, 4, 8, 12, 22),
     /** Any request that changes a znode. */
     WRITE(1, 2, 5, 14, 15, 19, 21),
-    /** Kafka's, by their api keys (org.apache.kafka.common.protocol.ApiKeys). */
+    /** This and the following kinds are Kafka's. Their codes are those of {@code org.apache.kafka.common.protocol.ApiKeys}. */
     PRODUCE(0),
     OFFSET_COMMIT(8),
     END_TRANSACTION(26),
     TRANSACTION_OFFSET_COMMIT(28),
-    /** A share consumer sends its acknowledgements with a fetch, or alone. Outside a search, this is any share fetch. */
+    /** A share consumer sends its acknowledgements with a fetch, or alone. Outside a fault search, this matches any share fetch. */
     SHARE_ACKNOWLEDGE(78, 79),
     DELETE_RECORDS(21),
-    /** Only the classic group protocol has it. It is no request of a search. */
+    /** Only the classic group protocol has this request. A fault search does not intercept it. */
     JOIN_GROUP(11),
-    /** It follows {@link #JOIN_GROUP}, and its reply ends the rebalance for that member. It is no request of a search either. */
+    /** Follows {@link #JOIN_GROUP}, and its reply ends the rebalance for that member. A fault search does not intercept it either. */
     SYNC_GROUP(14);
 
     private final Set<Integer> codes;
@@ -43,7 +43,7 @@ public enum RequestKind {
         return codes.contains(code);
     }
 
-    /** Whether it is asked of ZooKeeper; else of Kafka. */
+    /** True for a ZooKeeper request, and false for a Kafka request. */
     boolean isZooKeepers() {
         return ordinal() < PRODUCE.ordinal();
     }

@@ -11,14 +11,14 @@ import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.OpCode;
 
-/** What a request to ZooKeeper is about: the path that each request on znodes begins with, or those of a transaction. */
+/** Extracts the znode paths from a ZooKeeper request: the path at the start of its body, or the paths of a transaction's operations. */
 final class RequestedPaths {
     private static final int TYPE = 8;
     private static final int BODY = 12;
 
     private RequestedPaths() {}
 
-    /** @param frame with its length in front */
+    /** @param frame the request, including its length prefix */
     static Stream<String> of(byte[] frame) {
         int type = ByteBuffer.wrap(frame).getInt(TYPE);
         return type == OpCode.multi || type == OpCode.multiRead ? ofTransaction(frame) : Stream.of(first(frame));
@@ -38,10 +38,10 @@ final class RequestedPaths {
             transaction.deserialize(
                     BinaryInputArchive.getArchive(new ByteArrayInputStream(frame, BODY, frame.length - BODY)), "");
         } catch (IOException torn) {
-            // The server will not understand it either: it is about nothing.
+            // The server cannot parse this request either, so it affects no path.
             return Stream.empty();
         }
-        // A check changes nothing.
+        // Skip version checks, because they change nothing.
         return StreamSupport.stream(transaction.spliterator(), false)
                 .filter(operation -> operation.getType() != OpCode.check)
                 .map(Op::getPath);

@@ -15,10 +15,10 @@ import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.text.Texts;
 
 /**
- * The server ends and comes back with the data folder that it once had, as from an old backup or a disk that lied about
- * what it had written: it has promised and acknowledged what it knows nothing of any more.
+ * Kills the server and restores an earlier backup of its data folder. Healing starts it again. This simulates an old backup, or a disk that
+ * lost writes after confirming them: the server no longer knows about votes and writes that it has acknowledged.
  *
- * @param kept the data folder as it was, which {@link Cluster#keep} has copied of this cluster
+ * @param kept the backup that {@link Cluster#keep} has taken on this cluster
  */
 public record SetBack(Kept kept) implements Fault {
     @Override

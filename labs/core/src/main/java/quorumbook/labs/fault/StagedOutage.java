@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Cluster;
 
-/** Makes ZooKeeper unreachable for the clients behind some links, while the servers keep running for everybody else. */
+/** Makes ZooKeeper unreachable for the clients behind some links, while the servers keep running for all other clients. */
 public final class StagedOutage {
     private final List<ClientLink> links;
     private volatile boolean lasts;
@@ -30,7 +30,7 @@ public final class StagedOutage {
         return lasts;
     }
 
-    /** Each client gets {@code Expired} at its next attempt to connect, as if it had given up. The servers keep its session. */
+    /** Each client gets {@code Expired} at its next attempt to connect, as if it had timed out. Its session stays alive on the servers. */
     public void expireClients() {
         sessions().forEach(session -> links.forEach(link -> link.abandon(session)));
     }
@@ -39,7 +39,7 @@ public final class StagedOutage {
         return sessions().allMatch(session -> handshakes().anyMatch(each -> each.isExpiryOf(session.granted())));
     }
 
-    /** The sessions that have no connection, and that the servers may still keep. */
+    /** The sessions that have no connection, but may still be alive on the servers. */
     public List<Handshake> unconnectedSessions() {
         return sessions()
                 .filter(session -> links.stream().noneMatch(link -> link.carries(session.granted())))

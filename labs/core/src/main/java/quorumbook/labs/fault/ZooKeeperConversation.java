@@ -12,19 +12,19 @@ import java.util.function.Predicate;
 import quorumbook.labs.text.Texts;
 
 /**
- * ZooKeeper's client protocol: a connect request and its reply without headers, then requests (xid, type, …) and replies
- * (xid, zxid, error, …). Both readers of a connection come here.
+ * Decodes ZooKeeper's client protocol on one connection: a connect request and its reply without headers, and then requests (xid, type, …)
+ * and replies (xid, zxid, error, …). Both reader threads of the connection call it.
  */
 final class ZooKeeperConversation implements Conversation {
     private static final int SHORTEST_REQUEST = 12;
     private static final int SHORTEST_REPLY = 20;
-    /** What clients say by themselves: ping, auth, setWatches, setWatches2, closeSession (ZooDefs.OpCode). */
+    /** The requests that the client library sends by itself: ping, auth, setWatches, setWatches2, closeSession (ZooDefs.OpCode). */
     private static final Set<Integer> OF_ITSELF = Set.of(11, 100, 101, 105, -11);
 
     private static final int NOTIFICATION = -1;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    // Where things are in the connect request and its reply, behind their length (org.apache.zookeeper.proto).
+    // Byte offsets in the connect request and its reply, counting the length prefix (org.apache.zookeeper.proto).
     private static final int ASKED_SESSION = 20;
     private static final int GRANTED_TIMEOUT = 8;
     private static final int GRANTED_SESSION = 12;
@@ -37,7 +37,7 @@ final class ZooKeeperConversation implements Conversation {
     private volatile long granted;
     private OptionalInt wanted = OptionalInt.empty();
     private int wantedType;
-    /** What is to be done once the request of that number has been answered, or is lost. */
+    /** The action to run once a request has been answered or dropped, by the request's xid. */
     private final Map<Integer, Runnable> meanwhile = new HashMap<>();
 
     ZooKeeperConversation(FrameRules rules) {
@@ -56,7 +56,8 @@ final class ZooKeeperConversation implements Conversation {
                 return Optional.empty();
             }
             if (rules.isAbandoned(asked)) {
-                // The server answers Expired for an id that it does not know, and leaves the real session alone.
+                // Change the session id. The server answers Expired for an id that it does not know, and leaves the
+                // real session alone.
                 return Optional.of(ByteBuffer.wrap(frame.clone())
                         .putLong(ASKED_SESSION, ~asked)
                         .array());
@@ -123,7 +124,7 @@ final class ZooKeeperConversation implements Conversation {
         return granted;
     }
 
-    /** Who does not wait for a reply that will be held asks on at once. That must not reach the server before it is held. */
+    /** An asynchronous client sends its next request at once. That request must not reach the server before the targeted reply is held. */
     private void awaitHeldReply() throws IOException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         try {

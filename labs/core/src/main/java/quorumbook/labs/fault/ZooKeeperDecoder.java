@@ -34,7 +34,7 @@ import quorumbook.labs.fault.Interceptor.Reply;
 import quorumbook.labs.text.Bytes;
 import quorumbook.labs.text.Texts;
 
-/** Describes ZooKeeper's frames, which begin with their length. */
+/** Decodes ZooKeeper's requests and replies into short descriptions. Each frame includes its length prefix. */
 final class ZooKeeperDecoder {
     private static final int TYPE = 8;
     private static final int REQUEST_BODY = 12;
@@ -111,10 +111,10 @@ final class ZooKeeperDecoder {
         return new ClientRequest(operation, path, details, watch, kinds);
     }
 
-    /** The reply shows whether it is sequential. */
+    /** Describes a create request. It omits the sequential flag, because the name in the reply shows that. */
     private static String created(byte[] frame) throws IOException {
         if (frame.length > BinaryInputArchive.maxBuffer) {
-            // Reading its data would throw, and the request would then be missing from the steps.
+            // Reading data of this size would throw, and the request would then be missing from the recorded steps.
             return Texts.of("({0} bytes)", frame.length);
         }
         return created(read(new CreateRequest(), frame, REQUEST_BODY));
@@ -135,7 +135,7 @@ final class ZooKeeperDecoder {
         return frame.length >= REQUEST_BODY && ByteBuffer.wrap(frame).getInt(TYPE) == OpCode.closeSession;
     }
 
-    /** The paths lose their first znode if they all have the same, which is then the root of the case. */
+    /** If all paths begin with the same top-level znode, it is omitted, because it is then the root of the search case. */
     private static String describe(MultiOperationRecord multi) {
         List<Op> parts = StreamSupport.stream(multi.spliterator(), false).toList();
         List<String> roots = parts.stream()
@@ -210,7 +210,10 @@ final class ZooKeeperDecoder {
         };
     }
 
-    /** The header of a transaction that failed has no error. One that succeeded is shown with the versions that it wrote, or the data that it read. */
+    /**
+     * The header of a failed transaction has no error, so this searches the results for one. A successful transaction is shown with the
+     * versions that it wrote, or the data that it read.
+     */
     private static Reply ofMulti(byte[] frame) throws IOException {
         StringBuilder text = new StringBuilder(Reply.OK.text());
         for (OpResult result : read(new MultiResponse(), frame, REPLY_BODY)) {

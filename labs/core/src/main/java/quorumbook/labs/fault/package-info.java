@@ -1,6 +1,6 @@
 /**
- * What goes wrong on purpose: each fault with its proof and its healing, and the links on which clients are disturbed. Knows
- * nothing of exercises, nor of how a cluster is run.
+ * Fault injection: each fault with its proof and its healing, and the proxies that disturb client connections. The package does not depend
+ * on exercises, or on how a cluster is run.
  */
 @NullMarked
 package quorumbook.labs.fault;
