@@ -10,6 +10,7 @@ public enum Stage {
     JVM("the learner's JVM"),
     SUBMISSION("the submission"),
     CHECKS("its checks"),
+    /** Closing the attempt session after the checks, which stops the learner's programs. */
     LEAVING("stopping its programs"),
     RECEIPT("the receipt");
 
