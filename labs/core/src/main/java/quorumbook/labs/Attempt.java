@@ -185,7 +185,7 @@ public final class Attempt implements AutoCloseable {
         knownResults.add(question);
     }
 
-    /** The last answer to the question, if it can be judged. */
+    /** The last answer to the question. Empty if there is none, or if its form cannot be judged. */
     public Optional<String> lockedIn(String question) {
         return bench.history()
                 .prediction(question)
