@@ -40,7 +40,7 @@ public interface Backend {
     /** Starts no more downloads for later exercises. A command that runs only one exercise would cancel them when it exits. */
     default void disableBackgroundPulls() {}
 
-    /** Whether it can start such servers on this system now, without a download. */
+    /** Whether this backend can start such servers on this system now, without a download. */
     default boolean canRun(Software software) {
         return true;
     }

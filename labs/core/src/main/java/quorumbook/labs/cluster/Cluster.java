@@ -78,6 +78,7 @@ public interface Cluster extends Rival.Running {
     /** Freezes the server, as SIGSTOP does. Its sockets stay open, but it does not answer. */
     Proof pause(NodeId node);
 
+    /** Continues a server that {@link #pause} has frozen. */
     Proof resume(NodeId node);
 
     /** Stops the server and starts it again. */
@@ -151,7 +152,7 @@ public interface Cluster extends Rival.Running {
         throw new ClusterException(Texts.of("The runtime {0} cannot list files.", runtime()));
     }
 
-    /** The size of a {@link #dataFile} in bytes; empty if there is none, or if the runtime would have to read it. */
+    /** The size of a {@link #dataFile} in bytes. Empty if there is none, or if the runtime would have to read the file to find its size. */
     default OptionalLong dataFileSize(NodeId node, String path) {
         return OptionalLong.empty();
     }

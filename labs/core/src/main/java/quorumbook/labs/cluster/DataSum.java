@@ -29,6 +29,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
         digests = new TreeMap<>(digests);
     }
 
+    /** The sum of an empty folder. */
     public static DataSum ofNothing() {
         return new DataSum(new TreeMap<>(), 0);
     }

@@ -118,7 +118,7 @@ final class FallbackBackend implements Backend {
         });
     }
 
-    /** On Windows, for example, Kafka cannot run as processes. */
+    /** The fallback may not support every server. On Windows, for example, Kafka cannot run as processes. */
     private boolean fallbackCanRun(Set<Software> software) {
         return software.stream().allMatch(fallback::canRun)
                 && fallback.availability() instanceof Availability.Available;

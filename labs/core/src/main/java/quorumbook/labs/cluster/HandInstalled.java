@@ -31,6 +31,7 @@ public record HandInstalled(Path folder, List<Doors> doors) implements ClusterSp
         doors = List.copyOf(doors);
     }
 
+    /** The ports of this server. */
     public Doors doors(NodeId server) {
         return doors.get(server.number() - 1);
     }

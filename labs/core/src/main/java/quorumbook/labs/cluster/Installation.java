@@ -19,7 +19,7 @@ public record Installation(Path home) {
                 Path.of(System.getProperty(HOME, "")).toAbsolutePath().normalize());
     }
 
-    /** The launchers use the same test. */
+    /** Whether this is an unpacked package and not a clone. The launcher scripts use the same test. */
     private boolean isPackage() {
         return Files.exists(home.resolve("lib/class-path"));
     }

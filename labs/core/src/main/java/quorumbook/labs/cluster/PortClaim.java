@@ -84,7 +84,7 @@ public final class PortClaim implements AutoCloseable {
 
     private static boolean canListen(int port) {
         try (ServerSocket server = new ServerSocket()) {
-            // With this option, macOS would let us bind although a server listens on all addresses.
+            // With SO_REUSEADDR on, macOS would allow this bind although a server listens on all addresses.
             server.setReuseAddress(false);
             server.bind(new InetSocketAddress(HOST, port));
             return true;

@@ -58,7 +58,7 @@ public final class Run implements AutoCloseable {
             if (!LockFile.lockIfSupported(channel)) {
                 channel.close();
                 Files.delete(locks(state).resolve(id));
-                // A broker locks its data folder too, and does not start without that.
+                // Fail early: a broker also locks its data folder, and does not start if it cannot.
                 throw new ClusterException(Texts.of(
                         "Files cannot be locked in {0}, and the servers need that. Set QUORUMBOOK_STATE to a folder on a local disk, such as /var/tmp/quorumbook-$USER.",
                         state));
