@@ -29,7 +29,7 @@ public interface ClusterDriver extends AutoCloseable {
 
     Set<Capability> capabilities();
 
-    /** Never {@link Condition#ISOLATED}, which the cluster keeps track of. */
+    /** The node's condition. It is never {@link Condition#ISOLATED}, because {@link DriverCluster} tracks isolation. */
     Condition condition(NodeId node);
 
     /** The condition of every node. It may lag as much as {@code Cluster.conditions} allows. */
