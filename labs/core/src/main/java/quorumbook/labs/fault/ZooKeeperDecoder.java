@@ -42,7 +42,7 @@ final class ZooKeeperDecoder {
     private static final int REPLY_BODY = 20;
     private static final int MAX_TEXT = 200;
 
-    /** Room for a dozen children whose names have a UUID. */
+    /** The limit on a reply's description, which is enough for a dozen children whose names contain a UUID. */
     private static final int MAX_REPLY = 800;
 
     private static final int MAX_SHOWN_DATA = 40;
