@@ -2,6 +2,7 @@ package quorumbook.lessons;
 
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** One part of a lesson, such as prose, a command to run or a prediction. A lesson lists its blocks in reading order. */
@@ -21,10 +22,30 @@ public sealed interface Block {
     }
 
     /** Markdown text with headings, tables, lists, links, and code that is shown but not run. */
-    record Prose(String markdown, int line) implements Block {
+    record Prose(String markdown, int line, Map<Section, Integer> headingNumbers) implements Block {
+        public Prose {
+            headingNumbers = Map.copyOf(headingNumbers);
+        }
+
+        /** For text as the author wrote it. */
+        public Prose(String markdown, int line) {
+            this(markdown, line, Section.headingNumbers(markdown));
+        }
+
+        /** Replaces the text with one that has its headings in the same order, such as a translation. */
+        public Prose withMarkdown(String other) {
+            return new Prose(other, line, headingNumbers);
+        }
+
+        /** The offset in the Markdown at which the section begins, if it begins in this block. */
+        public OptionalInt startOf(Section section) {
+            Integer number = headingNumbers.get(section);
+            return number == null ? OptionalInt.empty() : Section.offsetOfHeading(markdown, number);
+        }
+
         @Override
         public Prose filledWith(Map<String, String> values) {
-            return new Prose(Placeholders.fill(markdown, values), line);
+            return withMarkdown(Placeholders.fill(markdown, values));
         }
 
         @Override

@@ -47,7 +47,7 @@ public final class Paragraphs {
 
     private static Block ofBlock(Block block, UnaryOperator<String> replace) {
         if (block instanceof Block.Prose prose) {
-            return new Block.Prose(ofMarkdown(prose.markdown(), replace), block.line());
+            return prose.withMarkdown(ofMarkdown(prose.markdown(), replace));
         }
         if (block instanceof Block.Details details) {
             return new Block.Details(ofMarkdown(details.markdown(), replace), block.line());

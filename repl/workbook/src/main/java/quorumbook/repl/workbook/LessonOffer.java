@@ -5,6 +5,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.observe.Role;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.workbook.program.ProgramSubmission;
 
@@ -56,11 +57,9 @@ public final class LessonOffer {
         boolean areAllDown = session.observation()
                 .filter(now -> now.servers().stream().allMatch(server -> server.role() == Role.DOWN))
                 .isPresent();
-        boolean hasStartedOne =
-                session.typed().all().stream().anyMatch(line -> line.text().startsWith("/start"));
-        return areAllDown
-                && !hasStartedOne
-                && lesson.reading().task().plainText().contains("/start");
+        boolean hasStartedOne = session.typed().all().stream()
+                .anyMatch(line -> Command.in(line.text()).equals(Optional.of(Command.START)));
+        return areAllDown && !hasStartedOne && lesson.reading().commandsInTask().contains(Command.START);
     }
 
     /** Enter runs this command, until the learner works on the exercise, checks it or turns to another part. */

@@ -7,35 +7,31 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
-import quorumbook.repl.i18n.Translator;
+import quorumbook.lessons.Section;
 
 /** The section after a programming task that shows how to run the program. {@code /try} runs it. Enter does not offer its lines, because trying is optional. */
 public record LinesToTry(String markdown) {
-    private static final String HEADING = "Try your program";
+
     private static final Pattern FENCE = Pattern.compile("(?ms)^```command\n(.*?)\n```$");
     private static final Pattern CODE_SPAN = Pattern.compile("`([^`]+)`");
 
     public static Optional<LinesToTry> of(Lesson lesson) {
         return lesson.blocks().stream()
-                .flatMap(block -> block instanceof Block.Prose prose ? Stream.of(prose.markdown()) : Stream.empty())
-                .filter(text -> start(text) < text.length())
-                .map(text -> new LinesToTry(text.substring(start(text))))
+                .flatMap(block -> block instanceof Block.Prose prose ? Stream.of(prose) : Stream.empty())
+                .filter(prose -> prose.startOf(Section.LINES_TO_TRY).isPresent())
+                .map(prose -> new LinesToTry(prose.markdown().substring(start(prose))))
                 .findFirst();
     }
 
     static Block removedFrom(Block block) {
         return block instanceof Block.Prose prose
-                ? new Block.Prose(
-                        prose.markdown().substring(0, start(prose.markdown())).stripTrailing(), prose.line())
+                ? prose.withMarkdown(prose.markdown().substring(0, start(prose)).stripTrailing())
                 : block;
     }
 
-    /** The index at which the section begins, or the length of the text if it has no such section. */
-    public static int start(String text) {
-        int heading = Math.max(
-                text.indexOf("## " + HEADING + "\n"),
-                text.indexOf("## " + Translator.current().text(HEADING) + "\n"));
-        return heading < 0 ? text.length() : heading;
+    /** The offset of the section in the block's Markdown, or its length if the block has no such section. */
+    public static int start(Block.Prose prose) {
+        return prose.startOf(Section.LINES_TO_TRY).orElse(prose.markdown().length());
     }
 
     /**

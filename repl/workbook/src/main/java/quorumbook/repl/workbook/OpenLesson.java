@@ -9,6 +9,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Section;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
@@ -45,8 +46,8 @@ public final class OpenLesson {
         this.data = data;
         this.seed = seed;
         this.teachesRepair = lesson.blocks().stream()
-                .anyMatch(block ->
-                        block instanceof Block.Prose prose && prose.markdown().contains("## In production"));
+                .anyMatch(block -> block instanceof Block.Prose prose
+                        && prose.startOf(Section.IN_PRODUCTION).isPresent());
         this.session = new AttemptSession(host, lab, seed, new LessonRecorder(this, data, beforeStart));
         this.reading = new Reading(lesson, session.given().values(), step);
         this.program = lab.flatMap(any -> data.programs().of(lesson.id()));

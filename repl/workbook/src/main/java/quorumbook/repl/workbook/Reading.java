@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,6 +16,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Section;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
@@ -26,7 +30,7 @@ public final class Reading {
     /** After this many other inputs, the examples are no longer offered. A single input may be only a variation of the example. */
     private static final int INPUTS_TO_DECLINE = 2;
 
-    private static final String TASK_HEADING = "Your turn";
+    private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
 
     private final Lesson english;
     private final Map<String, String> given;
@@ -179,11 +183,29 @@ public final class Reading {
                 .takeWhile(block -> !(block instanceof Block.CheckHints))
                 .map(LinesToTry::removedFrom)
                 .toList();
-        String text = blocks.stream().map(Reading::markdown).collect(Collectors.joining());
-        int heading = Math.max(
-                text.indexOf("## " + TASK_HEADING),
-                text.indexOf("## " + Translator.current().text(TASK_HEADING)));
-        return page("", blocks, heading >= 0 ? heading : text.lastIndexOf("\n## ") + 1);
+        return page("", blocks, startOfTask(blocks));
+    }
+
+    /** The offset in the Markdown of all these blocks. */
+    private static int startOfTask(List<Block> blocks) {
+        StringBuilder earlier = new StringBuilder();
+        for (Block block : blocks) {
+            OptionalInt start = block instanceof Block.Prose prose ? prose.startOf(Section.TASK) : OptionalInt.empty();
+            if (start.isPresent()) {
+                return earlier.length() + start.getAsInt();
+            }
+            earlier.append(markdown(block));
+        }
+        return earlier.lastIndexOf("\n## ") + 1;
+    }
+
+    /** The commands that the task names as code. */
+    public Set<Command> commandsInTask() {
+        return CODE_SPAN
+                .matcher(task().plainText())
+                .results()
+                .flatMap(span -> Command.in(span.group(1)).stream())
+                .collect(Collectors.toSet());
     }
 
     /** The details of the check as Markdown, with their heading. */

@@ -16,6 +16,25 @@ import quorumbook.lessons.figure.FigureParser;
 import quorumbook.repl.course.Book;
 
 class ReadingTest {
+    @Test
+    void theSectionsAreFoundUnderAnyTranslationOfTheirHeadings() {
+        Block.Prose english =
+                new Block.Prose("## Why\n\nTheory.\n\n## Your turn\n\nBuild it.\n\n## Try your program\n\nRun it.", 1);
+        Block.Prose translated =
+                english.withMarkdown("## One\n\nTheory.\n\n## Two\n\nBuild it.\n\n## Three\n\nRun it.");
+        Lesson lesson = new Lesson(
+                LessonId.parse("zookeeper/tree").orElseThrow(),
+                "Tree",
+                List.of(translated),
+                Path.of("tree.md"),
+                Optional.empty(),
+                List.of(),
+                List.of());
+
+        assertThat(Reading.task(lesson).plainText().strip()).isEqualTo("## Two\n\nBuild it.");
+        assertThat(LinesToTry.of(lesson)).contains(new LinesToTry("## Three\n\nRun it."));
+    }
+
     private final Reading reading = new Reading(
             new Lesson(
                     LessonId.of("a/b"),

@@ -62,10 +62,10 @@ final class ShortHelpCommand implements CommandHandler<Workbook> {
             lesson.reading().linesToTry().ifPresent(any -> commands.add(Command.TRY));
         }
         if (lesson.session().hasLab() && !lesson.session().isWelcome()) {
-            String task = lesson.reading().task().plainText();
+
             Stream.of(Command.values())
                     .filter(command -> command.controlsServers() || command == Command.AWAIT)
-                    .filter(command -> task.contains("`/" + command.word()))
+                    .filter(lesson.reading().commandsInTask()::contains)
                     .forEach(commands::add);
             commands.add(Command.CLUSTER);
             if (lesson.session().lab().cluster().nodes().size() > 1) {

@@ -48,7 +48,8 @@ final class LessonHtml {
                         block,
                         block instanceof Block.Prose prose
                                 ? proseHtml(
-                                        PageWording.of(adapter.apply(prose.markdown()), buttonsBeside(block, lesson)),
+                                        prose.withMarkdown(PageWording.of(
+                                                adapter.apply(prose.markdown()), buttonsBeside(block, lesson))),
                                         markdown)
                                 : of(block, markdown));
             }
@@ -69,8 +70,9 @@ final class LessonHtml {
     }
 
     /** Wraps the section "Try your program" in its own element, so that the main button leads to the end of the task above it. */
-    private static String proseHtml(String text, Markdown markdown) {
-        int end = LinesToTry.start(text);
+    private static String proseHtml(Block.Prose prose, Markdown markdown) {
+        String text = prose.markdown();
+        int end = LinesToTry.start(prose);
         String html = markdown.html(text.substring(0, end));
         return end == text.length()
                 ? html

@@ -1,0 +1,53 @@
+package quorumbook.lessons;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * A section of a lesson that the workbook treats specially. An author begins it with its English heading. Once the lesson is read, the section
+ * is known by the number of that heading, so a translation may use any words for it.
+ */
+public enum Section {
+    TASK("Your turn"),
+    LINES_TO_TRY("Try your program"),
+    IN_PRODUCTION("In production");
+
+    private static final Pattern HEADING = Pattern.compile("(?m)^#*(## (.*))");
+
+    private final String heading;
+
+    Section(String heading) {
+        this.heading = heading;
+    }
+
+    /** For each section that begins in this text of a lesson's file, the number of its heading, counted from 0. */
+    static Map<Section, Integer> headingNumbers(String markdown) {
+        List<MatchResult> headings = HEADING.matcher(markdown).results().toList();
+        Map<Section, Integer> numbers = new EnumMap<>(Section.class);
+        for (int number = 0; number < headings.size(); number++) {
+            for (Section section : values()) {
+                if (section.beginsWith(headings.get(number).group(2))) {
+                    numbers.putIfAbsent(section, number);
+                }
+            }
+        }
+        return numbers;
+    }
+
+    static OptionalInt offsetOfHeading(String markdown, int number) {
+        return HEADING.matcher(markdown)
+                .results()
+                .skip(number)
+                .mapToInt(each -> each.start(1))
+                .findFirst();
+    }
+
+    /** A heading may go on, as in "Your turn: a lock", but not that of the lines to try. */
+    private boolean beginsWith(String title) {
+        return this == LINES_TO_TRY ? title.equals(heading) : title.startsWith(heading);
+    }
+}
