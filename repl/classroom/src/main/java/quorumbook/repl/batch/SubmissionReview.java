@@ -19,7 +19,6 @@ import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.advice.ProgramWarnings;
-import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.imports.HandIns;
@@ -128,7 +127,7 @@ final class SubmissionReview {
 
     private void findLeftOutCode(Lab lab, Map<AttemptResult, String> texts) {
         texts.forEach((result, text) -> {
-            if (LeftOutCode.isAmong(result.limits()) || ProgramWarnings.hasSetUpInMain(text, lab)) {
+            if (result.leftOutCode() || ProgramWarnings.hasSetUpInMain(text, lab)) {
                 mark(result, SubmissionMark.LEFT_OUT);
             }
         });

@@ -116,6 +116,7 @@ class GradeOutputsTest {
                 1,
                 List.of(),
                 "",
+                false,
                 false);
         Roster roster =
                 Roster.read(Files.writeString(temp.resolve("roster.csv"), "Name,Username\nZoé O'Neil,zoe\n张伟,wei\n"));
@@ -283,6 +284,7 @@ class GradeOutputsTest {
                         Optional.empty(),
                         List.of())),
                 "",
+                false,
                 false);
     }
 

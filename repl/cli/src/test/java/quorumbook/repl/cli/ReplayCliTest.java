@@ -54,6 +54,7 @@ class ReplayCliTest extends Listening {
                 6,
                 List.of(),
                 "",
+                false,
                 false);
     }
 

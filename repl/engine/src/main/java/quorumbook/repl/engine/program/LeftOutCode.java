@@ -99,11 +99,6 @@ public final class LeftOutCode {
         return notes;
     }
 
-    /** Whether the notes name code that changes a variable of the program. */
-    public static boolean isAmong(List<String> storedNotes) {
-        return storedNotes.contains(HEADING);
-    }
-
     /** Every note that a grader could have stored for this text, in translatable form. */
     public static Stream<String> possibleNotes(String submission) {
         List<String> lines = submission.lines().toList();

@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.result;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,7 @@ import quorumbook.labs.ExtendedCheck;
  * @param checks in the exercise's order
  * @param output the output that the learner would have seen, limited in length
  * @param again whether this is a second run on a new cluster, because the first one's verdict was unknown
+ * @param leftOutCode whether the check did not run code that changes a variable of the program; {@code limits} quotes that code
  */
 public record AttemptResult(
         String learner,
@@ -41,7 +43,8 @@ public record AttemptResult(
         int declared,
         List<CheckResult> checks,
         String output,
-        boolean again) {
+        boolean again,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean leftOutCode) {
     /** The {@link #trouble} of a missing submission. Stored results are recognised by this exact text, so it must never change. */
     public static final String NOTHING_HANDED_IN = "nothing was handed in";
 
@@ -70,7 +73,8 @@ public record AttemptResult(
                 declared,
                 checks,
                 output,
-                again);
+                again,
+                leftOutCode);
     }
 
     /** A result without a run, for the same exercise and with the same time and engine. */
@@ -91,29 +95,81 @@ public record AttemptResult(
                 declared,
                 List.of(),
                 "",
+                false,
                 false);
     }
 
     /** A copy under another learner's key. */
     public AttemptResult of(String key) {
         return new AttemptResult(
-                key, exercise, title, attempt, seed, submitted, gradedAt, took, engine, trouble, blame, limits,
-                declared, checks, output, again);
+                key,
+                exercise,
+                title,
+                attempt,
+                seed,
+                submitted,
+                gradedAt,
+                took,
+                engine,
+                trouble,
+                blame,
+                limits,
+                declared,
+                checks,
+                output,
+                again,
+                leftOutCode);
     }
 
     /** A copy with another {@code gradedAt}. */
     public AttemptResult at(Instant time) {
         return new AttemptResult(
-                learner, exercise, title, attempt, seed, submitted, time, took, engine, trouble, blame, limits,
-                declared, checks, output, again);
+                learner,
+                exercise,
+                title,
+                attempt,
+                seed,
+                submitted,
+                time,
+                took,
+                engine,
+                trouble,
+                blame,
+                limits,
+                declared,
+                checks,
+                output,
+                again,
+                leftOutCode);
     }
 
     /** A copy with other checks. {@code declared} changes by the number of checks that were added or removed. */
     public AttemptResult withChecks(List<CheckResult> others) {
         int count = declared + others.size() - checks.size();
         return new AttemptResult(
+                learner,
+                exercise,
+                title,
+                attempt,
+                seed,
+                submitted,
+                gradedAt,
+                took,
+                engine,
+                trouble,
+                blame,
+                limits,
+                count,
+                others,
+                output,
+                again,
+                leftOutCode);
+    }
+
+    public AttemptResult withLeftOutCode(boolean isLeftOut) {
+        return new AttemptResult(
                 learner, exercise, title, attempt, seed, submitted, gradedAt, took, engine, trouble, blame, limits,
-                count, others, output, again);
+                declared, checks, output, again, isLeftOut);
     }
 
     public Optional<CheckResult> check(String id) {

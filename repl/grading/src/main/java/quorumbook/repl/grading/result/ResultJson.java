@@ -16,6 +16,12 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ResultJson {
     public static final String FORMAT = "quorumbook-result/1";
 
+    private static final String LEFT_OUT_CODE = "leftOutCode";
+
+    /** Results up to 1.11.0 have only this note in place of that field. It is stored data, so it does not follow the message. */
+    private static final String LEFT_OUT_NOTE_OF_1_11 =
+            "The check does not run this code, which changes a variable of your program:";
+
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
             .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS, DateTimeFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
@@ -43,6 +49,12 @@ public final class ResultJson {
             if (!format.equals(FORMAT)) {
                 throw new IllegalArgumentException("This is no result in the format " + FORMAT
                         + (format.isEmpty() ? "." : ", but " + format + "."));
+            }
+            if (!tree.has(LEFT_OUT_CODE)) {
+                boolean hasOldNote = tree.path("limits")
+                        .valueStream()
+                        .anyMatch(note -> note.asString("").equals(LEFT_OUT_NOTE_OF_1_11));
+                ((ObjectNode) tree).put(LEFT_OUT_CODE, hasOldNote);
             }
             return MAPPER.treeToValue(tree, AttemptResult.class);
         } catch (JacksonException e) {

@@ -44,6 +44,12 @@ public record Examined(
                 .toList();
     }
 
+    /** Whether the check has left out code of that submission which changes a variable of the program. */
+    boolean hasLeftOutCode(String submission, Lab lab) {
+        return lab.programs() > 0
+                && !LeftOutCode.changes(submission, trialLines, List.of()).isEmpty();
+    }
+
     Examined with(Spent all) {
         return new Examined(report, transcript, failed, limits, trialLines, took, all, serverLogs);
     }

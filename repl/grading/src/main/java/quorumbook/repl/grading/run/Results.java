@@ -97,7 +97,8 @@ public final class Results {
 
             notes.addAll(TrialLine.notes(examined.trialLines()));
         }
-        return result(paper, trouble, notes, checks, examined.transcript(), examined.took(), again);
+        return result(paper, trouble, notes, checks, examined.transcript(), examined.took(), again)
+                .withLeftOutCode(examined.hasLeftOutCode(paper.text(), lab(paper)));
     }
 
     /** The result of a task that could not be judged because of an infrastructure failure. */
@@ -142,7 +143,8 @@ public final class Results {
                 declared(lab(paper), checks),
                 checks,
                 output,
-                again);
+                again,
+                false);
     }
 
     /** The extended check counts only where it has run. */

@@ -101,6 +101,7 @@ final class UnjudgedFiles {
                 exercise.declared(),
                 List.of(),
                 "",
+                false,
                 false);
     }
 }

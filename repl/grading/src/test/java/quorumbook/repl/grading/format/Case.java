@@ -196,6 +196,7 @@ public enum Case {
                 declared,
                 List.of(checks),
                 checks.length == 0 ? "" : "hello\n",
+                false,
                 false);
     }
 
@@ -224,7 +225,8 @@ public enum Case {
                 it.declared(),
                 it.checks(),
                 output,
-                again);
+                again,
+                false);
     }
 
     static Stream<Case> all() {

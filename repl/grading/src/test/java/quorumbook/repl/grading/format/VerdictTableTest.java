@@ -47,6 +47,7 @@ class VerdictTableTest {
                 2,
                 List.of(check("one", Outcome.PASS), check("two", Outcome.FAIL)),
                 "",
+                false,
                 false);
     }
 

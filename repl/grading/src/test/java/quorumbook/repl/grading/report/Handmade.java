@@ -156,6 +156,7 @@ public final class Handmade {
                 checks.size() + missing,
                 checks,
                 output,
+                false,
                 false);
     }
 

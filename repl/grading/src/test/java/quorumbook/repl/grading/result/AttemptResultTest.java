@@ -3,6 +3,9 @@ package quorumbook.repl.grading.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,6 +51,26 @@ class AttemptResultTest {
     }
 
     @Test
+    void leftOutCodeIsStoredWhateverTheNotesSay() {
+        AttemptResult result = of(1, Optional.empty(), Blame.NOBODY, Outcome.FAIL);
+
+        assertThat(ResultJson.read(ResultJson.write(result.withLeftOutCode(true)))
+                        .leftOutCode())
+                .isTrue();
+        assertThat(ResultJson.write(result)).doesNotContain("leftOutCode");
+    }
+
+    @Test
+    void aReleasedResultKeepsItsLeftOutCode() throws IOException {
+        Path released = Path.of(
+                System.getProperty("quorumbook.home"),
+                "repl/cli/src/test/resources/released/ea6f0cda/grades/receipts",
+                "Ben-Okafor/zookeeper/java-client/6f052133-dab8-4ca9-9363-c20bd057d13a/result.json");
+
+        assertThat(ResultJson.read(Files.readString(released)).leftOutCode()).isTrue();
+    }
+
+    @Test
     void anotherFormatIsRefusedByName() {
         assertThatThrownBy(() -> ResultJson.read("{\"format\": \"quorumbook-result/2\"}"))
                 .hasMessageContaining("quorumbook-result/2");
@@ -84,6 +107,7 @@ class AttemptResultTest {
                 declared,
                 checks,
                 "out",
+                false,
                 false);
     }
 }

@@ -35,6 +35,7 @@ final class Attempts {
                 declared,
                 List.of(checks),
                 "",
+                false,
                 false);
     }
 

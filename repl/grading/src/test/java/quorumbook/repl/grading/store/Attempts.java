@@ -47,6 +47,7 @@ final class Attempts {
                 1,
                 List.of(check),
                 "Created /app\n\u001b[31m",
+                false,
                 false);
     }
 
