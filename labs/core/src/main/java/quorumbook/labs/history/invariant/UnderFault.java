@@ -2,6 +2,7 @@ package quorumbook.labs.history.invariant;
 
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.FaultSpan;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Invariant;
