@@ -31,7 +31,7 @@ import quorumbook.labs.text.Texts;
  * predictions, and can be checked any number of times.
  */
 public final class Attempt implements AutoCloseable {
-    private static final Duration HEARING = Duration.ofSeconds(10);
+    private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(10);
 
     private final Lab lab;
     private final Bench bench;
@@ -152,8 +152,8 @@ public final class Attempt implements AutoCloseable {
                     question,
                     String.join(", ", lab.questions().keySet())));
         }
-        String sealed = given().fill(answer).strip();
-        boolean readable = lab.isReadable(given(), question, sealed);
+        String filledAnswer = given().fill(answer).strip();
+        boolean readable = lab.isReadable(given(), question, filledAnswer);
         if (!readable && lockedIn(question).isPresent()) {
             return false;
         }
@@ -162,14 +162,14 @@ public final class Attempt implements AutoCloseable {
         if (earlier.isPresent()) {
             Corrections.CORRECTS.put(situation, true);
         }
-        boolean repeatsPrediction = earlier.filter(last -> last.answer().equals(sealed) && !Report.isLate(last))
+        boolean repeatsPrediction = earlier.filter(last -> last.answer().equals(filledAnswer) && !Report.isLate(last))
                 .isPresent();
-        Event.Predicted now = new Event.Predicted(bench.clock().instant(), question, sealed, situation);
+        Event.Predicted now = new Event.Predicted(bench.clock().instant(), question, filledAnswer, situation);
         if (!repeatsPrediction
                 && (knownResults.contains(question) || !lab.isInTime(bench.historyWith(List.of(now)), now))) {
             Report.LATE.put(situation, true);
         }
-        bench.note(new Event.Predicted(now.at(), question, sealed, situation));
+        bench.note(new Event.Predicted(now.at(), question, filledAnswer, situation));
         return readable;
     }
 
@@ -215,7 +215,7 @@ public final class Attempt implements AutoCloseable {
     public void letBrokersHear() throws InterruptedException {
         boolean hasKRaft = cluster().spec() instanceof KRaft || cluster().spec() instanceof SideBySide;
         if (hasKRaft && Trouble.isSilenceOf(cluster())) {
-            MetadataLog.isKnownToAll(bench.admin(), HEARING);
+            MetadataLog.isKnownToAll(bench.admin(), METADATA_TIMEOUT);
         }
     }
 
@@ -224,22 +224,22 @@ public final class Attempt implements AutoCloseable {
         Report report = checkUnlessShortage();
         boolean isExtended =
                 bench.isExtendedCheckRequested() && lab.extendedCheck().isPresent();
-        return isExtended ? ExtendedCheck.withOwnAdvice(report) : report;
+        return isExtended ? ExtendedCheck.withExtendedAdvice(report) : report;
     }
 
     private Report checkUnlessShortage() throws InterruptedException {
         CleanUp.awaitLatest(bench);
         Shortages shortages = new Shortages(cluster());
-        Optional<Shortage> foreseen = shortages.before(lab);
-        if (foreseen.isPresent()) {
+        Optional<Shortage> predictedShortage = shortages.before(lab);
+        if (predictedShortage.isPresent()) {
             // Drop the events of an earlier extended check. A shortage recorded after them would not affect the
             // ordinary verdicts.
-            return unjudged(ExtendedCheck.ordinaryPart(bench.history()), foreseen.get());
+            return unknownReport(ExtendedCheck.ordinaryPart(bench.history()), predictedShortage.get());
         }
         Report report = runTrial();
         return shortages
                 .after(report)
-                .map(shortage -> unjudged(report.history(), shortage))
+                .map(shortage -> unknownReport(report.history(), shortage))
                 .orElse(report);
     }
 
@@ -265,8 +265,8 @@ public final class Attempt implements AutoCloseable {
                 .orElse(scored);
     }
 
-    private Report unjudged(History history, Shortage shortage) {
-        return Report.of(lab, Shortages.noted(history, bench.clock().instant(), shortage));
+    private Report unknownReport(History history, Shortage shortage) {
+        return Report.of(lab, Shortages.withShortage(history, bench.clock().instant(), shortage));
     }
 
     private Report runTrial() throws InterruptedException {

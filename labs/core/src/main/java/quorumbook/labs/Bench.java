@@ -34,7 +34,7 @@ import quorumbook.labs.text.Texts;
 
 /** The context of one attempt: the cluster, the given values, the exercise's own clients and the events recorded so far. */
 public final class Bench implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
     final RunnerContext runner = new RunnerContext();
 
@@ -105,8 +105,8 @@ public final class Bench implements AutoCloseable {
     }
 
     /** Shows the learner what a long trial is doing, such as {@code "round 2"}. Checks read only the phases of {@code Trial}. */
-    public void phase(String words) {
-        runner.progress().phase(words);
+    public void phase(String description) {
+        runner.progress().phase(description);
     }
 
     /** Gives the next attempt new servers. Call it before a change to a server's files that the history does not show. */
@@ -166,9 +166,9 @@ public final class Bench implements AutoCloseable {
     }
 
     /** The history so far, followed by these events. They are not stored, so the next trial does not get them. */
-    public History historyWith(List<? extends Event> seen) {
+    public History historyWith(List<? extends Event> extraEvents) {
         List<Event> all = new ArrayList<>(history().events());
-        all.addAll(seen);
+        all.addAll(extraEvents);
         return new History(given, all);
     }
 
@@ -189,10 +189,10 @@ public final class Bench implements AutoCloseable {
         }
         ZooKeeper client = zooKeeper.isPresent() ? zooKeeper.get() : openZooKeeper();
         zooKeeper = Optional.of(client);
-        if (!Eventually.holds(PATIENCE, () -> client.getState().isConnected())) {
+        if (!Eventually.holds(CLIENT_TIMEOUT, () -> client.getState().isConnected())) {
             String sentence = Texts.of(
                     "No ZooKeeper server of {0} served within {1} s. Look at /cluster: is a majority running?",
-                    cluster.connectString(), PATIENCE.toSeconds());
+                    cluster.connectString(), CLIENT_TIMEOUT.toSeconds());
             throw Trouble.isSilenceOf(cluster) ? new Trouble(sentence) : new ClusterException(sentence);
         }
         return client;
@@ -223,7 +223,7 @@ public final class Bench implements AutoCloseable {
         String servers = cluster.connectString();
         String addresses = servers.contains(",") ? servers : String.join(",", servers, servers, servers);
         try {
-            return new ZooKeeper(addresses, (int) PATIENCE.toMillis(), event -> {});
+            return new ZooKeeper(addresses, (int) CLIENT_TIMEOUT.toMillis(), event -> {});
         } catch (IOException e) {
             throw new ClusterException(Texts.of("Cannot open a ZooKeeper client to {0}", cluster.connectString()), e);
         }
@@ -238,8 +238,8 @@ public final class Bench implements AutoCloseable {
         if (admin.isEmpty()) {
             Properties properties = new Properties();
             properties.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers());
-            properties.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) PATIENCE.toMillis());
-            properties.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, (int) PATIENCE.toMillis() / 2);
+            properties.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) CLIENT_TIMEOUT.toMillis());
+            properties.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, (int) CLIENT_TIMEOUT.toMillis() / 2);
             admin = Optional.of(Admin.create(properties));
         }
         return admin.get();

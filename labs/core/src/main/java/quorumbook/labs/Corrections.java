@@ -23,17 +23,17 @@ public final class Corrections {
     /** A check that passes with the answers as they were given stays passed, whatever was answered after its deadline. */
     public static Verdict judge(Check check, History history) {
         Verdict asGiven = check.judge().apply(history);
-        return asGiven instanceof Verdict.Pass || !areIn(history)
+        return asGiven instanceof Verdict.Pass || !hasCorrections(history)
                 ? asGiven
-                : check.judge().apply(applied(history));
+                : check.judge().apply(withCorrectionsApplied(history));
     }
 
-    static boolean areIn(History history) {
+    static boolean hasCorrections(History history) {
         return history.all(Event.Predicted.class).stream().anyMatch(Corrections::isCorrection);
     }
 
     /** Replaces each answer with its latest correction. All events keep their indices, because a verdict refers to them by index. */
-    private static History applied(History history) {
+    private static History withCorrectionsApplied(History history) {
         Map<String, String> latest = new HashMap<>();
         history.all(Event.Predicted.class).stream()
                 .filter(Corrections::isCorrection)

@@ -16,7 +16,7 @@ public final class ExtendedCheck {
 
     public static final Note<Boolean> BEGUN = Note.flag("extended check begun");
 
-    private static final Map<String, String> OWN_ADVICE = Map.of(
+    private static final Map<String, String> EXTENDED_ADVICE = Map.of(
             "/check again", Texts.of("/check extended again"),
             "/check again when it is less busy", Texts.of("/check extended again when it is less busy"),
             "see /cluster, then /check again", Texts.of("see /cluster, then /check extended again"));
@@ -37,16 +37,16 @@ public final class ExtendedCheck {
     /**
      * Makes unknown verdicts advise {@code /check extended}. A check cannot know what was requested, so it advises a plain {@code /check}.
      */
-    static Report withOwnAdvice(Report report) {
+    static Report withExtendedAdvice(Report report) {
         List<Report.Judged> judged = report.judged().stream()
-                .map(each -> new Report.Judged(each.check(), withOwnAdvice(each.verdict())))
+                .map(each -> new Report.Judged(each.check(), withExtendedAdvice(each.verdict())))
                 .toList();
         return new Report(report.lab(), report.seed(), judged, report.history());
     }
 
-    private static Verdict withOwnAdvice(Verdict verdict) {
+    private static Verdict withExtendedAdvice(Verdict verdict) {
         return verdict instanceof Verdict.Unknown unknown
-                ? Verdict.unknown(unknown.why(), OWN_ADVICE.getOrDefault(unknown.next(), unknown.next()))
+                ? Verdict.unknown(unknown.why(), EXTENDED_ADVICE.getOrDefault(unknown.next(), unknown.next()))
                 : verdict;
     }
 }

@@ -68,12 +68,12 @@ public record Floor(Map<String, Duration> waits, Map<Step, Integer> steps) {
     /**
      * The sum of all waits and steps.
      *
-     * @param prices how long each step takes on the machine; it must contain every step of this floor
+     * @param stepDurations how long each step takes on the machine; it must contain every step of this floor
      */
-    public Duration total(Map<Step, Duration> prices) {
+    public Duration total(Map<Step, Duration> stepDurations) {
         Duration sum = total();
         for (Map.Entry<Step, Integer> step : steps.entrySet()) {
-            sum = sum.plus(Objects.requireNonNull(prices.get(step.getKey()), step::toString)
+            sum = sum.plus(Objects.requireNonNull(stepDurations.get(step.getKey()), step::toString)
                     .multipliedBy(step.getValue()));
         }
         return sum;

@@ -15,31 +15,31 @@ import quorumbook.labs.history.Waited;
  * Record a timeout together with {@link #waited}. Not thread-safe.
  */
 public final class Patience {
-    private static final int MOST_TIMES = 10;
+    private static final int MAX_QUIET_PERIODS = 10;
 
-    private final Supplier<Duration> own;
-    private final Duration before;
+    private final Supplier<Duration> programCpuTime;
+    private final Duration cpuTimeAtStart;
     private final Pace pace;
     private BooleanSupplier cancelled = () -> false;
 
-    private Patience(Supplier<Duration> own, Duration before, Pace pace) {
-        this.own = own;
-        this.before = before;
+    private Patience(Supplier<Duration> programCpuTime, Duration cpuTimeAtStart, Pace pace) {
+        this.programCpuTime = programCpuTime;
+        this.cpuTimeAtStart = cpuTimeAtStart;
         this.pace = pace;
     }
 
     /**
      * Starts measuring now.
      *
-     * @param own returns the CPU time that the learner's programs have used so far
+     * @param programCpuTime returns the CPU time that the learner's programs have used so far
      */
-    public static Patience begin(Supplier<Duration> own) {
-        return begin(own, Pace.start());
+    public static Patience begin(Supplier<Duration> programCpuTime) {
+        return begin(programCpuTime, Pace.start());
     }
 
     /** Like {@link #begin(Supplier)}, with the {@link Pace} that measures the machine's spare CPU time. */
-    public static Patience begin(Supplier<Duration> own, Pace pace) {
-        return new Patience(own, own.get(), pace);
+    public static Patience begin(Supplier<Duration> programCpuTime, Pace pace) {
+        return new Patience(programCpuTime, programCpuTime.get(), pace);
     }
 
     /** Once the condition holds, each wait ends as if the thread had been interrupted. */
@@ -49,43 +49,45 @@ public final class Patience {
     }
 
     /** Like {@link Eventually#holds}, and measures the spare CPU time while it waits. */
-    public boolean holds(Duration longest, Callable<Boolean> condition) throws InterruptedException {
-        return look(longest, condition, Boolean::booleanValue).satisfied();
+    public boolean holds(Duration timeout, Callable<Boolean> condition) throws InterruptedException {
+        return look(timeout, condition, Boolean::booleanValue).satisfied();
     }
 
     /** Like {@link Eventually#look(Duration, Callable, Predicate)}, and measures the spare CPU time while it waits. */
-    public <T> Eventually.Sight<T> look(Duration longest, Callable<T> look, Predicate<? super T> satisfies)
+    public <T> Eventually.Sight<T> look(Duration timeout, Callable<T> query, Predicate<? super T> satisfies)
             throws InterruptedException {
         return Eventually.look(
-                longest,
+                timeout,
                 () -> {
                     if (cancelled.getAsBoolean()) {
                         throw new InterruptedException("The case was cancelled.");
                     }
                     goesOn();
-                    return look.call();
+                    return query.call();
                 },
                 satisfies);
     }
 
     /**
-     * Waits to confirm that something does not happen. The wait lasts {@code least}, and up to ten times as long while the machine is too
+     * Waits to confirm that something does not happen. The wait lasts {@code minimum}, and up to ten times as long while the machine is too
      * busy for the program to have acted. So a quiet period that favours the learner is as reliable as a timeout that counts against them,
      * and a program gains nothing by overloading the machine itself.
      *
-     * @param broken whether the unwanted thing has happened, which ends the wait
+     * @param hasHappened whether the unwanted thing has happened, which ends the wait
      * @return the measurement to record with the result
      */
-    public Waited quiet(Duration least, Callable<Boolean> broken) throws InterruptedException {
-        boolean noise = holds(least, broken);
+    public Waited quiet(Duration minimum, Callable<Boolean> hasHappened) throws InterruptedException {
+        boolean happened = holds(minimum, hasHappened);
         pace.sample();
         for (int times = 1;
-                !noise && times < MOST_TIMES && silence(least).doubt().isPresent();
+                !happened
+                        && times < MAX_QUIET_PERIODS
+                        && quietPeriod(minimum).doubt().isPresent();
                 times++) {
-            noise = holds(least, broken);
+            happened = holds(minimum, hasHappened);
             pace.sample();
         }
-        return noise ? measured() : silence(least);
+        return happened ? measured() : quietPeriod(minimum);
     }
 
     /**
@@ -93,9 +95,9 @@ public final class Patience {
      *
      * @throws ClusterException if the program was starved of CPU all that time, so that the quiet period proves nothing
      */
-    public boolean staysQuiet(Duration least, Callable<Boolean> broken) throws InterruptedException {
-        Waited waited = quiet(least, broken);
-        if (holds(Duration.ZERO, broken)) {
+    public boolean staysQuiet(Duration minimum, Callable<Boolean> hasHappened) throws InterruptedException {
+        Waited waited = quiet(minimum, hasHappened);
+        if (holds(Duration.ZERO, hasHappened)) {
             return false;
         }
         waited.doubt().ifPresent(doubt -> {
@@ -110,13 +112,13 @@ public final class Patience {
     }
 
     /** Pauses so that the learner's program has time to act. On a machine that is starved of CPU the pause grows, as in {@link #quiet}. */
-    public Waited pauseForProgram(Duration least, String why) throws InterruptedException {
-        return quiet(least, () -> false);
+    public Waited pauseForProgram(Duration minimum, String why) throws InterruptedException {
+        return quiet(minimum, () -> false);
     }
 
-    private Waited silence(Duration least) {
+    private Waited quietPeriod(Duration minimum) {
         Waited all = measured();
-        return new Waited(Math.min(all.millis(), least.toMillis()), all.sparedMillis(), 0, all.processors());
+        return new Waited(Math.min(all.millis(), minimum.toMillis()), all.sparedMillis(), 0, all.processors());
     }
 
     /** Samples the spare CPU time if a sample is due. Call it repeatedly in a wait that does not use the methods of this class. */
@@ -131,7 +133,7 @@ public final class Patience {
     }
 
     private Waited measured() {
-        Duration used = own.get().minus(before);
+        Duration used = programCpuTime.get().minus(cpuTimeAtStart);
         return new Waited(
                 pace.time().toMillis(),
                 pace.spared().toMillis(),

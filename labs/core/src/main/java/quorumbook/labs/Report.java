@@ -30,20 +30,20 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
                     .orElse(failed.judged());
             return new Report(lab.id(), failed.seed(), scored, history);
         }
-        Map<String, Judged> said = new HashMap<>();
+        Map<String, Judged> judgedById = new HashMap<>();
         List<Judged> judged = new ArrayList<>();
         History whole = history.withoutOutput();
         History evidence = ExtendedCheck.ordinaryPart(whole);
         Optional<Verdict> shortage = Shortages.verdictIn(evidence);
         for (Check check : lab.checksFor(evidence)) {
-            Judged next = new Judged(check, shortage.orElseGet(() -> judge(check, evidence, said)));
-            said.put(check.id(), next);
+            Judged next = new Judged(check, shortage.orElseGet(() -> judge(check, evidence, judgedById)));
+            judgedById.put(check.id(), next);
             judged.add(next);
         }
         if (ExtendedCheck.isIn(whole)) {
             lab.extendedCheck()
-                    .ifPresent(check -> judged.add(
-                            new Judged(check, Shortages.verdictIn(whole).orElseGet(() -> judge(check, whole, said)))));
+                    .ifPresent(check -> judged.add(new Judged(
+                            check, Shortages.verdictIn(whole).orElseGet(() -> judge(check, whole, judgedById)))));
         }
         return new Report(lab.id(), history.given().seed(), judged, history);
     }
@@ -68,9 +68,9 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
                 .orElse(this);
     }
 
-    private static Verdict judge(Check check, History history, Map<String, Judged> said) {
+    private static Verdict judge(Check check, History history, Map<String, Judged> judgedById) {
         if (check.needs().isPresent()) {
-            Judged needed = said.get(check.needs().get());
+            Judged needed = judgedById.get(check.needs().get());
             if (needed == null || !(needed.verdict() instanceof Verdict.Pass)) {
                 return new Verdict.Skipped(Texts.of(
                         "the check \"{0}\" must pass first",
@@ -117,7 +117,8 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
                 .filter(event -> !(event instanceof Event.Predicted answer && isLate(answer)))
                 .toList();
         if (!(each.verdict() instanceof Verdict.Pass)
-                || (inTime.size() == ScoringRun.before(history).events().size() && !Corrections.areIn(history))) {
+                || (inTime.size() == ScoringRun.before(history).events().size()
+                        && !Corrections.hasCorrections(history))) {
             return false;
         }
         try {

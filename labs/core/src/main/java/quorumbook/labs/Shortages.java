@@ -51,7 +51,7 @@ final class Shortages {
     }
 
     /** The history with the shortage in it, so that a replay gives the same verdicts. */
-    static History noted(History history, Instant at, Shortage shortage) {
+    static History withShortage(History history, Instant at, Shortage shortage) {
         List<Event> events = new ArrayList<>(history.events());
         events.addAll(
                 history.withoutOutput().events().size(),

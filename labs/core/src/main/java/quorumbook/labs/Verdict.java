@@ -79,8 +79,10 @@ public sealed interface Verdict {
      */
     default Verdict unlessInVain(History history, String name) {
         OptionalInt index = history.lastNoted(name);
-        boolean rests = this instanceof Pass || this instanceof Fail;
-        return rests && index.isPresent() ? unlessInVain(this, history.events().get(index.getAsInt())) : this;
+        boolean isDefinite = this instanceof Pass || this instanceof Fail;
+        return isDefinite && index.isPresent()
+                ? unlessInVain(this, history.events().get(index.getAsInt()))
+                : this;
     }
 
     /** Like {@link #at}, with the last event of this type. Returns this verdict if there is none. */

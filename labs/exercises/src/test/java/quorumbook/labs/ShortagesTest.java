@@ -20,7 +20,8 @@ class ShortagesTest {
         Shortage shortage =
                 Resources.of(state).lack(Resource.DISK, Long.MAX_VALUE).orElseThrow();
 
-        Report report = Report.of(lab, Shortages.noted(new History(lab.given(1), List.of()), Instant.EPOCH, shortage));
+        Report report =
+                Report.of(lab, Shortages.withShortage(new History(lab.given(1), List.of()), Instant.EPOCH, shortage));
 
         assertThat(report.outcome()).isEqualTo(Verdict.Outcome.UNKNOWN);
         assertThat(report.judged().get(0).verdict().toString())
