@@ -8,11 +8,11 @@ import java.util.function.UnaryOperator;
 
 /** Polls until a value satisfies a condition or a timeout passes. In both cases the last value is available as evidence. */
 public final class Eventually {
-    private static final Duration SHORTEST_BREAK = Duration.ofMillis(1);
-    private static final Duration LONGEST_BREAK = Duration.ofMillis(20);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(1);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(20);
 
     /** The pause between two polls is the time waited so far divided by this number, so an early result is noticed early. */
-    private static final int PART = 4;
+    private static final int PAUSE_DIVISOR = 4;
 
     private Eventually() {}
 
@@ -31,42 +31,42 @@ public final class Eventually {
     }
 
     /**
-     * Calls {@code look} repeatedly until its result meets {@code satisfies} or the timeout has passed. The pause between calls grows from
+     * Calls {@code query} repeatedly until its result meets {@code satisfies} or the timeout has passed. The pause between calls grows from
      * 1 ms to 20 ms. A call that throws gives no value, and its exception is stored in the result. The last call starts after the timeout,
      * so a server that could not answer during a stall of the machine is queried once more.
      *
      * @throws InterruptedException if the waiting thread is interrupted
      */
-    public static <T> Sight<T> look(Duration deadline, Callable<T> look, Predicate<? super T> satisfies)
+    public static <T> Sight<T> look(Duration timeout, Callable<T> query, Predicate<? super T> satisfies)
             throws InterruptedException {
-        return look(deadline, Eventually::afterHavingWaited, look, satisfies);
+        return look(timeout, Eventually::pauseAfter, query, satisfies);
     }
 
     /** Like {@link #look(Duration, Callable, Predicate)}, with a fixed pause of {@code between} after each call. */
     public static <T> Sight<T> look(
-            Duration deadline, Duration between, Callable<T> look, Predicate<? super T> satisfies)
+            Duration timeout, Duration between, Callable<T> query, Predicate<? super T> satisfies)
             throws InterruptedException {
-        return look(deadline, waited -> between, look, satisfies);
+        return look(timeout, waited -> between, query, satisfies);
     }
 
     /** The pause after an unsuccessful poll. */
-    static Duration afterHavingWaited(Duration waited) {
-        Duration part = waited.dividedBy(PART);
-        Duration atLeast = part.compareTo(SHORTEST_BREAK) < 0 ? SHORTEST_BREAK : part;
-        return atLeast.compareTo(LONGEST_BREAK) > 0 ? LONGEST_BREAK : atLeast;
+    static Duration pauseAfter(Duration waited) {
+        Duration part = waited.dividedBy(PAUSE_DIVISOR);
+        Duration atLeast = part.compareTo(MIN_PAUSE) < 0 ? MIN_PAUSE : part;
+        return atLeast.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : atLeast;
     }
 
     private static <T> Sight<T> look(
-            Duration deadline, UnaryOperator<Duration> between, Callable<T> look, Predicate<? super T> satisfies)
+            Duration timeout, UnaryOperator<Duration> between, Callable<T> query, Predicate<? super T> satisfies)
             throws InterruptedException {
         long begun = System.nanoTime();
-        long end = begun + deadline.toNanos();
+        long end = begun + timeout.toNanos();
         Optional<T> last = Optional.empty();
         Optional<Exception> failure = Optional.empty();
         while (true) {
             boolean isOver = System.nanoTime() - end >= 0;
             try {
-                T seen = look.call();
+                T seen = query.call();
                 last = Optional.of(seen);
                 failure = Optional.empty();
                 if (satisfies.test(seen)) {
@@ -86,8 +86,8 @@ public final class Eventually {
     }
 
     /** Polls until {@code condition} holds, and returns false if the timeout passed first. */
-    public static boolean holds(Duration deadline, Callable<Boolean> condition) throws InterruptedException {
-        return look(deadline, condition, Boolean::booleanValue).satisfied();
+    public static boolean holds(Duration timeout, Callable<Boolean> condition) throws InterruptedException {
+        return look(timeout, condition, Boolean::booleanValue).satisfied();
     }
 
     /**

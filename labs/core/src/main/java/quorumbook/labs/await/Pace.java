@@ -15,35 +15,35 @@ import org.jspecify.annotations.Nullable;
  * thread that mostly sleeps is scheduled at once, even on a machine where a program takes twenty times as long as it should.
  */
 public final class Pace {
-    private static final long BETWEEN_SAMPLES = Duration.ofMillis(500).toNanos();
+    private static final long SAMPLE_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
     /** Several time slices of the scheduler, so that the busy loop has to queue for a processor as a program does. */
-    private static final long SAMPLE = Duration.ofMillis(20).toNanos();
+    private static final long SAMPLE_CPU_NANOS = Duration.ofMillis(20).toNanos();
 
-    private static final long LONGEST_SAMPLE = Duration.ofSeconds(1).toNanos();
+    private static final long MAX_SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
     /** A sample covers at most this much time before it. Earlier, the whole machine may have been suspended, as when a laptop sleeps. */
-    private static final long VALID = Duration.ofSeconds(2).toNanos();
+    private static final long MAX_COVERED_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** All waits share the latest sample. Otherwise the samples of a search's many cases would take CPU time from the program. */
-    private static final AtomicReference<@Nullable Sample> OF_THIS_MACHINE = new AtomicReference<>();
+    private static final AtomicReference<@Nullable Sample> SHARED_SAMPLE = new AtomicReference<>();
 
     private record Sample(long ended, double share) {}
 
     private final AtomicReference<@Nullable Sample> latest;
     private final Clocks clocks;
     private final long begun;
-    private long last;
-    private double spared;
+    private long lastSampleNanos;
+    private double spareCpuNanos;
 
     private Pace(Clocks clocks, AtomicReference<@Nullable Sample> latest) {
         this.latest = latest;
         this.clocks = clocks;
         this.begun = clocks.nanos();
-        this.last = begun;
+        this.lastSampleNanos = begun;
     }
 
     /** Starts measuring now. */
     public static Pace start() {
-        return new Pace(new Clocks() {}, OF_THIS_MACHINE);
+        return new Pace(new Clocks() {}, SHARED_SAMPLE);
     }
 
     /** Starts measuring with other clocks, and shares no samples with other waits. */
@@ -70,7 +70,7 @@ public final class Pace {
 
     /** Takes a sample if 500 ms have passed since the last one. The waiting thread must call this repeatedly. */
     public void goOn() {
-        if (clocks.nanos() - last >= BETWEEN_SAMPLES) {
+        if (clocks.nanos() - lastSampleNanos >= SAMPLE_INTERVAL_NANOS) {
             sample();
         }
     }
@@ -78,15 +78,16 @@ public final class Pace {
     /** Accounts for the time until now, with a recent sample that another wait has taken in that time, or else with a new one. */
     public void sample() {
         Sample sample = sharedOrNew();
-        spared += sample.share() * Math.min(sample.ended() - last, VALID);
-        last = sample.ended();
+        spareCpuNanos += sample.share() * Math.min(sample.ended() - lastSampleNanos, MAX_COVERED_NANOS);
+        lastSampleNanos = sample.ended();
     }
 
     /** Only one thread measures at a time, because parallel busy loops would mostly measure each other. */
     private Sample sharedOrNew() {
         synchronized (latest) {
             return Optional.ofNullable(latest.get())
-                    .filter(other -> other.ended() - last > 0 && clocks.nanos() - other.ended() < BETWEEN_SAMPLES)
+                    .filter(other -> other.ended() - lastSampleNanos > 0
+                            && clocks.nanos() - other.ended() < SAMPLE_INTERVAL_NANOS)
                     .map(other -> new Sample(clocks.nanos(), other.share()))
                     .orElseGet(this::measure);
         }
@@ -95,25 +96,25 @@ public final class Pace {
     /** Runs a busy loop until it has used 20 ms of CPU time, but for at most one second. */
     private Sample measure() {
         long from = clocks.nanos();
-        long used = clocks.cpuNanos();
+        long cpuAtStart = clocks.cpuNanos();
         long now = from;
-        long got = 0;
-        while (got < SAMPLE && now - from < LONGEST_SAMPLE) {
-            got = clocks.cpuNanos() - used;
+        long cpuUsed = 0;
+        while (cpuUsed < SAMPLE_CPU_NANOS && now - from < MAX_SAMPLE_NANOS) {
+            cpuUsed = clocks.cpuNanos() - cpuAtStart;
             now = clocks.nanos();
         }
-        Sample sample = new Sample(now, Math.min(1, (double) got / Math.max(1, now - from)));
+        Sample sample = new Sample(now, Math.min(1, (double) cpuUsed / Math.max(1, now - from)));
         latest.set(sample);
         return sample;
     }
 
     /** The time from the start to the last sample. */
     public Duration time() {
-        return Duration.ofNanos(last - begun);
+        return Duration.ofNanos(lastSampleNanos - begun);
     }
 
     /** The CPU time that one more busy thread would have got during {@link #time}. */
     public Duration spared() {
-        return Duration.ofNanos((long) spared);
+        return Duration.ofNanos((long) spareCpuNanos);
     }
 }

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 class EventuallyTest {
     @Test
     void whatComesSoonIsLookedForOftenAndWhatTakesLongRarely() {
-        assertThat(Eventually.afterHavingWaited(Duration.ZERO)).isEqualTo(Duration.ofMillis(1));
-        assertThat(Eventually.afterHavingWaited(Duration.ofMillis(40))).isEqualTo(Duration.ofMillis(10));
-        assertThat(Eventually.afterHavingWaited(Duration.ofSeconds(10))).isEqualTo(Duration.ofMillis(20));
+        assertThat(Eventually.pauseAfter(Duration.ZERO)).isEqualTo(Duration.ofMillis(1));
+        assertThat(Eventually.pauseAfter(Duration.ofMillis(40))).isEqualTo(Duration.ofMillis(10));
+        assertThat(Eventually.pauseAfter(Duration.ofSeconds(10))).isEqualTo(Duration.ofMillis(20));
     }
 
     @Test
