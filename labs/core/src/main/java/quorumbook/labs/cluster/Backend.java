@@ -73,14 +73,14 @@ public interface Backend {
      * Starts a cluster and waits until it is ready. If another program takes one of its ports first, it tries other ports, up to three
      * attempts in all. If the start fails, everything that was created is removed.
      *
-     * @param deadline the timeout of {@link Cluster#awaitReady}
+     * @param timeout the timeout of {@link Cluster#awaitReady}
      * @param launched receives each cluster as soon as its processes are running, so that the caller can watch it start
      */
     default Cluster bringUp(
-            ClusterSpec spec, Run run, Duration deadline, Progress progress, Consumer<Cluster> launched) {
+            ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> launched) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return ready(launch(spec, run, progress), deadline, progress, launched);
+                return ready(launch(spec, run, progress), timeout, progress, launched);
             } catch (PortTaken e) {
                 if (attempt == 3) {
                     throw e;
@@ -90,10 +90,10 @@ public interface Backend {
         }
     }
 
-    private static Cluster ready(Cluster cluster, Duration deadline, Progress progress, Consumer<Cluster> launched) {
+    private static Cluster ready(Cluster cluster, Duration timeout, Progress progress, Consumer<Cluster> launched) {
         try {
             launched.accept(cluster);
-            cluster.awaitReady(deadline, progress);
+            cluster.awaitReady(timeout, progress);
             return cluster;
         } catch (RuntimeException e) {
             cluster.close();

@@ -62,8 +62,8 @@ public final class Backends {
                     ? new Availability.Unavailable(
                             avoid.get(), Texts.of("To try it anyway, use --runtime {0}.", backend.name()))
                     : backend.availability();
-            if (availability instanceof Availability.Unavailable no) {
-                refused.add(no);
+            if (availability instanceof Availability.Unavailable unavailable) {
+                refused.add(unavailable);
                 continue;
             }
             return new Chosen(
@@ -77,7 +77,7 @@ public final class Backends {
         throw new ClusterException(Texts.of(
                 "No servers can run here: {0}",
                 refused.stream()
-                        .map(no -> Texts.of("{0}. {1}", no.why(), no.remedy()))
+                        .map(unavailable -> Texts.of("{0}. {1}", unavailable.why(), unavailable.remedy()))
                         .collect(Texts.joining(" "))));
     }
 }

@@ -21,10 +21,10 @@ public enum Capability {
     /** Freeze the learner's program. No backend lists it, because it depends on where the program runs, not the servers. */
     PAUSE_PROGRAM;
 
-    /** The capabilities in {@code demanded} that are not in {@code able}. {@link #PAUSE_PROGRAM} never counts as missing. */
-    public static Set<Capability> missing(Set<Capability> demanded, Set<Capability> able) {
+    /** The capabilities in {@code demanded} that are not in {@code supported}. {@link #PAUSE_PROGRAM} never counts as missing. */
+    public static Set<Capability> missing(Set<Capability> demanded, Set<Capability> supported) {
         Set<Capability> missing = new TreeSet<>(demanded);
-        missing.removeAll(able);
+        missing.removeAll(supported);
         missing.remove(PAUSE_PROGRAM);
         return missing;
     }

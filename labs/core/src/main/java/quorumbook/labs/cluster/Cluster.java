@@ -95,7 +95,7 @@ public interface Cluster extends Rival.Running {
      *
      * @throws ClusterException also if the node has written nothing since the backup
      */
-    Proof setBack(Kept kept);
+    Proof setBack(Kept backup);
 
     /** Truncates a file in the data folder of a node that is not running to {@code length} bytes. */
     default Proof truncate(NodeId node, String path, int length) {
@@ -121,7 +121,7 @@ public interface Cluster extends Rival.Running {
      *
      * @throws ClusterException after the timeout; the message has the node, what was awaited, and the last lines of its server log
      */
-    void awaitReady(Duration deadline, Progress progress);
+    void awaitReady(Duration timeout, Progress progress);
 
     /** The last lines of the node's server log, oldest first; empty before its first start. */
     List<String> serverLog(NodeId node, int lines);

@@ -23,7 +23,7 @@ import quorumbook.labs.text.Texts;
  * @param bytes the total size of the files
  */
 public record DataSum(SortedMap<String, String> digests, long bytes) {
-    private static final int SHOWN = 8;
+    private static final int SHOWN_HEX_DIGITS = 8;
 
     public DataSum {
         digests = new TreeMap<>(digests);
@@ -70,19 +70,19 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
      * Verifies that a data folder was restored from a backup, and returns the evidence as sentences.
      *
      * @param before the folder before it was restored
-     * @param kept the backup
+     * @param backup the backup
      * @param now the folder after it was restored
      * @throws ClusterException if the folder differs from the backup, or if it already equalled the backup, so that the fault had no effect
      */
-    public static List<String> setBack(NodeId node, DataSum before, DataSum kept, DataSum now) {
-        if (!now.equals(kept)) {
-            throw new ClusterException(
-                    Texts.of("The data folder of {0} holds {1} after it was to be set back to {2}.", node, now, kept));
+    public static List<String> setBack(NodeId node, DataSum before, DataSum backup, DataSum now) {
+        if (!now.equals(backup)) {
+            throw new ClusterException(Texts.of(
+                    "The data folder of {0} holds {1} after it was to be set back to {2}.", node, now, backup));
         }
-        if (before.equals(kept)) {
+        if (before.equals(backup)) {
             throw new ClusterException(Texts.of(
                     "The data folder of {0} still held {1}, as when it was kept: there was nothing to set back.",
-                    node, kept));
+                    node, backup));
         }
         return List.of(Texts.of("the data folder held {0}", before), Texts.of("it holds {0} again", now));
     }
@@ -92,7 +92,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
     public String toString() {
         MessageDigest all = sha256();
         digests.forEach((path, digest) -> all.update((path + "\n" + digest + "\n").getBytes(StandardCharsets.UTF_8)));
-        String shown = HexFormat.of().formatHex(all.digest()).substring(0, SHOWN);
+        String shown = HexFormat.of().formatHex(all.digest()).substring(0, SHOWN_HEX_DIGITS);
         return Texts.of("{0} files of {1} bytes (sha-256 {2}…)", digests.size(), bytes, shown);
     }
 

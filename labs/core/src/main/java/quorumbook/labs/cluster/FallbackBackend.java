@@ -53,9 +53,8 @@ final class FallbackBackend implements Backend {
     }
 
     @Override
-    public Cluster bringUp(
-            ClusterSpec spec, Run run, Duration deadline, Progress progress, Consumer<Cluster> launched) {
-        return start(spec, backend -> backend.bringUp(spec, run, deadline, progress, launched));
+    public Cluster bringUp(ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> launched) {
+        return start(spec, backend -> backend.bringUp(spec, run, timeout, progress, launched));
     }
 
     @Override

@@ -18,13 +18,13 @@ public final class Folders {
     private static final int ATTEMPTS = 5;
 
     /** This lock prevents a closing cluster from deleting the parent folder in which the next cluster is about to create its own folder. */
-    private static final Object SHARED_PARENTS = new Object();
+    private static final Object PARENT_LOCK = new Object();
 
     private Folders() {}
 
     /** Creates a folder with a new name that only its owner can read, and the parent if it is missing. */
     public static Path createIn(Path parent, String prefix) throws IOException {
-        synchronized (SHARED_PARENTS) {
+        synchronized (PARENT_LOCK) {
             return Files.createTempDirectory(Files.createDirectories(parent), prefix);
         }
     }
@@ -75,7 +75,7 @@ public final class Folders {
         delete(folder);
         Path parent = folder.toAbsolutePath().getParent();
         if (parent != null) {
-            synchronized (SHARED_PARENTS) {
+            synchronized (PARENT_LOCK) {
                 deleteIfEmpty(parent);
             }
         }

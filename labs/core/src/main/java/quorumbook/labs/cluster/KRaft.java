@@ -58,13 +58,13 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
     @Override
     public List<NodeSpec> nodes() {
         Duty duty = isCombined() ? Duty.BROKER_AND_CONTROLLER : Duty.BROKER;
-        Stream<NodeSpec> first = IntStream.rangeClosed(1, controllers)
+        Stream<NodeSpec> controllerNodes = IntStream.rangeClosed(1, controllers)
                 .mapToObj(number -> new NodeSpec(
                         NodeId.controller(number), Software.KAFKA, Duty.CONTROLLER, CONTROLLER_IDS_FROM + number));
-        Stream<NodeSpec> then = IntStream.rangeClosed(1, brokers + spareBrokers)
+        Stream<NodeSpec> brokerNodes = IntStream.rangeClosed(1, brokers + spareBrokers)
                 .mapToObj(number -> new NodeSpec(
                         NodeId.kafka(number), Software.KAFKA, number > brokers ? Duty.BROKER : duty, number));
-        return Stream.concat(first, then).toList();
+        return Stream.concat(controllerNodes, brokerNodes).toList();
     }
 
     @Override

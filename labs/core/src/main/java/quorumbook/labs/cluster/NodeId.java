@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * {@code myid}, or a Kafka node's position counted from 1. See {@link NodeSpec} for Kafka's {@code node.id}.
  */
 public record NodeId(Kind kind, int number) implements Comparable<NodeId> {
-    private static final Pattern WRITTEN = Pattern.compile("(zk|kafka|controller)([1-9][0-9]?)");
+    private static final Pattern NAME_PATTERN = Pattern.compile("(zk|kafka|controller)([1-9][0-9]?)");
     private static final Comparator<NodeId> ORDER =
             Comparator.comparing(NodeId::kind).thenComparingInt(NodeId::number);
 
@@ -42,7 +42,7 @@ public record NodeId(Kind kind, int number) implements Comparable<NodeId> {
 
     /** Parses a name such as {@code zk1}, {@code kafka2} or {@code controller1}. Empty for any other text. */
     public static Optional<NodeId> parse(String written) {
-        Matcher matcher = WRITTEN.matcher(written);
+        Matcher matcher = NAME_PATTERN.matcher(written);
         return matcher.matches()
                 ? Optional.of(new NodeId(
                         Kind.valueOf(matcher.group(1).toUpperCase(Locale.ROOT)), Integer.parseInt(matcher.group(2))))

@@ -6,14 +6,14 @@ public interface Progress {
     /**
      * Reports the current phase in words for the learner: {@code "starting 2/3"}, {@code "electing"}, {@code "pulling zookeeper:3.9.5"}.
      */
-    void phase(String words);
+    void phase(String description);
 
     /** A phase that the user may end early, such as a download. {@code skip} makes the work fail. */
-    default void skippable(String words, Runnable skip) {
-        phase(words);
+    default void skippable(String description, Runnable skip) {
+        phase(description);
     }
 
     static Progress silent() {
-        return words -> {};
+        return description -> {};
     }
 }

@@ -26,7 +26,7 @@ import quorumbook.labs.text.Texts;
  */
 public final class Run implements AutoCloseable {
     /** The ids of this JVM's runs. Their lock files must not be opened again, because closing such a file releases its lock (POSIX). */
-    private static final Set<String> OURS = ConcurrentHashMap.newKeySet();
+    private static final Set<String> RUNS_OF_THIS_JVM = ConcurrentHashMap.newKeySet();
 
     private static final int RANDOM_LENGTH = 13;
 
@@ -54,7 +54,7 @@ public final class Run implements AutoCloseable {
             String id = UUID.randomUUID().toString().substring(0, RANDOM_LENGTH) + "-" + MachineId.amongUsersOf(state);
             FileChannel channel =
                     FileChannel.open(locks(state).resolve(id), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            OURS.add(id);
+            RUNS_OF_THIS_JVM.add(id);
             if (!LockFile.lockIfSupported(channel)) {
                 channel.close();
                 Files.delete(locks(state).resolve(id));
@@ -110,7 +110,7 @@ public final class Run implements AutoCloseable {
     /** Whether the process of the run with this id, in the same state folder, is still alive. */
     public boolean isAlive(String run) {
         Path file = locks(state).resolve(run);
-        if (OURS.contains(run)) {
+        if (RUNS_OF_THIS_JVM.contains(run)) {
             return true;
         }
         if (!Files.exists(file)) {
@@ -118,10 +118,10 @@ public final class Run implements AutoCloseable {
         }
         // Test one lock at a time in this JVM, and use a shared lock. Otherwise two callers could mistake each other's
         // lock for the run's.
-        synchronized (OURS) {
+        synchronized (RUNS_OF_THIS_JVM) {
             try (FileChannel other = FileChannel.open(file, StandardOpenOption.READ);
-                    FileLock free = other.tryLock(0, Long.MAX_VALUE, true)) {
-                return free == null || (isOfAnotherMachine(run) && wasActiveRecently(run));
+                    FileLock probeLock = other.tryLock(0, Long.MAX_VALUE, true)) {
+                return probeLock == null || (isOfAnotherMachine(run) && wasActiveRecently(run));
             } catch (OverlappingFileLockException e) {
                 return true;
             } catch (IOException | UncheckedIOException e) {
@@ -167,7 +167,7 @@ public final class Run implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            OURS.remove(id);
+            RUNS_OF_THIS_JVM.remove(id);
         }
     }
 

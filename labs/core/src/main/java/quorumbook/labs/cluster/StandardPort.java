@@ -22,7 +22,7 @@ public record StandardPort(NodeId node, int number) {
     private static final String HOST = "127.0.0.1";
 
     /** A claim is retried this long, because a process that is being forked briefly holds the sockets of a cluster that was just closed. */
-    private static final Duration RELEASE = Duration.ofSeconds(1);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
 
     public static Optional<StandardPort> of(NodeId node) {
         return ALL.stream().filter(port -> port.node.equals(node)).findFirst();
@@ -31,7 +31,7 @@ public record StandardPort(NodeId node, int number) {
     /** Claims the port for a new cluster. Empty if another program or another Quorumbook process has it. */
     public Optional<PortClaim> claim() {
         try {
-            return Eventually.look(RELEASE, this::tryClaim, Optional::isPresent)
+            return Eventually.look(RELEASE_TIMEOUT, this::tryClaim, Optional::isPresent)
                     .last()
                     .flatMap(claim -> claim);
         } catch (InterruptedException e) {

@@ -19,24 +19,24 @@ public final class Together {
      *
      * @throws RuntimeException the first failure, after all calls have finished
      */
-    public static <T, R> List<R> map(List<T> things, Function<T, R> work) {
-        if (things.size() <= 1) {
-            return things.stream().map(work).toList();
+    public static <T, R> List<R> map(List<T> items, Function<T, R> work) {
+        if (items.size() <= 1) {
+            return items.stream().map(work).toList();
         }
-        ExecutorService threads = Executors.newFixedThreadPool(things.size(), DaemonThreads.factory("together"));
+        ExecutorService threads = Executors.newFixedThreadPool(items.size(), DaemonThreads.factory("together"));
         try {
-            List<Future<R>> begun = new ArrayList<>();
-            things.forEach(thing -> begun.add(threads.submit(() -> work.apply(thing))));
-            return results(begun);
+            List<Future<R>> futures = new ArrayList<>();
+            items.forEach(item -> futures.add(threads.submit(() -> work.apply(item))));
+            return results(futures);
         } finally {
             threads.shutdown();
         }
     }
 
-    private static <R> List<R> results(List<Future<R>> begun) {
+    private static <R> List<R> results(List<Future<R>> futures) {
         List<R> results = new ArrayList<>();
         RuntimeException failure = null;
-        for (Future<R> work : begun) {
+        for (Future<R> work : futures) {
             try {
                 results.add(work.get());
             } catch (ExecutionException e) {

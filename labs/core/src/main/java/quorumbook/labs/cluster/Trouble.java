@@ -21,10 +21,10 @@ public class Trouble extends ClusterException {
      */
     public static boolean isSilenceOf(Cluster cluster) {
         return !(cluster.spec() instanceof HandInstalled)
-                && cluster.spec().nodes().stream().allMatch(node -> isAsAtFirst(cluster, node.id()));
+                && cluster.spec().nodes().stream().allMatch(node -> isUndisturbed(cluster, node.id()));
     }
 
-    private static boolean isAsAtFirst(Cluster cluster, NodeId node) {
+    private static boolean isUndisturbed(Cluster cluster, NodeId node) {
         Condition condition = cluster.condition(node);
         return condition == Condition.RUNNING
                 || (condition == Condition.STOPPED && cluster.spec().isSpare(node));

@@ -37,7 +37,7 @@ public record VerbRules(Cluster cluster) {
         }
     }
 
-    private static ClusterException refusal(NodeId node, String words) {
-        return new ClusterException(Texts.of("{0} {1}.", node, words));
+    private static ClusterException refusal(NodeId node, String reason) {
+        return new ClusterException(Texts.of("{0} {1}.", node, reason));
     }
 }
