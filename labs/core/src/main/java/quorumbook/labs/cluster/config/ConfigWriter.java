@@ -39,7 +39,7 @@ public final class ConfigWriter {
         NodeSpec node = spec.node(id);
         Software software = node.software();
         String name = software == Software.ZOOKEEPER ? "zoo.cfg" : "server.properties";
-        String text = new Properties(text(node, layout))
+        String text = new PropertiesText(text(node, layout))
                 .overriddenBy(spec.settings(node.software()).propertiesOf(id))
                 .text();
         LabJvmOptions jvm = new LabJvmOptions(spec.settings(node.software()));
@@ -55,23 +55,23 @@ public final class ConfigWriter {
     }
 
     private String text(NodeSpec node, Layout layout) {
-        if (spec instanceof HandInstalled theirs) {
-            return asItStands(theirs.configuration(node.id()));
+        if (spec instanceof HandInstalled installed) {
+            return readOrEmpty(installed.configuration(node.id()));
         }
         if (spec instanceof SideBySide both) {
             ClusterSpec own = node.software() == Software.ZOOKEEPER ? both.ensemble() : both.kafka();
             return new ConfigWriter(own, identity).text(node, layout);
         }
         if (node.software() == Software.ZOOKEEPER) {
-            return new ZooKeeperText(ensemble()).write(node, layout);
+            return new ZooKeeperConfig(ensemble()).write(node, layout);
         }
         return spec instanceof KRaft kraft
-                ? new KRaftText(kraft).write(node, layout)
-                : new KafkaOnZooKeeperText(spec).write(node, layout);
+                ? new KRaftConfig(kraft).write(node, layout)
+                : new KafkaOnZooKeeperConfig(spec).write(node, layout);
     }
 
     /** The file's text without any validation, or an empty string if the file does not exist. */
-    private static String asItStands(Path file) {
+    private static String readOrEmpty(Path file) {
         try {
             return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
         } catch (IOException e) {
@@ -88,7 +88,7 @@ public final class ConfigWriter {
             return Map.of();
         }
         return switch (node.software()) {
-            case ZOOKEEPER -> Map.of("myid", ZooKeeperText.myid(node));
+            case ZOOKEEPER -> Map.of("myid", ZooKeeperConfig.myid(node));
             case KAFKA -> identity.dataFiles(node);
             case KAFKA_ON_ZOOKEEPER -> Map.of();
         };

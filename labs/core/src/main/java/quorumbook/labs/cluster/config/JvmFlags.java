@@ -10,7 +10,7 @@ import quorumbook.labs.machine.FixedLocale;
  * JDK 17 to 25 support all of these options.
  */
 public final class JvmFlags {
-    private static final List<String> SMALL = List.of(
+    private static final List<String> SMALL_JVM_OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:-UsePerfData",
@@ -23,7 +23,7 @@ public final class JvmFlags {
 
     /** The options for memory sizes, a fast start and a fixed locale. */
     public static List<String> tuned(Software software) {
-        return Stream.of(SMALL, FixedLocale.OPTIONS, sizes(software))
+        return Stream.of(SMALL_JVM_OPTIONS, FixedLocale.OPTIONS, sizes(software))
                 .flatMap(List::stream)
                 .toList();
     }

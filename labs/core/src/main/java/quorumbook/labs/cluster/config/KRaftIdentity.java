@@ -50,7 +50,7 @@ public final class KRaftIdentity {
 
     /** The {@value #META} of a new data folder. */
     public static byte[] meta(String clusterId, NodeSpec node) {
-        Properties meta = Properties.empty()
+        PropertiesText meta = PropertiesText.empty()
                 .with("version", 1)
                 .with("cluster.id", clusterId)
                 .with("node.id", node.serverId())
@@ -63,7 +63,7 @@ public final class KRaftIdentity {
      * {@code dataFolder}. That checkpoint is valid for every KRaft node that Quorumbook starts.
      */
     public static String formatConfiguration(String dataFolder) {
-        return Properties.empty()
+        return PropertiesText.empty()
                 .with("process.roles", "broker,controller")
                 .with("node.id", 1)
                 .with("controller.quorum.voters", "1@127.0.0.1:9093")

@@ -11,27 +11,27 @@ import quorumbook.labs.cluster.NodeId;
  * @param dataFolder the path as the server sees it: absolute, or {@code ./…} from its working directory
  * @param serverLog the server's log file, in the same form; an empty string means standard output
  * @param binds the addresses on which this node listens
- * @param seen the addresses at which this node reaches each node of the cluster; its own entry is what it advertises. A ZooKeeper server
+ * @param addresses the addresses at which this node reaches each node of the cluster; its own entry is what it advertises. A ZooKeeper server
  *     does not connect to its peers' client ports, so their hosts may be empty.
  */
-public record Layout(String dataFolder, String serverLog, Address binds, Map<NodeId, Address> seen) {
+public record Layout(String dataFolder, String serverLog, NodeAddresses binds, Map<NodeId, NodeAddresses> addresses) {
     public Layout {
-        seen = Map.copyOf(seen);
+        addresses = Map.copyOf(addresses);
         // A backslash is an escape character in a properties file, and every JVM accepts forward slashes in a path.
         dataFolder = dataFolder.replace('\\', '/');
         serverLog = serverLog.replace('\\', '/');
     }
 
-    Address seen(NodeId node) {
-        Address address = seen.get(node);
-        if (address == null) {
+    NodeAddresses addressOf(NodeId node) {
+        NodeAddresses nodeAddresses = addresses.get(node);
+        if (nodeAddresses == null) {
             throw new IllegalArgumentException("the layout has no address for " + node);
         }
-        return address;
+        return nodeAddresses;
     }
 
     /** Formats an endpoint as {@code host:port}, or as {@code :port} if it listens on every interface. */
-    static String written(Endpoint endpoint) {
+    static String format(Endpoint endpoint) {
         return endpoint.host() + ":" + endpoint.port();
     }
 }

@@ -18,40 +18,42 @@ final class Listeners {
     private record Listener(String name, Endpoint endpoint) {
         @Override
         public String toString() {
-            return name + "://" + Layout.written(endpoint);
+            return name + "://" + Layout.format(endpoint);
         }
     }
 
     private Listeners() {}
 
-    static Properties write(Properties text, NodeSpec node, Layout layout) {
+    static PropertiesText write(PropertiesText text, NodeSpec node, Layout layout) {
         Duty duty = node.duty();
-        Address binds = layout.binds();
-        List<Listener> open = new ArrayList<>();
+        NodeAddresses binds = layout.binds();
+        List<Listener> bound = new ArrayList<>();
         if (duty != Duty.CONTROLLER) {
-            open.addAll(brokerListeners(binds));
+            bound.addAll(brokerListeners(binds));
         }
         if (duty != Duty.BROKER) {
-            open.add(new Listener(CONTROLLER, binds.votes()));
+            bound.add(new Listener(CONTROLLER, binds.votes()));
         }
-        Properties listening = text.with("listeners", joined(open));
+        PropertiesText listening = text.with("listeners", joined(bound));
         return duty == Duty.CONTROLLER
                 ? listening.with("listener.security.protocol.map", CONTROLLER + ":PLAINTEXT")
-                : advertised(listening, node, layout.seen(node.id()));
+                : advertised(listening, node, layout.addressOf(node.id()));
     }
 
-    private static Properties advertised(Properties text, NodeSpec node, Address own) {
-        List<Listener> told = brokerListeners(own);
+    private static PropertiesText advertised(PropertiesText text, NodeSpec node, NodeAddresses own) {
+        List<Listener> advertisedListeners = brokerListeners(own);
         String quorum = node.software() == Software.KAFKA ? "," + CONTROLLER + ":PLAINTEXT" : "";
-        return text.with("advertised.listeners", joined(told))
-                .with("listener.security.protocol.map", protocols(told) + quorum)
-                .with("inter.broker.listener.name", told.get(told.size() - 1).name());
+        return text.with("advertised.listeners", joined(advertisedListeners))
+                .with("listener.security.protocol.map", protocols(advertisedListeners) + quorum)
+                .with(
+                        "inter.broker.listener.name",
+                        advertisedListeners.get(advertisedListeners.size() - 1).name());
     }
 
     /** During a migration, brokers in ZooKeeper mode and the KRaft controller connect to each other's listeners. */
-    static Properties forMigration(Properties text, Layout layout) {
-        List<Listener> ofBrokers = brokerListeners(layout.seen(NodeId.kafka(1)));
-        return new Properties(new ConfigFile(text.text())
+    static PropertiesText forMigration(PropertiesText text, Layout layout) {
+        List<Listener> ofBrokers = brokerListeners(layout.addressOf(NodeId.kafka(1)));
+        return new PropertiesText(new ConfigFile(text.text())
                 .with("listener.security.protocol.map", protocols(ofBrokers) + "," + CONTROLLER + ":PLAINTEXT")
                 .with(
                         "inter.broker.listener.name",
@@ -63,11 +65,11 @@ final class Listeners {
         return listeners.stream().map(each -> each.name() + ":PLAINTEXT").collect(Collectors.joining(","));
     }
 
-    private static List<Listener> brokerListeners(Address address) {
-        Listener client = new Listener(CLIENT, address.client());
-        return address.client().equals(address.peers())
+    private static List<Listener> brokerListeners(NodeAddresses addresses) {
+        Listener client = new Listener(CLIENT, addresses.client());
+        return addresses.client().equals(addresses.peers())
                 ? List.of(client)
-                : List.of(client, new Listener(BROKERS, address.peers()));
+                : List.of(client, new Listener(BROKERS, addresses.peers()));
     }
 
     private static String joined(List<Listener> listeners) {

@@ -39,9 +39,9 @@ public final class Placeholders {
     /** @param originals the file of each node, before any change */
     Placeholders(Map<NodeId, ConfigFile> originals, NodeId node) {
         ConfigFile own = Objects.requireNonNull(originals.get(node));
-        originals.forEach(this::learn);
+        originals.forEach(this::collectValues);
         // Read this node's file last, so that its addresses for its peers override those from the other files.
-        learn(node, own);
+        collectValues(node, own);
         own.get("dataDir").or(() -> own.get("log.dirs")).ifPresent(folder -> values.put(DATA, folder));
         brokersListener = Stream.of(own.get(ADVERTISED).orElse("").split(","))
                 .filter(listener -> listener.startsWith("BROKERS://"))
@@ -56,7 +56,7 @@ public final class Placeholders {
         return new Placeholders(originals, cluster.spec().node(node).id());
     }
 
-    private void learn(NodeId owner, ConfigFile file) {
+    private void collectValues(NodeId owner, ConfigFile file) {
         file.settings().forEach((key, value) -> {
             Matcher server = SERVER.matcher(value);
             if (key.startsWith("server.") && server.matches()) {
@@ -128,7 +128,7 @@ public final class Placeholders {
     }
 
     /** Whether the files have different addresses for the same ZooKeeper server. */
-    public boolean hasRelays() {
+    public boolean hasProxies() {
         return peers.values().stream().distinct().count() < peers.size();
     }
 

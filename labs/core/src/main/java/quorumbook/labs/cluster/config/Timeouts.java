@@ -16,7 +16,7 @@ public final class Timeouts {
     public static final Duration REPLICA_LAG = Duration.ofSeconds(3);
 
     /** The timeout of a broker's ZooKeeper session, in ZooKeeper mode. */
-    public static final Duration BROKER_IN_ZOOKEEPER = Duration.ofSeconds(4);
+    public static final Duration BROKER_ZOOKEEPER_SESSION = Duration.ofSeconds(4);
 
     private Timeouts() {}
 }

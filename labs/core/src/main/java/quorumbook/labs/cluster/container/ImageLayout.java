@@ -12,8 +12,8 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.cluster.Software;
-import quorumbook.labs.cluster.config.Address;
 import quorumbook.labs.cluster.config.Layout;
+import quorumbook.labs.cluster.config.NodeAddresses;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -80,18 +80,18 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
      * All nodes see the same addresses, except for ZooKeeper's client port. Servers bind it on all interfaces, and brokers use a host name.
      */
     static Layout layout(ClusterSpec spec, NodeSpec self, ToIntFunction<NodeId> publishedOn) {
-        Map<NodeId, Address> seen = new HashMap<>();
+        Map<NodeId, NodeAddresses> seen = new HashMap<>();
         List<NodeSpec> nodes = spec.nodes();
         for (NodeSpec node : nodes) {
             seen.put(node.id(), seen(node, self, publishedOn));
         }
-        Address binds = self.software() == Software.ZOOKEEPER
+        NodeAddresses binds = self.software() == Software.ZOOKEEPER
                 ? doors(ANYWHERE, new Endpoint(ANYWHERE, ZK_CLIENT), 2888, 3888)
                 : doors(ANYWHERE, new Endpoint(ANYWHERE, KAFKA_CLIENT), KAFKA_BROKERS, KAFKA_VOTES);
         return new Layout(of(self.software()).data(), "", binds, seen);
     }
 
-    private static Address seen(NodeSpec node, NodeSpec self, ToIntFunction<NodeId> publishedOn) {
+    private static NodeAddresses seen(NodeSpec node, NodeSpec self, ToIntFunction<NodeId> publishedOn) {
         String alias = node.id().toString();
         if (node.software() == Software.ZOOKEEPER) {
             String door = self.software() == Software.ZOOKEEPER ? ANYWHERE : alias;
@@ -101,7 +101,7 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
         return doors(alias, advertised, KAFKA_BROKERS, KAFKA_VOTES);
     }
 
-    private static Address doors(String host, Endpoint client, int peers, int votes) {
-        return new Address(client, new Endpoint(host, peers), new Endpoint(host, votes));
+    private static NodeAddresses doors(String host, Endpoint client, int peers, int votes) {
+        return new NodeAddresses(client, new Endpoint(host, peers), new Endpoint(host, votes));
     }
 }

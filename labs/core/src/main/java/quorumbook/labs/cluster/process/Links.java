@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.cluster.config.Address;
+import quorumbook.labs.cluster.config.NodeAddresses;
 
 /**
  * The proxied links between the servers of an ensemble. Each server connects to each peer through proxy ports that only it uses, so that
@@ -20,9 +20,9 @@ import quorumbook.labs.cluster.config.Address;
 final class Links implements AutoCloseable {
     private final Relay relay;
     private final List<Link> links;
-    private final Map<NodeId, Map<NodeId, Address>> views;
+    private final Map<NodeId, Map<NodeId, NodeAddresses>> views;
 
-    private Links(Relay relay, List<Link> links, Map<NodeId, Map<NodeId, Address>> views) {
+    private Links(Relay relay, List<Link> links, Map<NodeId, Map<NodeId, NodeAddresses>> views) {
         this.relay = relay;
         this.links = links;
         this.views = views;
@@ -37,10 +37,10 @@ final class Links implements AutoCloseable {
     }
 
     /** @param servers where each server really listens */
-    static Links between(Map<NodeId, Address> servers) throws IOException {
+    static Links between(Map<NodeId, NodeAddresses> servers) throws IOException {
         Relay relay = Relay.create();
         List<Link> links = new ArrayList<>();
-        Map<NodeId, Map<NodeId, Address>> views = new HashMap<>();
+        Map<NodeId, Map<NodeId, NodeAddresses>> views = new HashMap<>();
         servers.forEach((viewer, own) -> views.put(viewer, new HashMap<>(Map.of(viewer, own))));
         List<NodeId> ids = servers.keySet().stream().sorted().toList();
         for (int i = 0; i < ids.size(); i++) {
@@ -63,20 +63,20 @@ final class Links implements AutoCloseable {
      * Opens the proxy ports that lead to one server. {@code votes} leads to its election port, and the address of {@code back} replaces the
      * sender's address in each new election connection.
      */
-    private static Address doors(
-            Relay relay, Link link, Address server, ServerSocketChannel votes, ServerSocketChannel back)
+    private static NodeAddresses doors(
+            Relay relay, Link link, NodeAddresses server, ServerSocketChannel votes, ServerSocketChannel back)
             throws IOException {
         ServerSocketChannel peers = relay.build();
         relay.open(peers, new Relay.Door(link, server.peers().port(), Opening.PLAIN));
         relay.open(votes, new Relay.Door(link, server.votes().port(), new ElectionOpening(Relay.port(back))));
-        return new Address(
+        return new NodeAddresses(
                 server.client(),
                 new Endpoint(Ports.HOST, Relay.port(peers)),
                 new Endpoint(Ports.HOST, Relay.port(votes)));
     }
 
     /** The addresses that this server uses for itself and for its peers. */
-    Map<NodeId, Address> seenBy(NodeId server) {
+    Map<NodeId, NodeAddresses> seenBy(NodeId server) {
         return of(views, server);
     }
 

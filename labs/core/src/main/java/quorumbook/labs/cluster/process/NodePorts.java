@@ -9,17 +9,17 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandardPort;
-import quorumbook.labs.cluster.config.Address;
+import quorumbook.labs.cluster.config.NodeAddresses;
 
 /** The reserved ports of one server. They stay the same for the life of its cluster. */
 final class NodePorts {
     private final List<Ports.Reserved> reserved;
-    private final Address address;
+    private final NodeAddresses addresses;
     private final String others;
 
-    private NodePorts(List<Ports.Reserved> reserved, Address address, String others) {
+    private NodePorts(List<Ports.Reserved> reserved, NodeAddresses addresses, String others) {
         this.reserved = reserved;
-        this.address = address;
+        this.addresses = addresses;
         this.others = others;
     }
 
@@ -33,10 +33,10 @@ final class NodePorts {
                 .map(port -> new Endpoint(Ports.HOST, port.number()))
                 .toList();
         // Brokers connect to each other on the client port, because a separate listener has no benefit on one machine.
-        Address address = software == Software.ZOOKEEPER
-                ? new Address(doors.get(0), doors.get(1), doors.get(2))
-                : new Address(doors.get(0), doors.get(0), doors.get(1));
-        return new NodePorts(reserved, address, "/reset for a cluster on other ports");
+        NodeAddresses addresses = software == Software.ZOOKEEPER
+                ? new NodeAddresses(doors.get(0), doors.get(1), doors.get(2))
+                : new NodeAddresses(doors.get(0), doors.get(0), doors.get(1));
+        return new NodePorts(reserved, addresses, "/reset for a cluster on other ports");
     }
 
     /** Claims the given ports of a hand-installed server, so that other Quorumbook processes do not use them. */
@@ -53,8 +53,8 @@ final class NodePorts {
         List<Endpoint> found = claimed.stream()
                 .map(port -> new Endpoint(Ports.HOST, port.number()))
                 .toList();
-        Address address = new Address(found.get(0), found.get(1), found.get(2));
-        return new NodePorts(claimed, address, "open the lesson again with /goto for other ports");
+        NodeAddresses addresses = new NodeAddresses(found.get(0), found.get(1), found.get(2));
+        return new NodePorts(claimed, addresses, "open the lesson again with /goto for other ports");
     }
 
     /** Tells the learner how to get other ports, as a clause for an error message. */
@@ -62,8 +62,8 @@ final class NodePorts {
         return others;
     }
 
-    Address address() {
-        return address;
+    NodeAddresses address() {
+        return addresses;
     }
 
     void giveUp() {

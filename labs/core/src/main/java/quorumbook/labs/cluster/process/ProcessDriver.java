@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.cluster.config.Address;
+import quorumbook.labs.cluster.config.NodeAddresses;
 import quorumbook.labs.cluster.driver.ClusterDriver;
 import quorumbook.labs.cluster.driver.FileDriver;
 import quorumbook.labs.cluster.driver.LinkDriver;
@@ -37,8 +37,8 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
 
     @Override
     public Endpoint client(NodeId id) {
-        Address address = resources.node(id).ports().address();
-        return id.kind() == NodeId.Kind.CONTROLLER ? address.votes() : address.client();
+        NodeAddresses addresses = resources.node(id).ports().address();
+        return id.kind() == NodeId.Kind.CONTROLLER ? addresses.votes() : addresses.client();
     }
 
     @Override

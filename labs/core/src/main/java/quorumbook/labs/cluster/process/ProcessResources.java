@@ -16,9 +16,9 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
-import quorumbook.labs.cluster.config.Address;
 import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.Layout;
+import quorumbook.labs.cluster.config.NodeAddresses;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.text.Texts;
 
@@ -55,7 +55,7 @@ final class ProcessResources {
             throws IOException {
         Ports ports = new Ports(new Random());
         List<Node> nodes = new ArrayList<>();
-        Map<NodeId, Address> ensemble = new LinkedHashMap<>();
+        Map<NodeId, NodeAddresses> ensemble = new LinkedHashMap<>();
         for (NodeSpec node : spec.nodes()) {
             Path home = folder.resolve(node.id().toString());
             if (spec instanceof HandInstalled theirs) {
@@ -136,8 +136,8 @@ final class ProcessResources {
                 : folder.resolve(node.id().toString()).resolve(files(node).name());
     }
 
-    private Map<NodeId, Address> seen(Node viewer) {
-        Map<NodeId, Address> seen = new HashMap<>();
+    private Map<NodeId, NodeAddresses> seen(Node viewer) {
+        Map<NodeId, NodeAddresses> seen = new HashMap<>();
         nodes.forEach(node -> seen.put(node.id(), node.ports().address()));
         if (viewer.id().kind() == NodeId.Kind.ZK && Links.arePossibleIn(spec)) {
             seen.putAll(links.seenBy(viewer.id()));

@@ -49,8 +49,9 @@ class ConfigWriterTest {
 
     @Test
     void aServerWithOpenDoorsListensOnAllOfItsInterfaces() {
-        Address open = new Address(new Endpoint("", 2181), new Endpoint("", 2888), new Endpoint("", 3888));
-        Address told = new Address(new Endpoint("", 2181), new Endpoint("zk1", 2888), new Endpoint("zk1", 3888));
+        NodeAddresses open = new NodeAddresses(new Endpoint("", 2181), new Endpoint("", 2888), new Endpoint("", 3888));
+        NodeAddresses told =
+                new NodeAddresses(new Endpoint("", 2181), new Endpoint("zk1", 2888), new Endpoint("zk1", 3888));
         Layout layout = new Layout("/data", "", open, Map.of(zk(1), told, zk(2), told, zk(3), told));
         String text = writer(Ensemble.of(3)).files(zk(2), layout).text();
         assertThat(text).contains("quorumListenOnAllIPs=true\n").contains("server.1=zk1:2888:3888:participant;2181\n");
@@ -117,7 +118,7 @@ class ConfigWriterTest {
         assertThat(writer(Ensemble.standalone()).files(zk(1), layout).logText())
                 .contains("<appender-ref ref=\"file\"/>")
                 .contains("<file>./server.log</file>");
-        Layout console = new Layout("./data", "", layout.binds(), layout.seen());
+        Layout console = new Layout("./data", "", layout.binds(), layout.addresses());
         assertThat(writer(Ensemble.standalone()).files(zk(1), console).logText())
                 .contains("<appender-ref ref=\"console\"/>");
     }
@@ -139,9 +140,9 @@ class ConfigWriterTest {
 
     /** Ports that say whose they are: 21… clients, 22… peers, 23… votes; then the kind; then the number. */
     private static Layout layout(ClusterSpec spec, NodeId node) {
-        Map<NodeId, Address> all = spec.nodes().stream()
+        Map<NodeId, NodeAddresses> all = spec.nodes().stream()
                 .map(NodeSpec::id)
-                .collect(Collectors.toMap(id -> id, id -> new Address(door(21, id), door(22, id), door(23, id))));
+                .collect(Collectors.toMap(id -> id, id -> new NodeAddresses(door(21, id), door(22, id), door(23, id))));
         return new Layout("./data", "./server.log", Objects.requireNonNull(all.get(node)), all);
     }
 

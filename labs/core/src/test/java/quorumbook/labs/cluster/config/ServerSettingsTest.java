@@ -19,11 +19,11 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.ServerSettings;
 
 class ServerSettingsTest {
-    private static final Address ADDRESS =
-            new Address(new Endpoint("127.0.0.1", 1), new Endpoint("127.0.0.1", 2), new Endpoint("127.0.0.1", 3));
+    private static final NodeAddresses ADDRESS =
+            new NodeAddresses(new Endpoint("127.0.0.1", 1), new Endpoint("127.0.0.1", 2), new Endpoint("127.0.0.1", 3));
 
     private static NodeFiles files(ClusterSpec spec, NodeId node) {
-        Map<NodeId, Address> seen = spec.nodes().stream().collect(Collectors.toMap(NodeSpec::id, any -> ADDRESS));
+        Map<NodeId, NodeAddresses> seen = spec.nodes().stream().collect(Collectors.toMap(NodeSpec::id, any -> ADDRESS));
         return new ConfigWriter(spec, KRaftIdentity.none()).files(node, new Layout("./data", "", ADDRESS, seen));
     }
 

@@ -46,7 +46,7 @@ final class ConfigCommand implements CommandHandler<AttemptSession> {
                     .print(line, () -> cluster.configuration(node).lines().toList());
             boolean relayed = node.kind() == NodeId.Kind.ZK
                     && !(cluster.spec() instanceof HandInstalled)
-                    && placeholders.hasRelays();
+                    && placeholders.hasProxies();
             return Reply.done(
                     relayed
                             ? Page.of(

@@ -9,4 +9,4 @@ import quorumbook.labs.cluster.Endpoint;
  * @param peers ZooKeeper's quorum port, or Kafka's listener between brokers, which may be the one for clients
  * @param votes ZooKeeper's election port, or KRaft's controller listener; unused by Kafka on ZooKeeper
  */
-public record Address(Endpoint client, Endpoint peers, Endpoint votes) {}
+public record NodeAddresses(Endpoint client, Endpoint peers, Endpoint votes) {}

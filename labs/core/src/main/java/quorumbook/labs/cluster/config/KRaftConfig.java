@@ -7,15 +7,15 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 
 /** Generates {@code server.properties} for a node of a KRaft cluster. */
-record KRaftText(KRaft kraft) {
+record KRaftConfig(KRaft kraft) {
     String write(NodeSpec node, Layout layout) {
-        Properties text = Listeners.write(quorum(kraft, node, layout), node, layout);
-        text = BrokerText.topics(text, kraft.brokers());
-        return BrokerText.share(text, kraft.brokers()).text();
+        PropertiesText text = Listeners.write(quorum(kraft, node, layout), node, layout);
+        text = BrokerConfig.withInternalTopics(text, kraft.brokers());
+        return BrokerConfig.withShareGroupTopic(text, kraft.brokers()).text();
     }
 
-    static Properties quorum(ClusterSpec spec, NodeSpec node, Layout layout) {
-        return Properties.empty()
+    static PropertiesText quorum(ClusterSpec spec, NodeSpec node, Layout layout) {
+        return PropertiesText.empty()
                 .with("process.roles", roles(node.duty()))
                 .with("node.id", node.serverId())
                 .with("controller.quorum.voters", voters(spec, layout))
@@ -40,7 +40,7 @@ record KRaftText(KRaft kraft) {
     private static String voters(ClusterSpec spec, Layout layout) {
         return spec.nodes().stream()
                 .filter(node -> node.duty() == Duty.CONTROLLER || node.duty() == Duty.BROKER_AND_CONTROLLER)
-                .map(node -> node.serverId() + "@" + layout.seen(node.id()).votes())
+                .map(node -> node.serverId() + "@" + layout.addressOf(node.id()).votes())
                 .collect(Collectors.joining(","));
     }
 }

@@ -7,7 +7,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 
 /** Generates {@code server.properties} for Kafka 3.9 in ZooKeeper mode, and for the KRaft controller to which it can migrate. */
-record KafkaOnZooKeeperText(ClusterSpec spec) {
+record KafkaOnZooKeeperConfig(ClusterSpec spec) {
     // A broker starts together with its ensemble, and exits if it cannot connect in this time. The default is the
     // session timeout.
     private static final int CONNECTION_MILLIS = 60_000;
@@ -16,13 +16,13 @@ record KafkaOnZooKeeperText(ClusterSpec spec) {
 
     String write(NodeSpec node, Layout layout) {
         if (node.duty() == NodeSpec.Duty.CONTROLLER) {
-            Properties controller = Listeners.write(KRaftText.quorum(spec, node, layout), node, layout);
+            PropertiesText controller = Listeners.write(KRaftConfig.quorum(spec, node, layout), node, layout);
             return Listeners.forMigration(controller, layout).text();
         }
-        Properties text = Properties.empty()
+        PropertiesText text = PropertiesText.empty()
                 .with("broker.id", node.serverId())
-                .with("zookeeper.connect", connect(layout))
-                .with("zookeeper.session.timeout.ms", Timeouts.BROKER_IN_ZOOKEEPER.toMillis())
+                .with("zookeeper.connect", connectString(layout))
+                .with("zookeeper.session.timeout.ms", Timeouts.BROKER_ZOOKEEPER_SESSION.toMillis())
                 .with("zookeeper.connection.timeout.ms", CONNECTION_MILLIS)
                 .with("log.dirs", layout.dataFolder());
         text = Listeners.write(text, node, layout);
@@ -31,18 +31,19 @@ record KafkaOnZooKeeperText(ClusterSpec spec) {
                     .with("broker.heartbeat.interval.ms", Timeouts.BROKER_HEARTBEAT.toMillis())
                     .with("initial.broker.registration.timeout.ms", REGISTRATION_MILLIS);
         }
-        return BrokerText.topics(text, nodes(NodeId.Kind.KAFKA)).text();
+        return BrokerConfig.withInternalTopics(text, countNodes(NodeId.Kind.KAFKA))
+                .text();
     }
 
-    private String connect(Layout layout) {
+    private String connectString(Layout layout) {
         return spec.nodes().stream()
                 .map(NodeSpec::id)
                 .filter(id -> id.kind() == NodeId.Kind.ZK)
-                .map(id -> layout.seen(id).client().toString())
+                .map(id -> layout.addressOf(id).client().toString())
                 .collect(Collectors.joining(","));
     }
 
-    private int nodes(NodeId.Kind kind) {
+    private int countNodes(NodeId.Kind kind) {
         return (int)
                 spec.nodes().stream().filter(node -> node.id().kind() == kind).count();
     }

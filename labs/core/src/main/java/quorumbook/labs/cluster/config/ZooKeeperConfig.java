@@ -9,9 +9,9 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 
 /** Generates {@code zoo.cfg}. Its ticks are short, so that a failed server is detected in seconds. */
-record ZooKeeperText(Ensemble ensemble) {
+record ZooKeeperConfig(Ensemble ensemble) {
     String write(NodeSpec node, Layout layout) {
-        Properties text = Properties.empty()
+        PropertiesText text = PropertiesText.empty()
                 .with("dataDir", layout.dataFolder())
                 .with("tickTime", Timeouts.ZOOKEEPER_TICK.toMillis())
                 .with("initLimit", 10)
@@ -21,21 +21,24 @@ record ZooKeeperText(Ensemble ensemble) {
                 .with("maxClientCnxns", 300)
                 .with("admin.enableServer", false)
                 .with("4lw.commands.whitelist", "*");
-        return (ensemble.isStandalone() ? alone(text, layout) : together(text, node, layout)).text();
+        return (ensemble.isStandalone()
+                        ? withStandaloneSettings(text, layout)
+                        : withEnsembleSettings(text, node, layout))
+                .text();
     }
 
     static byte[] myid(NodeSpec node) {
         return (node.serverId() + "\n").getBytes(UTF_8);
     }
 
-    private static Properties alone(Properties text, Layout layout) {
+    private static PropertiesText withStandaloneSettings(PropertiesText text, Layout layout) {
         Endpoint client = layout.binds().client();
-        Properties open = text.with("clientPort", client.port());
-        return client.host().isEmpty() ? open : open.with("clientPortAddress", client.host());
+        PropertiesText withPort = text.with("clientPort", client.port());
+        return client.host().isEmpty() ? withPort : withPort.with("clientPortAddress", client.host());
     }
 
-    private Properties together(Properties text, NodeSpec self, Layout layout) {
-        Properties servers = text.with("standaloneEnabled", false);
+    private PropertiesText withEnsembleSettings(PropertiesText text, NodeSpec self, Layout layout) {
+        PropertiesText servers = text.with("standaloneEnabled", false);
         if (layout.binds().peers().host().isEmpty()) {
             servers = servers.with("quorumListenOnAllIPs", true);
         }
@@ -51,16 +54,16 @@ record ZooKeeperText(Ensemble ensemble) {
                 .filter(peer -> peer.equals(self) || !ensemble.isSpare(peer.id()))
                 .toList();
         for (NodeSpec peer : listed) {
-            Address address = layout.seen(peer.id());
-            Endpoint client = peer.id().equals(self.id()) ? layout.binds().client() : address.client();
-            servers = servers.with("server." + peer.serverId(), server(peer, address, client));
+            NodeAddresses addresses = layout.addressOf(peer.id());
+            Endpoint client = peer.id().equals(self.id()) ? layout.binds().client() : addresses.client();
+            servers = servers.with("server." + peer.serverId(), server(peer, addresses, client));
         }
         return servers;
     }
 
-    private static String server(NodeSpec peer, Address address, Endpoint client) {
+    private static String server(NodeSpec peer, NodeAddresses addresses, Endpoint client) {
         String duty = peer.duty() == Duty.OBSERVER ? "observer" : "participant";
-        String door = client.host().isEmpty() ? String.valueOf(client.port()) : Layout.written(client);
-        return address.peers() + ":" + address.votes().port() + ":" + duty + ";" + door;
+        String clientAddress = client.host().isEmpty() ? String.valueOf(client.port()) : Layout.format(client);
+        return addresses.peers() + ":" + addresses.votes().port() + ":" + duty + ";" + clientAddress;
     }
 }
