@@ -42,12 +42,12 @@ import quorumbook.labs.text.Texts;
 public final class ContainerBackend implements Backend {
     static final String NAME = "containers";
     private static final Logger LOG = LoggerFactory.getLogger(ContainerBackend.class);
-    private static final AtomicBoolean GUARDED = new AtomicBoolean();
+    private static final AtomicBoolean RYUK_REQUESTED = new AtomicBoolean();
 
     private final Map<String, String> environment;
     private final ClientPorts clientPorts;
     /** The kinds of server that have already started on this engine and answered on their ports. */
-    private final Set<Software> proven = ConcurrentHashMap.newKeySet();
+    private final Set<Software> verifiedSoftware = ConcurrentHashMap.newKeySet();
 
     private Optional<Engine> connected = Optional.empty();
 
@@ -98,13 +98,13 @@ public final class ContainerBackend implements Backend {
     @Override
     public Set<Capability> capabilities(ClusterSpec spec) {
         if (spec instanceof HandInstalled) {
-            return beside().capabilities(spec);
+            return processBackend().capabilities(spec);
         }
         Set<Capability> all = EnumSet.of(Capability.KILL, Capability.PAUSE);
         if (spec.nodes().size() > 1) {
             all.add(Capability.ISOLATE_ZOOKEEPER);
             all.add(Capability.ISOLATE_KAFKA);
-            if (hasToolbox(spec)) {
+            if (hasIpToolImage(spec)) {
                 all.add(Capability.CUT_ZOOKEEPER_LINK);
                 all.add(Capability.CUT_KAFKA_LINK);
             }
@@ -113,86 +113,87 @@ public final class ContainerBackend implements Backend {
     }
 
     /** Cutting a link needs the {@code ip} command, which is in Kafka's image but not in ZooKeeper's. No image is pulled only for that. */
-    private boolean hasToolbox(ClusterSpec spec) {
+    private boolean hasIpToolImage(ClusterSpec spec) {
         if (spec.nodes().stream().anyMatch(node -> node.software() == Software.KAFKA)) {
             return true;
         }
-        return new EngineProbe(address()).hasImage(toolbox());
+        return new EngineProbe(address()).hasImage(ipToolImage());
     }
 
-    private String toolbox() {
+    private String ipToolImage() {
         return images().of(Software.KAFKA);
     }
 
     @Override
     public Cluster launch(ClusterSpec spec, Run run, Progress progress) {
         if (spec instanceof HandInstalled) {
-            return beside().launch(spec, run, progress);
+            return processBackend().launch(spec, run, progress);
         }
         progress.phase("connecting to the Docker engine");
-        ClassData archives = archives(run);
+        CdsVolumes archives = archives(run);
         return new DriverCluster(
                 launch(spec, run, progress, (node, image) -> archives.of(image)).begin(clientPorts));
     }
 
     /** A cluster that is stopped at first would reveal a broken image too late, so a temporary cluster tests each image beforehand. */
     @Override
-    public Cluster bringUp(
-            ClusterSpec spec, Run run, Duration deadline, Progress progress, Consumer<Cluster> launched) {
+    public Cluster bringUp(ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> launched) {
         Set<Software> software = spec.software();
         if (spec.initially() == Initially.RUNNING) {
-            Cluster cluster = Backend.super.bringUp(spec, run, deadline, progress, launched);
-            proven.addAll(software);
+            Cluster cluster = Backend.super.bringUp(spec, run, timeout, progress, launched);
+            verifiedSoftware.addAll(software);
             return cluster;
         }
         for (Software each : software) {
-            if (!(spec instanceof HandInstalled) && !proven.contains(each)) {
-                ClusterSpec smallest = each == Software.ZOOKEEPER ? Ensemble.standalone() : ClassData.shape(each);
-                bringUp(smallest, run, deadline, progress, temporary -> {}).close();
+            if (!(spec instanceof HandInstalled) && !verifiedSoftware.contains(each)) {
+                ClusterSpec smallest =
+                        each == Software.ZOOKEEPER ? Ensemble.standalone() : CdsVolumes.trainingSpec(each);
+                bringUp(smallest, run, timeout, progress, temporary -> {}).close();
             }
         }
-        return Backend.super.bringUp(spec, run, deadline, progress, launched);
+        return Backend.super.bringUp(spec, run, timeout, progress, launched);
     }
 
     /**
      * The backend for servers that the learner installs. Their configuration names folders and ports of this machine, which a container
      * does not have, so it would have to be rewritten to run in one.
      */
-    private static Backend beside() {
+    private static Backend processBackend() {
         return Backends.named("processes")
                 .orElseThrow(() -> new ClusterException("Servers that you install yourself run as processes, and this "
                         + "installation has no runtime for those."));
     }
 
-    private Launch launch(ClusterSpec spec, Run run, Progress progress, Launch.Archives archives) {
+    private ContainerLaunch launch(ClusterSpec spec, Run run, Progress progress, ContainerLaunch.Archives archives) {
         Engine engine = engine();
         Labels labels = Labels.of(run);
-        Map<Software, ImageStore.Found> found = need(spec, progress);
+        Map<Software, ImageStore.LocalImage> found = requireImage(spec, progress);
         KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec)
-                ? KRaftIdentity.fresh(new Checkpoint(engine, labels, ImageInfoCache.of(run))
+                ? KRaftIdentity.fresh(new CheckpointCache(engine, labels, ImageInfoCache.of(run))
                         .of(Objects.requireNonNull(found.get(Software.KAFKA)), progress))
                 : KRaftIdentity.none();
-        return new Launch(engine, run, spec, capabilities(spec), found, archives, identity, toolbox(), progress);
+        return new ContainerLaunch(
+                engine, run, spec, capabilities(spec), found, archives, identity, ipToolImage(), progress);
     }
 
-    private Map<Software, ImageStore.Found> need(ClusterSpec spec, Progress progress) {
-        Map<Software, ImageStore.Found> found = new EnumMap<>(Software.class);
+    private Map<Software, ImageStore.LocalImage> requireImage(ClusterSpec spec, Progress progress) {
+        Map<Software, ImageStore.LocalImage> found = new EnumMap<>(Software.class);
         for (NodeSpec node : spec.nodes()) {
-            found.computeIfAbsent(node.software(), software -> need(software, progress));
+            found.computeIfAbsent(node.software(), software -> requireImage(software, progress));
         }
         return found;
     }
 
-    private ImageStore.Found need(Software software, Progress progress) {
-        ImageStore.Found image =
-                new ImageStore(engine()).need(images().of(software), Images.variable(software), progress);
+    private ImageStore.LocalImage requireImage(Software software, Progress progress) {
+        ImageStore.LocalImage image =
+                new ImageStore(engine()).require(images().of(software), Images.variable(software), progress);
         ImageLayout.check(software, image);
         return image;
     }
 
     @Override
     public void pull(Set<Software> software, Progress progress) {
-        software.stream().sorted().filter(each -> !canRun(each)).forEach(each -> need(each, progress));
+        software.stream().sorted().filter(each -> !canRun(each)).forEach(each -> requireImage(each, progress));
     }
 
     @Override
@@ -203,8 +204,8 @@ public final class ContainerBackend implements Backend {
     @Override
     public void pullAll(Progress progress) {
         Backend.super.pullAll(progress);
-        if (Guard.isEnabled(environment)) {
-            Guard.pull(new ImageStore(engine()), progress);
+        if (RyukStarter.isEnabled(environment)) {
+            RyukStarter.pull(new ImageStore(engine()), progress);
         }
     }
 
@@ -212,12 +213,12 @@ public final class ContainerBackend implements Backend {
     public List<String> sweep(Run run) {
         EngineAddress address = address();
         Labels labels = Labels.of(run);
-        if (!address.isHere() || !Sweep.isDue(new EngineProbe(address), labels, run)) {
+        if (!address.isLocal() || !ContainerLeftovers.exist(new EngineProbe(address), labels, run)) {
             return List.of();
         }
         try {
             // Connect without engine(), which would start Ryuk although this run may not use containers at all.
-            return new Sweep(Engine.connect(address), labels, run).dead();
+            return new ContainerLeftovers(Engine.connect(address), labels, run).removeOfDeadRuns();
         } catch (DockerException e) {
             throw new ClusterException(
                     Texts.of("The Docker engine keeps containers of a workbook that died ({0}).", e.getMessage()), e);
@@ -226,42 +227,42 @@ public final class ContainerBackend implements Backend {
 
     @Override
     public Optional<Rival> rival() {
-        return KafkaContainerRival.find(images().kafka());
+        return KafkaContainerBaseline.find(images().kafka());
     }
 
     @Override
     public void warm(Run run, Set<Software> software) {
         try {
             software.forEach(each -> train(run, each));
-            archives(run).tidy(imagesHere());
+            archives(run).removeUnused(localImages());
         } catch (RuntimeException e) {
             LOG.info("not every class-data archive was made; servers start without", e);
         }
     }
 
     private void train(Run run, Software software) {
-        ClassData archives = archives(run);
-        look(software)
-                .filter(image -> !archives.isMade(image))
-                .ifPresent(image -> ImageInfoCache.of(run).alone("archive-" + image.shortId(), () -> {
-                    ClusterSpec shape = ClassData.shape(software);
-                    Launch launch = launch(shape, run, Progress.silent(), archives.writing(software));
-                    archives.make(software, image, launch);
+        CdsVolumes archives = archives(run);
+        findImage(software)
+                .filter(image -> !archives.exists(image))
+                .ifPresent(image -> ImageInfoCache.of(run).runExclusively("archive-" + image.shortId(), () -> {
+                    ClusterSpec trainingSpec = CdsVolumes.trainingSpec(software);
+                    ContainerLaunch launch = launch(trainingSpec, run, Progress.silent(), archives.writing(software));
+                    archives.create(software, image, launch);
                 }));
     }
 
-    private Set<ImageStore.Found> imagesHere() {
+    private Set<ImageStore.LocalImage> localImages() {
         return Stream.of(Software.values())
-                .flatMap(software -> look(software).stream())
+                .flatMap(software -> findImage(software).stream())
                 .collect(Collectors.toSet());
     }
 
-    private Optional<ImageStore.Found> look(Software software) {
-        return new ImageStore(engine()).look(images().of(software));
+    private Optional<ImageStore.LocalImage> findImage(Software software) {
+        return new ImageStore(engine()).find(images().of(software));
     }
 
-    private ClassData archives(Run run) {
-        return new ClassData(engine(), Labels.of(run), ImageInfoCache.of(run));
+    private CdsVolumes archives(Run run) {
+        return new CdsVolumes(engine(), Labels.of(run), ImageInfoCache.of(run));
     }
 
     private EngineAddress address() {
@@ -276,8 +277,8 @@ public final class ContainerBackend implements Backend {
         if (connected.isEmpty()) {
             EngineAddress address = address();
             connected = Optional.of(Engine.connect(address));
-            if (GUARDED.compareAndSet(false, true)) {
-                Guard.raise(new ImageStore(connected.orElseThrow()), environment);
+            if (RYUK_REQUESTED.compareAndSet(false, true)) {
+                RyukStarter.startInBackground(new ImageStore(connected.orElseThrow()), environment);
             }
         }
         return connected.orElseThrow();

@@ -25,14 +25,14 @@ final class ContainerDriver implements ClusterDriver {
     private final ContainerResources resources;
     private final ContainerLinks links;
     private final Set<Capability> capabilities;
-    private final Conditions conditions;
+    private final ContainerConditions conditions;
 
     /** The containers in {@code resources} must have been created but not started. */
     ContainerDriver(Engine engine, ContainerResources resources, ContainerLinks links, Set<Capability> capabilities) {
         this.resources = resources;
         this.links = links;
         this.capabilities = capabilities;
-        this.conditions = new Conditions(engine, resources.nodes());
+        this.conditions = new ContainerConditions(engine, resources.nodes());
     }
 
     /** Starts all nodes except the spares in parallel, when the cluster is launched. */
@@ -43,7 +43,7 @@ final class ContainerDriver implements ClusterDriver {
                         .toList(),
                 node -> {
                     node.start();
-                    conditions.wantUp(node);
+                    conditions.expectUp(node);
                     return node;
                 });
     }
@@ -87,7 +87,7 @@ final class ContainerDriver implements ClusterDriver {
     public List<String> start(NodeId id) {
         ContainerNode node = resources.node(id);
         node.start();
-        conditions.wantUp(node);
+        conditions.expectUp(node);
         links.restore(id);
         return EffectVerifier.started(node);
     }
@@ -103,11 +103,11 @@ final class ContainerDriver implements ClusterDriver {
     }
 
     /** Stops or kills the node with the given action, without verifying the effect. */
-    ContainerNode end(NodeId id, Consumer<ContainerNode> how) {
+    ContainerNode end(NodeId id, Consumer<ContainerNode> action) {
         ContainerNode node = resources.node(id);
         // Mark the node first, so that a concurrent query does not report the exit as a crash.
-        conditions.wantDown(node);
-        how.accept(node);
+        conditions.expectDown(node);
+        action.accept(node);
         return node;
     }
 
@@ -127,7 +127,7 @@ final class ContainerDriver implements ClusterDriver {
 
     @Override
     public List<String> serverLog(NodeId id, int lines) {
-        return resources.node(id).contents().log(lines);
+        return resources.node(id).reader().log(lines);
     }
 
     @Override
@@ -163,7 +163,7 @@ final class ContainerDriver implements ClusterDriver {
 
     @Override
     public void operationEnded() {
-        conditions.mayHaveChanged();
+        conditions.invalidate();
     }
 
     @Override

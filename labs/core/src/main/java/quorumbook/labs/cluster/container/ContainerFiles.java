@@ -29,7 +29,7 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
     public String configuration() throws IOException {
         String file = node.containerSpec().configurationFile();
         return new String(
-                node.contents().file(file).orElseThrow(() -> new NoSuchFileException(file)), StandardCharsets.UTF_8);
+                node.reader().file(file).orElseThrow(() -> new NoSuchFileException(file)), StandardCharsets.UTF_8);
     }
 
     @Override
@@ -39,12 +39,12 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
 
     @Override
     public Optional<byte[]> read(String path, int maxBytes) {
-        return node.contents().file(data() + "/" + path, maxBytes);
+        return node.reader().file(data() + "/" + path, maxBytes);
     }
 
     @Override
     public Map<String, Long> list(String folder) {
-        return node.contents().sizes(data() + (folder.isEmpty() ? "" : "/" + folder));
+        return node.reader().sizes(data() + (folder.isEmpty() ? "" : "/" + folder));
     }
 
     @Override
@@ -54,10 +54,11 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
 
     @Override
     public List<String> wipe() {
-        empty();
-        NodeFiles anew = node.containerSpec().anew().get();
-        node.put(node.containerSpec().dataFiles(anew));
-        return EffectVerifier.wiped(node, anew.data().keySet().stream().sorted().toList());
+        emptyDataFolder();
+        NodeFiles freshFiles = node.containerSpec().freshFiles().get();
+        node.put(node.containerSpec().dataFiles(freshFiles));
+        return EffectVerifier.wiped(
+                node, freshFiles.data().keySet().stream().sorted().toList());
     }
 
     @Override
@@ -68,13 +69,13 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
     @Override
     public void restoreFrom(Path copy) throws IOException {
         // The archive's paths begin with the data folder's own name, so it is extracted into the parent folder.
-        String above = data().substring(0, Math.max(1, data().lastIndexOf('/')));
+        String parentFolder = data().substring(0, Math.max(1, data().lastIndexOf('/')));
         try (InputStream archive = Files.newInputStream(copy)) {
-            empty();
-            node.effect(
+            emptyDataFolder();
+            node.execute(
                     "setting back",
                     docker -> docker.copyArchiveToContainerCmd(node.container())
-                            .withRemotePath(above)
+                            .withRemotePath(parentFolder)
                             .withTarInputStream(archive)
                             .exec());
         }
@@ -98,7 +99,7 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
     }
 
     private <T> T readDataFolder(ArchiveReader<T> reader) {
-        return node.engine().ask(Texts.of("reading the data folder of {0}", node.id()), docker -> {
+        return node.engine().call(Texts.of("reading the data folder of {0}", node.id()), docker -> {
             try (InputStream archive =
                     docker.copyArchiveFromContainerCmd(node.container(), data()).exec()) {
                 return reader.read(archive);
@@ -108,9 +109,9 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
         });
     }
 
-    private void empty() {
+    private void emptyDataFolder() {
         String data = data();
-        List<String> left = OneShotContainer.run(
+        List<String> remaining = OneShotContainer.run(
                         node.engine(),
                         Texts.of("wiping {0}", node.id()),
                         "",
@@ -124,10 +125,10 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
                                 .withHostConfig(HostConfig.newHostConfig()
                                         .withNetworkMode("none")
                                         .withVolumesFrom(new VolumesFrom(node.container()))))
-                .said();
-        if (!left.isEmpty()) {
+                .output();
+        if (!remaining.isEmpty()) {
             throw new ClusterException(
-                    Texts.of("wiping {0} left {1} in its data folder", node.id(), String.join(", ", left)));
+                    Texts.of("wiping {0} left {1} in its data folder", node.id(), String.join(", ", remaining)));
         }
     }
 

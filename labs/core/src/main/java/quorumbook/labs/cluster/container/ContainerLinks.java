@@ -27,16 +27,16 @@ final class ContainerLinks implements LinkDriver {
     private final ContainerResources resources;
     private final Labels labels;
     /** An image with the {@code ip} command. Kafka's image has it, and ZooKeeper's does not. */
-    private final String toolbox;
+    private final String ipToolImage;
 
     /** For each pair of nodes whose link is cut, the address to which each of the two has a blackhole route. */
     private final Map<Set<NodeId>, Map<NodeId, String>> cuts = new ConcurrentHashMap<>();
 
-    ContainerLinks(Engine engine, ContainerResources resources, Labels labels, String toolbox) {
+    ContainerLinks(Engine engine, ContainerResources resources, Labels labels, String ipToolImage) {
         this.engine = engine;
         this.resources = resources;
         this.labels = labels;
-        this.toolbox = toolbox;
+        this.ipToolImage = ipToolImage;
     }
 
     @Override
@@ -54,21 +54,21 @@ final class ContainerLinks implements LinkDriver {
             return List.of(Texts.of("{0} is not running, and the link stays cut when it starts", other));
         }
         try {
-            return drop(one, other);
+            return addBlackholes(one, other);
         } catch (RuntimeException e) {
-            unroute(cuts.getOrDefault(Set.of(one, other), Map.of()));
+            removeBlackholes(cuts.getOrDefault(Set.of(one, other), Map.of()));
             cuts.remove(Set.of(one, other));
             throw e;
         }
     }
 
-    private List<String> drop(NodeId one, NodeId other) {
-        Map<NodeId, String> lost = new ConcurrentHashMap<>();
-        cuts.put(Set.of(one, other), lost);
+    private List<String> addBlackholes(NodeId one, NodeId other) {
+        Map<NodeId, String> blackholes = new ConcurrentHashMap<>();
+        cuts.put(Set.of(one, other), blackholes);
         return Together.map(List.of(List.of(one, other), List.of(other, one)), ends -> {
             String address = address(resources.node(ends.get(1)));
             route("add", resources.node(ends.get(0)), address);
-            lost.put(ends.get(0), address);
+            blackholes.put(ends.get(0), address);
             return Texts.of("{0} drops everything for {1} ({2})", ends.get(0), ends.get(1), address);
         });
     }
@@ -104,7 +104,7 @@ final class ContainerLinks implements LinkDriver {
         List<String> healed = new ArrayList<>();
         for (Set<NodeId> pair : List.copyOf(cuts.keySet())) {
             if (pair.contains(node)) {
-                unroute(cuts.getOrDefault(pair, Map.of()));
+                removeBlackholes(cuts.getOrDefault(pair, Map.of()));
                 cuts.remove(pair);
                 healed.add(Texts.of(
                         "the link between {0} is whole",
@@ -126,14 +126,14 @@ final class ContainerLinks implements LinkDriver {
             if (pair.contains(started) && resources.node(peer).isRunning()) {
                 Map<NodeId, String> before = new HashMap<>(cuts.getOrDefault(pair, Map.of()));
                 before.remove(started);
-                unroute(before);
-                drop(started, peer);
+                removeBlackholes(before);
+                addBlackholes(started, peer);
             }
         }
     }
 
-    private void unroute(Map<NodeId, String> lost) {
-        Together.map(List.copyOf(lost.entrySet()), end -> {
+    private void removeBlackholes(Map<NodeId, String> blackholes) {
+        Together.map(List.copyOf(blackholes.entrySet()), end -> {
             ContainerNode node = resources.node(end.getKey());
             if (node.isRunning()) {
                 route("del", node, end.getValue());
@@ -157,7 +157,7 @@ final class ContainerLinks implements LinkDriver {
                 Texts.of("changing the routes of {0}", node.id()),
                 "",
                 Map.of(),
-                docker -> docker.createContainerCmd(toolbox)
+                docker -> docker.createContainerCmd(ipToolImage)
                         .withEntrypoint("ip")
                         .withCmd("route", change, "blackhole", address + "/32")
                         .withUser("0:0")

@@ -30,7 +30,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
     static ContainerNode create(
             Engine engine, ContainerSpec containerSpec, String name, Networks networks, Labels labels) {
         NodeId id = containerSpec.node().id();
-        String container = engine.ask(
+        String container = engine.call(
                 Texts.of("creating {0}", id),
                 docker -> command(docker, containerSpec, name, networks, labels)
                         .exec()
@@ -43,9 +43,9 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
 
     private static CreateContainerCmd command(
             DockerClient docker, ContainerSpec containerSpec, String name, Networks networks, Labels labels) {
-        ExposedPort inside = ExposedPort.tcp(ImageLayout.published(containerSpec.node()));
-        Map<String, String> marks = labels.ofRun();
-        marks.put(Labels.NODE, containerSpec.node().id().toString());
+        ExposedPort containerPort = ExposedPort.tcp(ImageLayout.publishedPort(containerSpec.node()));
+        Map<String, String> nodeLabels = labels.ofRun();
+        nodeLabels.put(Labels.NODE, containerSpec.node().id().toString());
         String alias = containerSpec.node().id().toString();
         HostConfig host = HostConfig.newHostConfig()
                 .withNetworkMode(networks.access())
@@ -53,7 +53,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
                         networks.addresses().hostsSeenBy(containerSpec.node().id()))
                 // A port that Docker chooses would be open to the network, and would change on every start.
                 .withPortBindings(
-                        new PortBinding(Ports.Binding.bindIpAndPort("127.0.0.1", containerSpec.port()), inside))
+                        new PortBinding(Ports.Binding.bindIpAndPort("127.0.0.1", containerSpec.port()), containerPort))
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE, BOUNDED_LOG));
         containerSpec.archive().volume().ifPresent(volume -> host.withBinds(Bind.parse(volume)));
         CreateContainerCmd command = docker.createContainerCmd(
@@ -64,8 +64,8 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
                 .withHostName("server-" + alias)
                 .withEntrypoint("java")
                 .withCmd(containerSpec.arguments())
-                .withExposedPorts(inside)
-                .withLabels(marks)
+                .withExposedPorts(containerPort)
+                .withLabels(nodeLabels)
                 .withHostConfig(host);
         containerSpec.user().ifPresent(command::withUser);
         return command;
@@ -104,7 +104,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
     /** The state that Docker reports. Throws {@link ClusterException} if another program has removed the container. */
     ContainerState state() {
         try {
-            return ask(
+            return query(
                     "looking at",
                     docker -> docker.inspectContainerCmd(container).exec().getState());
         } catch (NotFoundException e) {
@@ -119,7 +119,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
     }
 
     void start() {
-        effect("starting", docker -> docker.startContainerCmd(container).exec());
+        execute("starting", docker -> docker.startContainerCmd(container).exec());
     }
 
     /** Sends SIGTERM, and SIGKILL if the server does not exit in time. */
@@ -129,29 +129,29 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
 
     /** Sends SIGTERM, and SIGKILL if the server does not exit within this many seconds. */
     void stop(int seconds) {
-        Duration patience = Duration.ofSeconds(seconds).plus(Engine.PATIENCE);
-        effect(
+        Duration timeout = Duration.ofSeconds(seconds).plus(Engine.TIMEOUT);
+        execute(
                 "stopping",
-                patience,
+                timeout,
                 docker ->
                         docker.stopContainerCmd(container).withTimeout(seconds).exec());
     }
 
     void kill() {
-        effect("killing", docker -> docker.killContainerCmd(container).exec());
+        execute("killing", docker -> docker.killContainerCmd(container).exec());
     }
 
     void pause() {
-        effect("pausing", docker -> docker.pauseContainerCmd(container).exec());
+        execute("pausing", docker -> docker.pauseContainerCmd(container).exec());
     }
 
     void resume() {
-        effect("resuming", docker -> docker.unpauseContainerCmd(container).exec());
+        execute("resuming", docker -> docker.unpauseContainerCmd(container).exec());
     }
 
     void put(Map<String, byte[]> files) {
         if (!files.isEmpty()) {
-            effect(
+            execute(
                     "copying files to",
                     docker -> docker.copyArchiveToContainerCmd(container)
                             .withRemotePath("/")
@@ -160,8 +160,8 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         }
     }
 
-    Contents contents() {
-        return new Contents(engine, container, id().toString());
+    ContainerReader reader() {
+        return new ContainerReader(engine, container, id().toString());
     }
 
     /** Removes the container and its volumes, running or not. */
@@ -171,7 +171,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
 
     public static void remove(Engine engine, String container) {
         try {
-            engine.ask(
+            engine.call(
                     "removing a container",
                     docker -> docker.removeContainerCmd(container)
                             .withForce(true)
@@ -182,13 +182,13 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         }
     }
 
-    void effect(String doing, Consumer<DockerClient> command) {
-        effect(doing, Engine.PATIENCE, command);
+    void execute(String activity, Consumer<DockerClient> command) {
+        execute(activity, Engine.TIMEOUT, command);
     }
 
-    private void effect(String doing, Duration patience, Consumer<DockerClient> command) {
+    private void execute(String activity, Duration timeout, Consumer<DockerClient> command) {
         try {
-            engine.ask(doing + " " + id(), patience, docker -> {
+            engine.call(activity + " " + id(), timeout, docker -> {
                 command.accept(docker);
                 return Boolean.TRUE;
             });
@@ -197,7 +197,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         }
     }
 
-    private <T> T ask(String doing, Function<DockerClient, T> question) {
-        return engine.ask(doing + " " + id(), question);
+    private <T> T query(String activity, Function<DockerClient, T> request) {
+        return engine.call(activity + " " + id(), request);
     }
 }

@@ -39,7 +39,7 @@ final class ContainerResources {
     }
 
     /** Registers a shutdown hook that removes these resources if the JVM exits before {@link #clear} is called. */
-    ContainerResources guarded() {
+    ContainerResources withShutdownHook() {
         Runtime.getRuntime().addShutdownHook(hook);
         return this;
     }
@@ -84,7 +84,7 @@ final class ContainerResources {
     private void removeAll() {
         cleared = true;
         // The calling thread may have been interrupted, and the removal must still finish.
-        ShutdownGuard.undisturbed(() -> {
+        ShutdownGuard.runUninterruptibly(() -> {
             removeEach();
             return true;
         });

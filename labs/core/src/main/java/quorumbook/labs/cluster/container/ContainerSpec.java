@@ -15,12 +15,17 @@ import quorumbook.labs.cluster.config.NodeFiles;
 /**
  * Everything that is needed to create a node's container.
  *
- * @param anew generates the files again, as for a new disk
+ * @param freshFiles generates the files again, as for a new disk
  * @param port the client port on this machine's loopback address, which stays the same for the container's life
  * @param archive the JVM flags and the mount for the CDS archive
  */
 record ContainerSpec(
-        NodeSpec node, ImageStore.Found image, NodeFiles files, Supplier<NodeFiles> anew, int port, Archive archive) {
+        NodeSpec node,
+        ImageStore.LocalImage image,
+        NodeFiles files,
+        Supplier<NodeFiles> freshFiles,
+        int port,
+        Archive archive) {
     /** How the container uses the CDS archive of its image: not at all, for reading, or for writing. */
     sealed interface Archive {
         Optional<String> volume();

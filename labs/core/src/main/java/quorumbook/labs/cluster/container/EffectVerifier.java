@@ -18,21 +18,21 @@ import quorumbook.labs.text.Texts;
 
 /** Verifies that an operation on a container took effect, because Docker's reply alone does not prove it. */
 final class EffectVerifier {
-    private static final Duration EFFECT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int CONNECT_MILLIS = 1_000;
-    private static final int KILLED = 137;
+    private static final int SIGKILL_EXIT_CODE = 137;
 
     private EffectVerifier() {}
 
     static List<String> running(ContainerNode node, String verb) {
-        ContainerState state = see(
+        ContainerState state = awaitState(
                 node, verb, seen -> Boolean.TRUE.equals(seen.getRunning()) && !Boolean.TRUE.equals(seen.getPaused()));
         return List.of(Texts.of("container {0} runs as process {1}", node.name(), state.getPidLong()));
     }
 
     /** Also accepts an exited container, because a server with a bad configuration may exit before the first poll. */
     static List<String> started(ContainerNode node) {
-        ContainerState state = see(
+        ContainerState state = awaitState(
                 node, "started", seen -> Boolean.TRUE.equals(seen.getRunning()) || "exited".equals(seen.getStatus()));
         return List.of(
                 Boolean.TRUE.equals(state.getRunning())
@@ -43,24 +43,27 @@ final class EffectVerifier {
     }
 
     static List<String> ended(ContainerNode node, String verb) {
-        ContainerState state = see(node, verb, seen -> !Boolean.TRUE.equals(seen.getRunning()));
+        ContainerState state = awaitState(node, verb, seen -> !Boolean.TRUE.equals(seen.getRunning()));
         long code = Optional.ofNullable(state.getExitCodeLong()).orElse(-1L);
-        String how = "stopped".equals(verb) && code == KILLED ? ", killed because it did not end when asked" : "";
+        String how =
+                "stopped".equals(verb) && code == SIGKILL_EXIT_CODE ? ", killed because it did not end when asked" : "";
         List<String> evidence = new ArrayList<>();
         evidence.add(Texts.of("container {0} has exited with code {1}{2}", node.name(), code, how));
-        if (!answers(node)) {
+        if (!acceptsConnections(node)) {
             evidence.add(Texts.of(Proof.PORT_IS_CLOSED, address(node)));
         }
         return evidence;
     }
 
     static List<String> paused(ContainerNode node) {
-        see(node, "paused", seen -> Boolean.TRUE.equals(seen.getPaused()));
+        awaitState(node, "paused", seen -> Boolean.TRUE.equals(seen.getPaused()));
         return List.of(Texts.of("container {0} is frozen", node.name()));
     }
 
-    static List<String> wiped(ContainerNode node, List<String> left) {
-        String what = left.isEmpty() ? "is empty" : Texts.of("holds {0} and nothing else", String.join(", ", left));
+    static List<String> wiped(ContainerNode node, List<String> remainingFiles) {
+        String what = remainingFiles.isEmpty()
+                ? "is empty"
+                : Texts.of("holds {0} and nothing else", String.join(", ", remainingFiles));
         return List.of(Texts.of("the data folder of {0} {1}", node.id(), what));
     }
 
@@ -68,7 +71,7 @@ final class EffectVerifier {
         await(node, "isolated", () -> address(node, networks).isEmpty());
         List<String> evidence = new ArrayList<>();
         evidence.add(Texts.of("{0} has no address any more on the network of its peers", node.id()));
-        if (answers(node)) {
+        if (acceptsConnections(node)) {
             evidence.add(Texts.of("{0} still accepts clients", address(node)));
         }
         return evidence;
@@ -89,16 +92,16 @@ final class EffectVerifier {
         return networks.addressAmongPeers(node.id(), node.container());
     }
 
-    private static ContainerState see(ContainerNode node, String verb, Predicate<ContainerState> effect) {
+    private static ContainerState awaitState(ContainerNode node, String verb, Predicate<ContainerState> effect) {
         try {
-            Eventually.Sight<ContainerState> sight = Eventually.look(EFFECT, node::state, effect);
-            if (sight.satisfied()) {
-                return sight.value();
+            Eventually.Sight<ContainerState> result = Eventually.look(TIMEOUT, node::state, effect);
+            if (result.satisfied()) {
+                return result.value();
             }
-            String last = sight.last().map(ContainerState::getStatus).orElse("unknown");
+            String last = result.last().map(ContainerState::getStatus).orElse("unknown");
             throw new Trouble(Texts.of(
                     "{0} was not {1} within {2} s: the engine says that its container is {3}",
-                    node.id(), verb, EFFECT.toSeconds(), last));
+                    node.id(), verb, TIMEOUT.toSeconds(), last));
         } catch (InterruptedException e) {
             throw interrupted(node, verb, e);
         }
@@ -106,8 +109,8 @@ final class EffectVerifier {
 
     private static void await(ContainerNode node, String verb, Callable<Boolean> effect) {
         try {
-            if (!Eventually.holds(EFFECT, effect)) {
-                throw new Trouble(Texts.of("{0} was not {1} within {2} s", node.id(), verb, EFFECT.toSeconds()));
+            if (!Eventually.holds(TIMEOUT, effect)) {
+                throw new Trouble(Texts.of("{0} was not {1} within {2} s", node.id(), verb, TIMEOUT.toSeconds()));
             }
         } catch (InterruptedException e) {
             throw interrupted(node, verb, e);
@@ -119,7 +122,7 @@ final class EffectVerifier {
         return new ClusterException(Texts.of("interrupted before {0} was seen {1}", node.id(), verb), e);
     }
 
-    private static boolean answers(ContainerNode node) {
+    private static boolean acceptsConnections(ContainerNode node) {
         try (Socket socket = new Socket()) {
             socket.connect(
                     new InetSocketAddress("127.0.0.1", node.containerSpec().port()), CONNECT_MILLIS);

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A connection to a Docker engine. Every call has a timeout, so a stopped or frozen engine causes a readable error and not a hang. */
 public final class Engine {
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final EngineAddress address;
     private final ExecutorService calls = Executors.newCachedThreadPool(daemons("docker-call"));
@@ -67,7 +67,7 @@ public final class Engine {
 
     /** For TLS, Testcontainers finds the certificates. */
     static TransportConfig transport(EngineAddress address) {
-        return address instanceof EngineAddress.Foreign && address.uri().getHost() != null
+        return address instanceof EngineAddress.TlsOrPipe && address.uri().getHost() != null
                 ? DockerClientFactory.instance().getTransportConfig()
                 : TransportConfig.builder().dockerHost(address.uri()).build();
     }
@@ -75,54 +75,54 @@ public final class Engine {
     /**
      * Sends one request to the engine, and returns the result.
      *
-     * @param doing describes the request for error messages, such as "starting zk1"
+     * @param activity describes the request for error messages, such as "starting zk1"
      * @throws DockerException if the engine replies with an error, such as not found or conflict
      * @throws ClusterException if the engine does not answer
      */
-    public <T> T ask(String doing, Function<DockerClient, T> question) {
-        return ask(doing, PATIENCE, question);
+    public <T> T call(String activity, Function<DockerClient, T> request) {
+        return call(activity, TIMEOUT, request);
     }
 
-    public <T> T ask(String doing, Duration patience, Function<DockerClient, T> question) {
-        return await(doing, patience, calls.submit(() -> question.apply(client())));
+    public <T> T call(String activity, Duration timeout, Function<DockerClient, T> request) {
+        return await(activity, timeout, calls.submit(() -> request.apply(client())));
     }
 
-    /** Like {@link #ask}, for a response that arrives through a callback. */
-    public static void await(String doing, Future<?> answer) {
-        await(doing, PATIENCE, answer);
+    /** Like {@link #call}, for a response that arrives through a callback. */
+    public static void await(String activity, Future<?> response) {
+        await(activity, TIMEOUT, response);
     }
 
-    private static <T> T await(String doing, Duration patience, Future<T> answer) {
+    private static <T> T await(String activity, Duration timeout, Future<T> response) {
         try {
-            return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            answer.cancel(true);
-            throw gone(Texts.of("has not answered for {0} s", patience.toSeconds()), doing, e);
+            response.cancel(true);
+            throw unreachable(Texts.of("has not answered for {0} s", timeout.toSeconds()), activity, e);
         } catch (InterruptedException e) {
-            answer.cancel(true);
+            response.cancel(true);
             Thread.currentThread().interrupt();
-            throw new ClusterException(Texts.of("Interrupted while {0}.", doing), e);
+            throw new ClusterException(Texts.of("Interrupted while {0}.", activity), e);
         } catch (ExecutionException e) {
-            throw said(Cause.of(e), doing);
+            throw translateFailure(Cause.of(e), activity);
         }
     }
 
-    /** Converts a failure of the Docker client into the exception that {@link #ask} throws. */
-    public static RuntimeException said(Throwable cause, String doing) {
+    /** Converts a failure of the Docker client into the exception that {@link #call} throws. */
+    public static RuntimeException translateFailure(Throwable cause, String activity) {
         if (cause instanceof DockerException
                 || cause instanceof DockerClientException
                 || cause instanceof ClusterException) {
             return (RuntimeException) cause;
         }
-        return gone(Texts.of("does not answer ({0})", rootMessage(cause)), doing, cause);
+        return unreachable(Texts.of("does not answer ({0})", rootMessage(cause)), activity, cause);
     }
 
-    private static ClusterException gone(String how, String doing, Throwable cause) {
+    private static ClusterException unreachable(String how, String activity, Throwable cause) {
         return new ClusterException(
                 Texts.of(
                         "The Docker engine {0} while {1}. Start it again, then begin the lab anew; or use --runtime"
                                 + " processes.",
-                        how, doing),
+                        how, activity),
                 cause);
     }
 

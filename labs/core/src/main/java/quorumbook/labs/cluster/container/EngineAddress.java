@@ -29,10 +29,10 @@ public sealed interface EngineAddress {
     }
 
     /** An address with TLS, or a named pipe. Only a full Docker client can connect to it. */
-    record Foreign(URI uri) implements EngineAddress {}
+    record TlsOrPipe(URI uri) implements EngineAddress {}
 
     /** Whether the engine is on this machine, so that the ports that it publishes on loopback are reachable from here. */
-    default boolean isHere() {
+    default boolean isLocal() {
         String host = uri().getHost();
         return !(this instanceof Tcp || "tcp".equals(uri().getScheme()) || "ssh".equals(uri().getScheme()))
                 || host == null
@@ -76,6 +76,6 @@ public sealed interface EngineAddress {
         URI uri = URI.create(named);
         return "tcp".equals(uri.getScheme()) && !tls && uri.getPort() > 0
                 ? new Tcp(uri.getHost(), uri.getPort())
-                : new Foreign(uri);
+                : new TlsOrPipe(uri);
     }
 }

@@ -22,13 +22,13 @@ import quorumbook.labs.text.Texts;
 /** Checks whether exercises can run in containers on this machine, without loading a Docker client where possible. */
 public record EngineCheck(EngineAddress address, Images images) {
     /** Docker Desktop's Resource Saver takes up to 10 s to wake. Where nothing listens, the probe fails at once. */
-    private static final Duration ENGINE_WAKES = Duration.ofSeconds(15);
+    private static final Duration WAKE_UP_TIMEOUT = Duration.ofSeconds(15);
     /** Under {@code --runtime auto}, processes are better than a long wait. */
-    private static final Duration AUTO_WAITS = Duration.ofSeconds(2);
+    private static final Duration AUTO_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final String OTHERWISE = "or use --runtime processes";
-    private static final String PULL = "To pull now: quorumbook doctor --pull";
-    private static final String CGROUPS =
+    private static final String ALTERNATIVE_ADVICE = "or use --runtime processes";
+    private static final String PULL_ADVICE = "To pull now: quorumbook doctor --pull";
+    private static final String CGROUPS_ADVICE =
             "Enable them in the kernel or, for a rootless engine, delegate them to your user.";
     /** Queried first, because Podman needs a second of CPU time to answer {@code /version}. */
     private static final String PING = "/_ping";
@@ -38,19 +38,19 @@ public record EngineCheck(EngineAddress address, Images images) {
     private static final long GIGABYTE = 1L << 30;
 
     /** The result of contacting the engine: its name and version, or the reason why it does not answer. */
-    private record Answer(boolean isThere, String words, boolean isPodman) {
-        Answer(boolean isThere, String words) {
-            this(isThere, words, false);
+    private record EngineStatus(boolean isReachable, String description, boolean isPodman) {
+        EngineStatus(boolean isReachable, String description) {
+            this(isReachable, description, false);
         }
     }
 
     /** Why no sandbox can run on this engine, and what to do; empty if one can. */
     public Optional<String> sandboxObstacle() {
-        Answer engine = engine();
-        if (!engine.isThere()) {
+        EngineStatus engine = engine();
+        if (!engine.isReachable()) {
             return Optional.of(Texts.of(
                     "The sandbox needs containers, but no Docker engine answers at {0} ({1}). Install or start Docker.",
-                    address.uri(), engine.words()));
+                    address.uri(), engine.description()));
         }
         if (engine.isPodman()) {
             return Optional.of(
@@ -60,7 +60,7 @@ public record EngineCheck(EngineAddress address, Images images) {
         return unenforcedLimits()
                 .map(limits -> Texts.of(
                         "The Docker engine cannot enforce the limits of the sandbox, because it lacks these cgroup controllers: {0}. {1}",
-                        limits, Texts.of(CGROUPS)));
+                        limits, Texts.of(CGROUPS_ADVICE)));
     }
 
     /** If a cgroup controller is missing, Docker drops a limit on memory or processes with only a warning, and refuses a limit on CPU. */
@@ -77,20 +77,20 @@ public record EngineCheck(EngineAddress address, Images images) {
     }
 
     Availability availability() {
-        if (!address.isHere()) {
-            return new Unavailable(elsewhere(), Texts.of("Unset DOCKER_HOST, {0}.", OTHERWISE));
+        if (!address.isLocal()) {
+            return new Unavailable(remoteEngineMessage(), Texts.of("Unset DOCKER_HOST, {0}.", ALTERNATIVE_ADVICE));
         }
-        Answer engine = engine();
-        if (!engine.isThere()) {
+        EngineStatus engine = engine();
+        if (!engine.isReachable()) {
             return new Unavailable(
-                    Texts.of("no Docker engine answers at {0} ({1})", address.uri(), engine.words()),
-                    Texts.of("Install or start Docker, {0}.", OTHERWISE));
+                    Texts.of("no Docker engine answers at {0} ({1})", address.uri(), engine.description()),
+                    Texts.of("Install or start Docker, {0}.", ALTERNATIVE_ADVICE));
         }
         return new Available(Texts.of(
                 missingImages().isEmpty()
                         ? "{0} answers and the images are here"
                         : "{0} answers and images are pulled when needed",
-                engine.words()));
+                engine.description()));
     }
 
     Availability availabilityOffline() {
@@ -98,25 +98,28 @@ public record EngineCheck(EngineAddress address, Images images) {
         List<String> missing = online instanceof Available ? missingImages() : List.of();
         return missing.isEmpty()
                 ? online
-                : new Unavailable(Texts.of("these images are not here: {0}", String.join(", ", missing)), PULL);
+                : new Unavailable(Texts.of("these images are not here: {0}", String.join(", ", missing)), PULL_ADVICE);
     }
 
     List<Finding> findings() {
-        if (!address.isHere()) {
-            return List.of(new Finding(
-                    Level.BAD, "Docker engine", elsewhere(), Texts.of("Unset DOCKER_HOST, {0}.", OTHERWISE)));
-        }
-        Answer engine = engine();
-        if (!engine.isThere()) {
+        if (!address.isLocal()) {
             return List.of(new Finding(
                     Level.BAD,
                     "Docker engine",
-                    Texts.of("none answers at {0} ({1})", address.uri(), engine.words()),
-                    Texts.of("Install or start Docker, {0}.", OTHERWISE)));
+                    remoteEngineMessage(),
+                    Texts.of("Unset DOCKER_HOST, {0}.", ALTERNATIVE_ADVICE)));
+        }
+        EngineStatus engine = engine();
+        if (!engine.isReachable()) {
+            return List.of(new Finding(
+                    Level.BAD,
+                    "Docker engine",
+                    Texts.of("none answers at {0} ({1})", address.uri(), engine.description()),
+                    Texts.of("Install or start Docker, {0}.", ALTERNATIVE_ADVICE)));
         }
         List<Finding> findings = new ArrayList<>();
-        findings.add(
-                new Finding(Level.GOOD, "Docker engine", Texts.of("{0} at {1}", engine.words(), address.uri()), ""));
+        findings.add(new Finding(
+                Level.GOOD, "Docker engine", Texts.of("{0} at {1}", engine.description(), address.uri()), ""));
         unsupportedEngine(engine.isPodman())
                 .ifPresent(why -> findings.add(new Finding(
                         Level.NOTE,
@@ -130,13 +133,16 @@ public record EngineCheck(EngineAddress address, Images images) {
             findings.add(
                     missing.contains(image)
                             ? new Finding(
-                                    Level.NOTE, Texts.of("image {0}", image), "will be pulled when first needed", PULL)
+                                    Level.NOTE,
+                                    Texts.of("image {0}", image),
+                                    "will be pulled when first needed",
+                                    PULL_ADVICE)
                             : new Finding(Level.GOOD, Texts.of("image {0}", image), "is here", ""));
         }
         return findings;
     }
 
-    private Optional<Finding> sandboxFinding(Answer engine) {
+    private Optional<Finding> sandboxFinding(EngineStatus engine) {
         if (engine.isPodman()) {
             return Optional.of(new Finding(
                     Level.NOTE,
@@ -150,25 +156,25 @@ public record EngineCheck(EngineAddress address, Images images) {
                         Level.NOTE,
                         Texts.of("sandbox"),
                         Texts.of("grade needs --trust, because the engine lacks these cgroup controllers: {0}", limits),
-                        CGROUPS));
+                        CGROUPS_ADVICE));
     }
 
-    private String elsewhere() {
+    private String remoteEngineMessage() {
         return Texts.of(
                 "the Docker engine is on another machine ({0}), whose loopback ports we cannot reach", address.uri());
     }
 
-    private Answer engine() {
+    private EngineStatus engine() {
         try {
             Optional<String> podman =
-                    new EngineProbe(address).get(PING, ENGINE_WAKES).podman();
+                    new EngineProbe(address).get(PING, WAKE_UP_TIMEOUT).podman();
             if (podman.isPresent()) {
-                return new Answer(true, "Podman " + podman.get(), true);
+                return new EngineStatus(true, "Podman " + podman.get(), true);
             }
-            EngineProbe.Reply version = new EngineProbe(address).get("/version", ENGINE_WAKES);
+            EngineProbe.Reply version = new EngineProbe(address).get("/version", WAKE_UP_TIMEOUT);
             if (version.status() != 200) {
                 // Docker Desktop's socket returns an error status while its engine is starting or stuck.
-                return new Answer(
+                return new EngineStatus(
                         false,
                         Texts.of(
                                 "HTTP status {0}: {1}",
@@ -180,23 +186,23 @@ public record EngineCheck(EngineAddress address, Images images) {
             }
             Matcher matcher = VERSION.matcher(version.body());
             // The platform's own version may come earlier in the reply, but the first "Version" field is the engine's.
-            return new Answer(
+            return new EngineStatus(
                     true, Texts.of("Docker engine {0}", matcher.find() ? matcher.group(1) : "of unknown version"));
         } catch (IOException e) {
-            return new Answer(false, String.valueOf(e.getMessage()));
+            return new EngineStatus(false, String.valueOf(e.getMessage()));
         }
     }
 
     /** Why {@code --runtime auto} should use processes although something listens at the address. */
     Optional<String> reasonToAvoid() {
-        if (!address.isHere()) {
+        if (!address.isLocal()) {
             return Optional.empty();
         }
         try {
             return unsupportedEngine(
-                    new EngineProbe(address).get(PING, AUTO_WAITS).podman().isPresent());
+                    new EngineProbe(address).get(PING, AUTO_TIMEOUT).podman().isPresent());
         } catch (SocketTimeoutException e) {
-            return Optional.of(Texts.of("the Docker engine did not answer within {0} s", AUTO_WAITS.toSeconds()));
+            return Optional.of(Texts.of("the Docker engine did not answer within {0} s", AUTO_TIMEOUT.toSeconds()));
         } catch (IOException e) {
             // Nothing listens there, which availability() reports with its reason.
             return Optional.empty();
@@ -222,7 +228,7 @@ public record EngineCheck(EngineAddress address, Images images) {
     /** The body of the reply, or an empty string if the engine does not answer. */
     private String reply(String path) {
         try {
-            return new EngineProbe(address).get(path, ENGINE_WAKES).body();
+            return new EngineProbe(address).get(path, WAKE_UP_TIMEOUT).body();
         } catch (IOException e) {
             return "";
         }

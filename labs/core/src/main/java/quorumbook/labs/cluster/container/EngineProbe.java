@@ -41,25 +41,25 @@ record EngineProbe(EngineAddress address) {
      * @throws SocketTimeoutException if the connection is accepted, but the reply does not come in time
      * @throws IOException if no engine answers
      */
-    Reply get(String path, Duration deadline) throws IOException {
-        if (address instanceof EngineAddress.Foreign) {
+    Reply get(String path, Duration timeout) throws IOException {
+        if (address instanceof EngineAddress.TlsOrPipe) {
             try (DockerHttpClient client = client()) {
-                return await(() -> exchange(client, path), deadline);
+                return await(() -> exchange(client, path), timeout);
             }
         }
         try (SocketChannel channel = open()) {
-            return await(() -> exchange(channel, path), deadline);
+            return await(() -> exchange(channel, path), timeout);
         }
     }
 
     /** Domain sockets and pipes have no timeout. So a second thread reads, and the caller unblocks it by closing the connection. */
-    private static Reply await(Callable<Reply> exchange, Duration deadline) throws IOException {
+    private static Reply await(Callable<Reply> exchange, Duration timeout) throws IOException {
         try {
             FutureTask<Reply> reply = new FutureTask<>(exchange);
             DaemonThreads.start("engine-probe", reply);
-            return reply.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+            return reply.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new SocketTimeoutException(Texts.of("no answer within {0} ms", deadline.toMillis()));
+            throw new SocketTimeoutException(Texts.of("no answer within {0} ms", timeout.toMillis()));
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(Cause.of(e).getMessage()), e);
         } catch (InterruptedException e) {
@@ -116,8 +116,8 @@ record EngineProbe(EngineAddress address) {
 
     private static Reply exchange(SocketChannel channel, String path) throws IOException {
         // With HTTP/1.0 the reply is never chunked, and ends when the connection closes.
-        String question = "GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n";
-        channel.write(ByteBuffer.wrap(question.getBytes(UTF_8)));
+        String request = "GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n";
+        channel.write(ByteBuffer.wrap(request.getBytes(UTF_8)));
         return parse(new String(Channels.newInputStream(channel).readAllBytes(), UTF_8));
     }
 

@@ -31,7 +31,7 @@ public record ImageInfoCache(Path folder) {
      *
      * @param name identifies the work across all processes
      */
-    boolean alone(String name, Runnable work) {
+    boolean runExclusively(String name, Runnable work) {
         try {
             Files.createDirectories(folder);
             try (LockFile lock = LockFile.tryAcquire(folder, name + ".lock").orElse(null)) {

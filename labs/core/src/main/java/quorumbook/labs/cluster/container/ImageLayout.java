@@ -40,10 +40,10 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
     /** The id of the user {@code nobody}, who owns no file in any image. */
     public static final int NOBODY = 65534;
 
-    private static final String ANYWHERE = "";
+    private static final String ALL_INTERFACES = "";
     private static final int ZK_CLIENT = 2181;
     private static final int KAFKA_BROKERS = 9092;
-    private static final int KAFKA_VOTES = 9093;
+    private static final int KAFKA_CONTROLLER = 9093;
     private static final int KAFKA_CLIENT = 19092;
 
     static ImageLayout of(Software software) {
@@ -58,7 +58,7 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
      *
      * @throws ClusterException with a message that says what is missing
      */
-    static void check(Software software, ImageStore.Found image) {
+    static void check(Software software, ImageStore.LocalImage image) {
         if (software == Software.ZOOKEEPER
                 && (image.workingFolder().isEmpty() || image.workingFolder().equals("/"))) {
             throw new ClusterException(Texts.of(
@@ -69,11 +69,11 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
     }
 
     /** The port inside the container that is published for clients on this machine. */
-    static int published(NodeSpec node) {
+    static int publishedPort(NodeSpec node) {
         if (node.software() == Software.ZOOKEEPER) {
             return ZK_CLIENT;
         }
-        return node.duty() == Duty.CONTROLLER ? KAFKA_VOTES : KAFKA_CLIENT;
+        return node.duty() == Duty.CONTROLLER ? KAFKA_CONTROLLER : KAFKA_CLIENT;
     }
 
     /**
@@ -83,25 +83,26 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
         Map<NodeId, NodeAddresses> seen = new HashMap<>();
         List<NodeSpec> nodes = spec.nodes();
         for (NodeSpec node : nodes) {
-            seen.put(node.id(), seen(node, self, publishedOn));
+            seen.put(node.id(), addressesSeenBy(node, self, publishedOn));
         }
         NodeAddresses binds = self.software() == Software.ZOOKEEPER
-                ? doors(ANYWHERE, new Endpoint(ANYWHERE, ZK_CLIENT), 2888, 3888)
-                : doors(ANYWHERE, new Endpoint(ANYWHERE, KAFKA_CLIENT), KAFKA_BROKERS, KAFKA_VOTES);
+                ? addresses(ALL_INTERFACES, new Endpoint(ALL_INTERFACES, ZK_CLIENT), 2888, 3888)
+                : addresses(
+                        ALL_INTERFACES, new Endpoint(ALL_INTERFACES, KAFKA_CLIENT), KAFKA_BROKERS, KAFKA_CONTROLLER);
         return new Layout(of(self.software()).data(), "", binds, seen);
     }
 
-    private static NodeAddresses seen(NodeSpec node, NodeSpec self, ToIntFunction<NodeId> publishedOn) {
+    private static NodeAddresses addressesSeenBy(NodeSpec node, NodeSpec self, ToIntFunction<NodeId> publishedOn) {
         String alias = node.id().toString();
         if (node.software() == Software.ZOOKEEPER) {
-            String door = self.software() == Software.ZOOKEEPER ? ANYWHERE : alias;
-            return doors(alias, new Endpoint(door, ZK_CLIENT), 2888, 3888);
+            String clientHost = self.software() == Software.ZOOKEEPER ? ALL_INTERFACES : alias;
+            return addresses(alias, new Endpoint(clientHost, ZK_CLIENT), 2888, 3888);
         }
         Endpoint advertised = new Endpoint("127.0.0.1", publishedOn.applyAsInt(node.id()));
-        return doors(alias, advertised, KAFKA_BROKERS, KAFKA_VOTES);
+        return addresses(alias, advertised, KAFKA_BROKERS, KAFKA_CONTROLLER);
     }
 
-    private static NodeAddresses doors(String host, Endpoint client, int peers, int votes) {
+    private static NodeAddresses addresses(String host, Endpoint client, int peers, int votes) {
         return new NodeAddresses(client, new Endpoint(host, peers), new Endpoint(host, votes));
     }
 }

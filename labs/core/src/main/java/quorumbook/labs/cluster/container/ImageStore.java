@@ -21,7 +21,7 @@ public record ImageStore(Engine engine, Duration stallLimit) {
     }
 
     /** An image that is present in the engine, with its working directory and its id, which changes with its content. */
-    public record Found(String name, String id, String workingFolder) {
+    public record LocalImage(String name, String id, String workingFolder) {
         /** The first 12 hex digits of the id, for use in names. */
         public String shortId() {
             return id.substring(id.indexOf(':') + 1).substring(0, 12);
@@ -34,25 +34,25 @@ public record ImageStore(Engine engine, Duration stallLimit) {
      * @param setting the environment variable with which the user can choose another image, for the error message
      * @throws ClusterException if the pull fails or is skipped
      */
-    public Found need(String image, String setting, Progress progress) {
-        Optional<Found> here = look(image);
-        if (here.isPresent()) {
-            return here.get();
+    public LocalImage require(String image, String setting, Progress progress) {
+        Optional<LocalImage> local = find(image);
+        if (local.isPresent()) {
+            return local.get();
         }
         Optional<String> failure = pull(image, progress);
-        return look(image)
+        return find(image)
                 .orElseThrow(() -> new ClusterException(Texts.of(
                         "Cannot pull {0} ({1}). Try again with quorumbook doctor --pull, or set {2} to a copy of the image.",
                         image, failure.orElse("the engine ended the pull early"), setting)));
     }
 
-    Optional<Found> look(String image) {
+    Optional<LocalImage> find(String image) {
         try {
-            InspectImageResponse found = engine.ask(
+            InspectImageResponse found = engine.call(
                     Texts.of("looking for the image {0}", image),
                     docker -> docker.inspectImageCmd(image).exec());
             String folder = found.getConfig() == null ? null : found.getConfig().getWorkingDir();
-            return Optional.of(new Found(image, found.getId(), folder == null ? "" : folder));
+            return Optional.of(new LocalImage(image, found.getId(), folder == null ? "" : folder));
         } catch (NotFoundException e) {
             return Optional.empty();
         } catch (DockerException e) {
@@ -63,7 +63,7 @@ public record ImageStore(Engine engine, Duration stallLimit) {
     /** Returns the reason if it fails. Testcontainers' client adds the user's credentials for the registry. */
     private Optional<String> pull(String image, Progress progress) {
         try (ImagePull pull = new ImagePull(image)) {
-            engine.ask(
+            engine.call(
                     Texts.of("pulling {0}", image),
                     docker -> docker.pullImageCmd(image).exec(pull));
             return pull.await(stallLimit, progress);

@@ -60,7 +60,7 @@ public record Labels(String home, String run) {
     private static synchronized String home(Path file) {
         try {
             String known = Files.exists(file) ? Files.readString(file).strip() : "";
-            return known.isEmpty() ? begin(file) : known;
+            return known.isEmpty() ? readOrCreateHomeId(file) : known;
         } catch (IOException e) {
             throw new ClusterException(Texts.of("Cannot read or write {0} ({1}).", file, e.getMessage()), e);
         }
@@ -70,7 +70,7 @@ public record Labels(String home, String run) {
      * The first run writes the id under a lock, so a run that starts at the same moment waits and reads it. An empty file, as a full disk
      * leaves it, counts as missing. Otherwise all users of the engine with an empty id would remove each other's containers.
      */
-    private static String begin(Path file) throws IOException {
+    private static String readOrCreateHomeId(Path file) throws IOException {
         Files.createDirectories(file.getParent());
         try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
             LockFile.lockIfSupported(channel);

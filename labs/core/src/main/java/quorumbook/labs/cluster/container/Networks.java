@@ -70,7 +70,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                         .withLabels(labels.ofRun()));
         try {
             return Subnet.of(
-                    engine.ask(
+                    engine.call(
                                     "looking at a network",
                                     docker -> docker.inspectNetworkCmd()
                                             .withNetworkId(probe)
@@ -99,13 +99,13 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                 docker -> docker.createNetworkCmd()
                         .withName(cluster + "-peers")
                         .withInternal(true)
-                        .withIpam(new Network.Ipam().withConfig(new Network.Ipam.Config().withSubnet(subnet.written())))
+                        .withIpam(new Network.Ipam().withConfig(new Network.Ipam.Config().withSubnet(subnet.cidr())))
                         .withLabels(labels.ofRun()));
     }
 
     private static String create(Engine engine, Function<DockerClient, CreateNetworkCmd> command) {
         try {
-            return engine.ask(
+            return engine.call(
                     "creating a network",
                     docker -> command.apply(docker).withDriver("bridge").exec().getId());
         } catch (DockerException e) {
@@ -119,20 +119,20 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
     }
 
     void join(NodeId node, String container) {
-        ContainerNetwork layout = new ContainerNetwork()
+        ContainerNetwork membership = new ContainerNetwork()
                 .withAliases(node.toString())
                 .withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(addresses.of(node)));
-        engine.ask(
+        engine.call(
                 Texts.of("connecting {0}", node),
                 docker -> docker.connectToNetworkCmd()
                         .withNetworkId(peers)
                         .withContainerId(container)
-                        .withContainerNetwork(layout)
+                        .withContainerNetwork(membership)
                         .exec());
     }
 
     void leave(NodeId node, String container) {
-        engine.ask(
+        engine.call(
                 Texts.of("disconnecting {0}", node),
                 docker -> docker.disconnectFromNetworkCmd()
                         .withNetworkId(peers)
@@ -144,7 +144,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
     /** The node's IP address on the peer network. Empty if the node is isolated or not running. */
     Optional<String> addressAmongPeers(NodeId node, String container) {
         return engine
-                .ask(
+                .call(
                         Texts.of("looking at {0}", node),
                         docker -> docker.inspectContainerCmd(container).exec())
                 .getNetworkSettings()
@@ -164,7 +164,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
 
     static void remove(Engine engine, String network) {
         try {
-            engine.ask(
+            engine.call(
                     "removing a network",
                     docker -> docker.removeNetworkCmd(network).exec());
         } catch (NotFoundException | ConflictException e) {

@@ -15,62 +15,62 @@ import quorumbook.labs.text.Texts;
 
 /** A container that runs one short command and is then removed. */
 public final class OneShotContainer {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int LINES = 20;
 
     /** The last lines of the command's output, and the requested file if the command has created it. */
-    public record Outcome(List<String> said, Optional<byte[]> file) {}
+    public record Outcome(List<String> output, Optional<byte[]> file) {}
 
     private OneShotContainer() {}
 
     /**
      * Runs the container until it exits.
      *
-     * @param doing describes the work for error messages, such as "wiping zk1"
-     * @param leaves the absolute path of a file to read from the container afterwards, or an empty string for none
-     * @param finds files to copy into the container beforehand, by absolute path
+     * @param activity describes the work for error messages, such as "wiping zk1"
+     * @param resultFile the absolute path of a file to read from the container afterwards, or an empty string for none
+     * @param inputFiles files to copy into the container beforehand, by absolute path
      * @throws ClusterException if the command fails; the message ends with its output
      */
     public static Outcome run(
             Engine engine,
-            String doing,
-            String leaves,
-            Map<String, byte[]> finds,
+            String activity,
+            String resultFile,
+            Map<String, byte[]> inputFiles,
             Function<DockerClient, CreateContainerCmd> command) {
-        return ShutdownGuard.never(() -> toItsEnd(engine, doing, leaves, finds, command));
+        return ShutdownGuard.runProtected(() -> runAndRemove(engine, activity, resultFile, inputFiles, command));
     }
 
-    private static Outcome toItsEnd(
+    private static Outcome runAndRemove(
             Engine engine,
-            String doing,
-            String leaves,
-            Map<String, byte[]> finds,
+            String activity,
+            String resultFile,
+            Map<String, byte[]> inputFiles,
             Function<DockerClient, CreateContainerCmd> command) {
         String container =
-                engine.ask(doing, docker -> command.apply(docker).exec().getId());
+                engine.call(activity, docker -> command.apply(docker).exec().getId());
         try {
-            if (!finds.isEmpty()) {
-                engine.ask(
-                        doing,
+            if (!inputFiles.isEmpty()) {
+                engine.call(
+                        activity,
                         docker -> docker.copyArchiveToContainerCmd(container)
                                 .withRemotePath("/")
-                                .withTarInputStream(Tar.of(finds))
+                                .withTarInputStream(Tar.of(inputFiles))
                                 .exec());
             }
-            int code = engine.ask(doing, PATIENCE, docker -> {
+            int code = engine.call(activity, TIMEOUT, docker -> {
                 docker.startContainerCmd(container).exec();
                 return docker.waitContainerCmd(container)
                         .exec(new WaitContainerResultCallback())
-                        .awaitStatusCode(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                        .awaitStatusCode(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             });
-            Contents contents = new Contents(engine, container, "a helper container");
-            List<String> said = contents.log(LINES);
+            ContainerReader contents = new ContainerReader(engine, container, "a helper container");
+            List<String> output = contents.log(LINES);
             if (code != 0) {
-                throw new ClusterException(Texts.of("{0} failed: {1}", doing, String.join(" ", said)));
+                throw new ClusterException(Texts.of("{0} failed: {1}", activity, String.join(" ", output)));
             }
-            return new Outcome(said, leaves.isEmpty() ? Optional.empty() : contents.file(leaves));
+            return new Outcome(output, resultFile.isEmpty() ? Optional.empty() : contents.file(resultFile));
         } catch (DockerClientException e) {
-            throw new ClusterException(Texts.of("{0} failed: {1}", doing, e.getMessage()), e);
+            throw new ClusterException(Texts.of("{0} failed: {1}", activity, e.getMessage()), e);
         } finally {
             ContainerNode.remove(engine, container);
         }

@@ -15,16 +15,17 @@ import quorumbook.labs.cluster.ClusterException;
  * waits for them, and no new one begins after that.
  */
 final class ShutdownGuard {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Each running operation holds one permit. The shutdown hook acquires all permits, and never releases them. */
-    private static final Semaphore LEAVES = new Semaphore(Integer.MAX_VALUE);
+    private static final Semaphore PERMITS = new Semaphore(Integer.MAX_VALUE);
 
     static {
         try {
-            Runtime.getRuntime().addShutdownHook(new Thread(ShutdownGuard::end, "containers-halfway"));
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(ShutdownGuard::awaitRunningOperations, "containers-halfway"));
         } catch (IllegalStateException e) {
             // The JVM is already shutting down.
-            LEAVES.drainPermits();
+            PERMITS.drainPermits();
         }
     }
 
@@ -35,19 +36,19 @@ final class ShutdownGuard {
      *
      * @throws ClusterException if the JVM is shutting down
      */
-    static <T> T never(Supplier<T> work) {
-        if (!LEAVES.tryAcquire()) {
+    static <T> T runProtected(Supplier<T> work) {
+        if (!PERMITS.tryAcquire()) {
             throw new ClusterException("The workbook is closing.");
         }
         try {
-            return undisturbed(work);
+            return runUninterruptibly(work);
         } finally {
-            LEAVES.release();
+            PERMITS.release();
         }
     }
 
     /** Runs the work even during shutdown. If the caller is interrupted, it still waits, and its interrupt flag stays set. */
-    static <T> T undisturbed(Supplier<T> work) {
+    static <T> T runUninterruptibly(Supplier<T> work) {
         FutureTask<T> task = new FutureTask<>(work::get);
         Engine.daemons("containers-undisturbed").newThread(task).start();
         try {
@@ -58,9 +59,9 @@ final class ShutdownGuard {
     }
 
     /** Waits for the running operations. If one exceeds the timeout, the next run removes its leftovers. */
-    private static void end() {
+    private static void awaitRunningOperations() {
         try {
-            boolean unused = LEAVES.tryAcquire(Integer.MAX_VALUE, PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            boolean unused = PERMITS.tryAcquire(Integer.MAX_VALUE, TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -15,16 +15,16 @@ import java.util.TreeMap;
  */
 record SoftLinks(String folder, Map<String, String> targets) {
     /** Limits the length of the added names, because many links to long names would multiply them. */
-    private static final int LONGEST = 200;
+    private static final int MAX_NAME_LENGTH = 200;
 
     /** Returns the files, plus an entry under the link's path for each file that a link leads to. A link to a link is not followed. */
     Map<String, byte[]> follow(Map<String, byte[]> files) {
         Map<String, byte[]> all = new TreeMap<>(files);
         targets.forEach((link, target) -> inFolder(link, target)
-                .ifPresent(layout -> files.forEach((name, content) -> {
-                    boolean isBehind = name.equals(layout) || name.startsWith(layout + "/");
-                    if (isBehind && link.length() + name.length() <= LONGEST) {
-                        all.putIfAbsent(link + name.substring(layout.length()), content);
+                .ifPresent(resolved -> files.forEach((name, content) -> {
+                    boolean isUnderTarget = name.equals(resolved) || name.startsWith(resolved + "/");
+                    if (isUnderTarget && link.length() + name.length() <= MAX_NAME_LENGTH) {
+                        all.putIfAbsent(link + name.substring(resolved.length()), content);
                     }
                 })));
         return all;
@@ -32,16 +32,18 @@ record SoftLinks(String folder, Map<String, String> targets) {
 
     /** The link's target relative to the folder. Empty if the target is outside the folder. */
     private Optional<String> inFolder(String link, String target) {
-        Deque<String> steps = new ArrayDeque<>();
-        String way = target.startsWith("/") ? target : folder + "/" + link + "/../" + target;
-        for (String step : way.split("/")) {
-            if (step.equals("..")) {
-                steps.pollLast();
-            } else if (!step.isEmpty() && !step.equals(".")) {
-                steps.addLast(step);
+        Deque<String> segments = new ArrayDeque<>();
+        String path = target.startsWith("/") ? target : folder + "/" + link + "/../" + target;
+        for (String segment : path.split("/")) {
+            if (segment.equals("..")) {
+                segments.pollLast();
+            } else if (!segment.isEmpty() && !segment.equals(".")) {
+                segments.addLast(segment);
             }
         }
-        String layout = "/" + String.join("/", steps);
-        return layout.startsWith(folder + "/") ? Optional.of(layout.substring(folder.length() + 1)) : Optional.empty();
+        String resolved = "/" + String.join("/", segments);
+        return resolved.startsWith(folder + "/")
+                ? Optional.of(resolved.substring(folder.length() + 1))
+                : Optional.empty();
     }
 }

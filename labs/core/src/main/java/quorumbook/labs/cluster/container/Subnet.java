@@ -6,21 +6,21 @@ import quorumbook.labs.cluster.NodeId;
 /**
  * The IP addresses of one cluster's servers on their peer network. Each server has one address for the life of the cluster.
  *
- * @param written the subnet in CIDR notation, such as {@code 172.18.0.0/16}
+ * @param cidr the subnet in CIDR notation, such as {@code 172.18.0.0/16}
  */
-record Subnet(String written, List<NodeId> nodes) {
+record Subnet(String cidr, List<NodeId> nodes) {
     /** The offset of the first node's address. The subnet's own address and its gateway's come before it. */
-    private static final int FIRST = 2;
+    private static final int FIRST_NODE_OFFSET = 2;
 
-    static Subnet of(String written, List<NodeId> nodes) {
-        return new Subnet(written, List.copyOf(nodes));
+    static Subnet of(String cidr, List<NodeId> nodes) {
+        return new Subnet(cidr, List.copyOf(nodes));
     }
 
     /** The node's address. Only the last octet changes, because no subnet that Docker assigns is so small that it would overflow. */
     String of(NodeId node) {
-        String base = written.substring(0, written.indexOf('/'));
+        String base = cidr.substring(0, cidr.indexOf('/'));
         int dot = base.lastIndexOf('.') + 1;
-        int last = Integer.parseInt(base.substring(dot)) + FIRST + nodes.indexOf(node);
+        int last = Integer.parseInt(base.substring(dot)) + FIRST_NODE_OFFSET + nodes.indexOf(node);
         return base.substring(0, dot) + last;
     }
 

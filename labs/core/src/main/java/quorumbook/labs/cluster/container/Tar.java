@@ -21,7 +21,7 @@ import quorumbook.labs.cluster.DataSum;
 /** Writes and reads the tar archives in which Docker copies files into and out of a container. */
 public final class Tar {
     /** The size limit for {@link #smallFiles}. A file that is written by hand is smaller than this. */
-    private static final long SMALL = 64 << 10;
+    private static final long MAX_SMALL_FILE_BYTES = 64 << 10;
 
     private Tar() {}
 
@@ -50,8 +50,8 @@ public final class Tar {
      * large for the heap. Closing the stream deletes that file.
      */
     public static InputStream ofFiles(String folder, List<Path> files) throws IOException {
-        Path draft = Files.createTempFile("quorumbook-", ".tar");
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(draft))) {
+        Path tempFile = Files.createTempFile("quorumbook-", ".tar");
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(tempFile))) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             for (Path file : files) {
                 TarArchiveEntry entry = new TarArchiveEntry(folder.substring(1) + "/" + file.getFileName());
@@ -62,7 +62,7 @@ public final class Tar {
                 tar.closeArchiveEntry();
             }
         }
-        return Files.newInputStream(draft, StandardOpenOption.DELETE_ON_CLOSE);
+        return Files.newInputStream(tempFile, StandardOpenOption.DELETE_ON_CLOSE);
     }
 
     /** An archive with one empty folder, which the user {@code nobody} owns and may write to. */
@@ -89,7 +89,7 @@ public final class Tar {
                 if (entry.isSymbolicLink()) {
                     links.put(inFolder(entry.getName()), entry.getLinkName());
                 } else {
-                    take(entry, tar, files);
+                    addIfSmall(entry, tar, files);
                 }
             }
         } catch (IOException e) {
@@ -98,12 +98,13 @@ public final class Tar {
         return new SoftLinks(folder, links).follow(files);
     }
 
-    private static void take(TarArchiveEntry entry, InputStream content, Map<String, byte[]> files) throws IOException {
+    private static void addIfSmall(TarArchiveEntry entry, InputStream content, Map<String, byte[]> files)
+            throws IOException {
         String name = inFolder(entry.getName());
         if (entry.isLink()) {
             // A hard link is another name for an earlier file in the archive.
             Optional.ofNullable(files.get(inFolder(entry.getLinkName()))).ifPresent(same -> files.put(name, same));
-        } else if (entry.getLinkFlag() == TarConstants.LF_NORMAL && entry.getSize() <= SMALL) {
+        } else if (entry.getLinkFlag() == TarConstants.LF_NORMAL && entry.getSize() <= MAX_SMALL_FILE_BYTES) {
             files.put(name, content.readAllBytes());
         }
     }

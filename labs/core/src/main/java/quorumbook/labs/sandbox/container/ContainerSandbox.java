@@ -13,6 +13,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.cluster.container.ContainerLeftovers;
 import quorumbook.labs.cluster.container.Engine;
 import quorumbook.labs.cluster.container.EngineAddress;
 import quorumbook.labs.cluster.container.EngineCheck;
@@ -21,7 +22,6 @@ import quorumbook.labs.cluster.container.ImageStore;
 import quorumbook.labs.cluster.container.Images;
 import quorumbook.labs.cluster.container.Labels;
 import quorumbook.labs.cluster.container.OneShotContainer;
-import quorumbook.labs.cluster.container.Sweep;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.sandbox.SandboxSpec;
 import quorumbook.labs.sandbox.SandboxedJvm;
@@ -39,7 +39,7 @@ public final class ContainerSandbox implements SandboxProvider {
 
     /** The objects that are created on the first connection to the engine. */
     private record Ready(
-            Engine engine, Labels labels, ImageInfoCache cache, SandboxJars jars, ImageStore.Found image) {}
+            Engine engine, Labels labels, ImageInfoCache cache, SandboxJars jars, ImageStore.LocalImage image) {}
 
     /** Configured by this program's environment and system properties. */
     public ContainerSandbox() {
@@ -57,7 +57,7 @@ public final class ContainerSandbox implements SandboxProvider {
 
     @Override
     public void pull(Progress progress) {
-        new ImageStore(Engine.connect(EngineAddress.find(environment))).need(name(), SETTING, progress);
+        new ImageStore(Engine.connect(EngineAddress.find(environment))).require(name(), SETTING, progress);
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class ContainerSandbox implements SandboxProvider {
                                         .withLabels(at.labels().ofRun())
                                         .withHostConfig(
                                                 HostConfig.newHostConfig().withNetworkMode("none")))
-                        .said());
+                        .output());
         ImageJava java = ImageJava.read(said)
                 .orElseThrow(
                         () -> new ClusterException("The image " + at.image().name()
@@ -126,8 +126,8 @@ public final class ContainerSandbox implements SandboxProvider {
             ImageInfoCache cache = ImageInfoCache.of(run);
             // Remove the leftovers of killed runs here too, because a standalone command, such as prove, may not have
             // done that.
-            new Sweep(engine, labels, run).dead().forEach(LOG::info);
-            ImageStore.Found image = new ImageStore(engine).need(name(), SETTING, Progress.silent());
+            new ContainerLeftovers(engine, labels, run).removeOfDeadRuns().forEach(LOG::info);
+            ImageStore.LocalImage image = new ImageStore(engine).require(name(), SETTING, Progress.silent());
             ready = Optional.of(new Ready(engine, labels, cache, new SandboxJars(engine, labels, cache), image));
         }
         return ready.get();

@@ -44,7 +44,7 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
     static ContainerShelf make(Engine engine, String image, Labels labels, Path folder) {
         String path = inSandbox(folder);
         try {
-            String holder = engine.ask(
+            String holder = engine.call(
                     "making a shelf",
                     docker -> command(docker, image, labels, above(path)).exec().getId());
             ContainerShelf shelf = new ContainerShelf(engine, holder, path);
@@ -90,8 +90,8 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
     }
 
     private void begin() {
-        engine.ask("making a shelf", docker -> docker.startContainerCmd(id).exec());
-        engine.ask(
+        engine.call("making a shelf", docker -> docker.startContainerCmd(id).exec());
+        engine.call(
                 "making a shelf",
                 docker -> docker.copyArchiveToContainerCmd(id)
                         .withRemotePath(above(folder))
@@ -120,7 +120,7 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
 
     private Map<String, byte[]> read() {
         try {
-            return engine.ask("reading what a stranger's program has written", docker -> {
+            return engine.call("reading what a stranger's program has written", docker -> {
                 try (InputStream archive =
                         docker.copyArchiveFromContainerCmd(id, folder).exec()) {
                     return Tar.smallFiles(folder, archive);

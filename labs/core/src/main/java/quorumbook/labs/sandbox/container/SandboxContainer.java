@@ -26,7 +26,7 @@ record SandboxContainer(Engine engine, String id) {
 
     static SandboxContainer create(Engine engine, Function<DockerClient, CreateContainerCmd> command) {
         CreateContainerResponse created =
-                engine.ask("creating a cell", docker -> command.apply(docker).exec());
+                engine.call("creating a cell", docker -> command.apply(docker).exec());
         Stream.ofNullable(created.getWarnings())
                 .flatMap(Stream::of)
                 .forEach(warning -> LOG.warn("the engine warns of a sandbox's settings: {}", warning));
@@ -57,7 +57,7 @@ record SandboxContainer(Engine engine, String id) {
 
     private void attach(SandboxStreams.Attached attached, UnaryOperator<AttachContainerCmd> input) {
         String doing = "attaching to a cell";
-        engine.ask(
+        engine.call(
                 doing,
                 docker -> input.apply(docker.attachContainerCmd(id))
                         .withStdOut(true)
@@ -68,12 +68,12 @@ record SandboxContainer(Engine engine, String id) {
     }
 
     void start() {
-        engine.ask("starting a cell", docker -> docker.startContainerCmd(id).exec());
+        engine.call("starting a cell", docker -> docker.startContainerCmd(id).exec());
     }
 
     /** The id of the container's process, or 0 unless the engine runs directly on this machine (not in a virtual machine). */
     long pid() {
-        long pid = Optional.ofNullable(engine.ask(
+        long pid = Optional.ofNullable(engine.call(
                         "looking at a cell",
                         docker ->
                                 docker.inspectContainerCmd(id).exec().getState().getPidLong()))
@@ -88,30 +88,30 @@ record SandboxContainer(Engine engine, String id) {
 
     /** Waits until the container exits, and returns its final state. */
     ContainerState awaitEnd() throws InterruptedException {
-        WaitContainerResultCallback waiting = engine.ask(
+        WaitContainerResultCallback waiting = engine.call(
                 "waiting for a cell", docker -> docker.waitContainerCmd(id).exec(new WaitContainerResultCallback()));
         try (waiting) {
             waiting.awaitCompletion();
         } catch (IOException e) {
             LOG.info("the end of a cell was not waited for", e);
         } catch (RuntimeException e) {
-            throw Engine.said(e, "waiting for a cell");
+            throw Engine.translateFailure(e, "waiting for a cell");
         }
-        return engine.ask(
+        return engine.call(
                 "looking at a cell",
                 docker -> docker.inspectContainerCmd(id).exec().getState());
     }
 
     void kill() {
-        engine.ask("ending a cell", docker -> docker.killContainerCmd(id).exec());
+        engine.call("ending a cell", docker -> docker.killContainerCmd(id).exec());
     }
 
     void pause() {
-        engine.ask("pausing a cell", docker -> docker.pauseContainerCmd(id).exec());
+        engine.call("pausing a cell", docker -> docker.pauseContainerCmd(id).exec());
     }
 
     void resume() {
-        engine.ask("resuming a cell", docker -> docker.unpauseContainerCmd(id).exec());
+        engine.call("resuming a cell", docker -> docker.unpauseContainerCmd(id).exec());
     }
 
     void remove() {

@@ -57,7 +57,7 @@ final class SandboxJars {
         if (cache.read(mark).isPresent() && exists(volume)) {
             return volume;
         }
-        engine.ask(
+        engine.call(
                 "creating a volume",
                 docker -> docker.createVolumeCmd()
                         .withName(volume)
@@ -69,7 +69,7 @@ final class SandboxJars {
     }
 
     private void fill(String volume, List<Path> jars, String image, NativeLibraries natives) {
-        String carrier = engine.ask(
+        String carrier = engine.call(
                 "creating a carrier",
                 docker -> docker.createContainerCmd(image)
                         .withEntrypoint("java")
@@ -81,7 +81,7 @@ final class SandboxJars {
                         .exec()
                         .getId());
         try (InputStream archive = archive(jars, natives)) {
-            engine.ask("copying jars to a volume", COPYING, docker -> {
+            engine.call("copying jars to a volume", COPYING, docker -> {
                 docker.copyArchiveToContainerCmd(carrier)
                         .withRemotePath("/")
                         .withTarInputStream(archive)
@@ -109,7 +109,7 @@ final class SandboxJars {
 
     private boolean exists(String volume) {
         try {
-            engine.ask(
+            engine.call(
                     "looking for a volume",
                     docker -> docker.inspectVolumeCmd(volume).exec());
             return true;

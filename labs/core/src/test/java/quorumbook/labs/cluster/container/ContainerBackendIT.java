@@ -85,7 +85,7 @@ class ContainerBackendIT {
         try (Run run = Run.begin(state);
                 Cluster cluster = backend.launch(Ensemble.of(3), run, Progress.silent())) {
             List<ContainerPort> published = Engine.connect(EngineAddress.find(System.getenv()))
-                    .ask(
+                    .call(
                             "looking at ports",
                             docker -> docker.listContainersCmd()
                                     .withFilter("label", List.of(Labels.RUN + "=" + run.id()))
@@ -111,7 +111,7 @@ class ContainerBackendIT {
             cluster.isolate(NodeId.zk(4));
             Engine engine = Engine.connect(EngineAddress.find(System.getenv()));
             String fifth = container(engine, run, NodeId.zk(5));
-            engine.ask(
+            engine.call(
                     "killing zk5 unasked",
                     docker -> docker.killContainerCmd(fifth).exec() == null);
             assertThat(Eventually.holds(
@@ -136,7 +136,7 @@ class ContainerBackendIT {
 
     private static String container(Engine engine, Run run, NodeId node) {
         List<String> labels = List.of(Labels.RUN + "=" + run.id(), Labels.NODE + "=" + node);
-        return engine.ask(
+        return engine.call(
                         "looking for " + node,
                         docker -> docker.listContainersCmd()
                                 .withFilter("label", labels)

@@ -14,19 +14,19 @@ class EngineAddressTest {
 
         assertThat(address).isEqualTo(new EngineAddress.UnixSocket(Path.of("/somewhere/docker.sock")));
         assertThat(address.uri()).hasToString("unix:///somewhere/docker.sock");
-        assertThat(address.isHere()).isTrue();
+        assertThat(address.isLocal()).isTrue();
     }
 
     @Test
     void knowsThatPortsOfAnotherMachineCannotBeReached() {
         assertThat(EngineAddress.find(Map.of("DOCKER_HOST", "tcp://build.example:2375"))
-                        .isHere())
+                        .isLocal())
                 .isFalse();
         assertThat(EngineAddress.find(Map.of("DOCKER_HOST", "ssh://me@build.example"))
-                        .isHere())
+                        .isLocal())
                 .isFalse();
         assertThat(EngineAddress.find(Map.of("DOCKER_HOST", "tcp://127.0.0.1:2375"))
-                        .isHere())
+                        .isLocal())
                 .isTrue();
     }
 
@@ -35,6 +35,6 @@ class EngineAddressTest {
         EngineAddress address =
                 EngineAddress.find(Map.of("DOCKER_HOST", "tcp://localhost:2376", "DOCKER_TLS_VERIFY", "1"));
 
-        assertThat(address).isEqualTo(new EngineAddress.Foreign(URI.create("tcp://localhost:2376")));
+        assertThat(address).isEqualTo(new EngineAddress.TlsOrPipe(URI.create("tcp://localhost:2376")));
     }
 }

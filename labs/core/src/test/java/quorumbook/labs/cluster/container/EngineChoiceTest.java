@@ -80,7 +80,7 @@ class EngineChoiceTest {
     void anEngineBehindAnotherTransportIsAskedForItsImages(String known, String expected) throws Exception {
         Path socket = folder.resolve("pipe");
         try (FakeEngine engine = new FakeEngine(socket, Map.of("/version", DOCKER, known, "{}"))) {
-            EngineAddress address = new EngineAddress.Foreign(URI.create("unix://" + socket));
+            EngineAddress address = new EngineAddress.TlsOrPipe(URI.create("unix://" + socket));
             EngineCheck engineCheck = new EngineCheck(address, Images.configured(Map.of(), name -> Optional.empty()));
             assertThat(engineCheck.availability().why()).contains(expected);
             assertThat(engineCheck.availabilityOffline().why().contains("not here"))

@@ -41,12 +41,12 @@ class EngineHealthTest {
             Engine engine = Engine.connect(new EngineAddress.UnixSocket(socket()));
             desktop.setStarting(true);
             assertThatThrownBy(() ->
-                            engine.ask("asking", docker -> docker.versionCmd().exec()))
+                            engine.call("asking", docker -> docker.versionCmd().exec()))
                     .isInstanceOf(ClusterException.class)
                     .hasMessageContaining("Docker Desktop is starting");
 
             desktop.setStarting(false);
-            engine.ask("asking", docker -> docker.versionCmd().exec());
+            engine.call("asking", docker -> docker.versionCmd().exec());
 
             assertThat(desktop.requests()).last().isEqualTo("/v1.44/version");
         }
@@ -57,7 +57,7 @@ class EngineHealthTest {
         try (FakeEngine stuck = FakeEngine.asleep(socket(), Map.of())) {
             Engine engine = Engine.connect(new EngineAddress.UnixSocket(socket()));
 
-            assertThatThrownBy(() -> engine.ask(
+            assertThatThrownBy(() -> engine.call(
                             "asking",
                             Duration.ofSeconds(1),
                             docker -> docker.versionCmd().exec()))

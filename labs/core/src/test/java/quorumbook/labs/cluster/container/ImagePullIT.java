@@ -94,7 +94,7 @@ class ImagePullIT {
         List<String> phases = new ArrayList<>();
 
         assertThat(new ImageStore(engine, STALL_LIMIT)
-                        .need(image, SETTING, phases::add)
+                        .require(image, SETTING, phases::add)
                         .name())
                 .isEqualTo(image);
         assertThat(phases)
@@ -104,12 +104,12 @@ class ImagePullIT {
     @Test
     void aStalledPullIsCancelledAndCanBeRepeated() {
         proxy.set(Fault.STALLED);
-        assertThatThrownBy(() -> new ImageStore(engine, STALL_LIMIT).need(image, SETTING, Progress.silent()))
+        assertThatThrownBy(() -> new ImageStore(engine, STALL_LIMIT).require(image, SETTING, Progress.silent()))
                 .hasMessageContaining("no progress for 4 s");
 
         proxy.set(Fault.NONE);
         assertThat(new ImageStore(engine)
-                        .need(image, SETTING, Progress.silent())
+                        .require(image, SETTING, Progress.silent())
                         .name())
                 .isEqualTo(image);
     }
@@ -138,7 +138,7 @@ class ImagePullIT {
         assertThat(runtimeOfACluster(backend, Progress.silent())).isEqualTo("processes");
         assertThat(Eventually.holds(
                         Duration.ofMinutes(1),
-                        () -> new ImageStore(engine).look(image).isPresent()))
+                        () -> new ImageStore(engine).find(image).isPresent()))
                 .isTrue();
         assertThat(runtimeOfACluster(backend, Progress.silent())).isEqualTo("containers");
         assertThat(notices).singleElement().asString().contains("while Docker downloads");
@@ -149,7 +149,7 @@ class ImagePullIT {
         backend(RuntimeChoice.AUTO)
                 .pullRequired(Ensemble.standalone(), Set.of(Capability.ISOLATE_ZOOKEEPER), Progress.silent());
 
-        assertThat(new ImageStore(engine).look(image)).isPresent();
+        assertThat(new ImageStore(engine).find(image)).isPresent();
         assertThat(notices).isEmpty();
     }
 
@@ -181,7 +181,7 @@ class ImagePullIT {
     @Test
     void ifAContainerCannotStartServersRunAsProcesses() throws Exception {
         image = proxy.address() + "/zk:broken";
-        new ImageStore(engine).need(image, SETTING, Progress.silent());
+        new ImageStore(engine).require(image, SETTING, Progress.silent());
 
         assertThat(runtimeOfACluster(backend(RuntimeChoice.AUTO), Progress.silent()))
                 .isEqualTo("processes");
@@ -193,7 +193,7 @@ class ImagePullIT {
     @Test
     void aClusterThatBeginsStoppedFallsBackToo() {
         image = proxy.address() + "/zk:broken";
-        new ImageStore(engine).need(image, SETTING, Progress.silent());
+        new ImageStore(engine).require(image, SETTING, Progress.silent());
 
         try (Run run = Run.begin(state);
                 Cluster cluster = backend(RuntimeChoice.AUTO)
@@ -242,16 +242,16 @@ class ImagePullIT {
                         "zookeeper=own:1",
                         proxy.address() + "/hub/apache/kafka:",
                         proxy.address() + "/hub/testcontainers/ryuk:");
-        assertThat(new ImageStore(engine).look(image)).isPresent();
+        assertThat(new ImageStore(engine).find(image)).isPresent();
     }
 
     /** Testcontainers reads its settings once in each JVM. */
     static final class WithUserSettings {
         public static void main(String[] arguments) {
             System.out.println(
-                    Images.configured(Map.of(SETTING, "own:1"), name -> Optional.empty()) + " " + Guard.image());
+                    Images.configured(Map.of(SETTING, "own:1"), name -> Optional.empty()) + " " + RyukStarter.image());
             new ImageStore(Engine.connect(EngineAddress.find(System.getenv())))
-                    .need(arguments[0], SETTING, Progress.silent());
+                    .require(arguments[0], SETTING, Progress.silent());
         }
     }
 

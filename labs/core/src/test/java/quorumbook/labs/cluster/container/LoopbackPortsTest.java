@@ -59,6 +59,7 @@ class LoopbackPortsTest {
             no space left on device                                                         | false
             """)
     void onlyATakenPortMakesALaunchTryOthers(String reply, boolean isTaken) {
-        assertThat(Launch.isPortTaken(new InternalServerErrorException(reply))).isEqualTo(isTaken);
+        assertThat(ContainerLaunch.isPortTaken(new InternalServerErrorException(reply)))
+                .isEqualTo(isTaken);
     }
 }

@@ -28,14 +28,14 @@ final class Workbooks {
     static List<String> leftOf(String run) {
         List<String> label = List.of(Labels.RUN + "=" + run);
         List<String> left = new ArrayList<>();
-        ENGINE.ask(
+        ENGINE.call(
                         "counting containers",
                         docker -> docker.listContainersCmd()
                                 .withShowAll(true)
                                 .withFilter("label", label)
                                 .exec())
                 .forEach(container -> left.add(container.getId()));
-        ENGINE.ask(
+        ENGINE.call(
                         "counting networks",
                         docker -> docker.listNetworksCmd()
                                 .withFilter("label", label)

@@ -27,13 +27,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.cluster.container.ContainerLeftovers;
 import quorumbook.labs.cluster.container.ContainerNode;
 import quorumbook.labs.cluster.container.Engine;
 import quorumbook.labs.cluster.container.EngineAddress;
 import quorumbook.labs.cluster.container.EngineRelay;
 import quorumbook.labs.cluster.container.Engines;
 import quorumbook.labs.cluster.container.Labels;
-import quorumbook.labs.cluster.container.Sweep;
 import quorumbook.labs.sandbox.SandboxSpec;
 import quorumbook.labs.sandbox.SandboxedJvm;
 
@@ -65,7 +65,7 @@ class ContainerSandboxIT {
             jvm.kill();
             jvm.end();
             assertThat(containers()).isEmpty();
-            engine.ask(
+            engine.call(
                             "looking for volumes",
                             docker -> docker.listVolumesCmd()
                                     .withFilter(
@@ -74,7 +74,7 @@ class ContainerSandboxIT {
                                                     + Labels.of(run).home()))
                                     .exec())
                     .getVolumes()
-                    .forEach(volume -> engine.ask(
+                    .forEach(volume -> engine.call(
                             "removing a volume",
                             docker -> docker.removeVolumeCmd(volume.getName()).exec()));
             run.close();
@@ -93,7 +93,7 @@ class ContainerSandboxIT {
     }
 
     private List<Container> containers() {
-        return engine.ask(
+        return engine.call(
                 "looking for cells",
                 docker -> docker.listContainersCmd()
                         .withShowAll(true)
@@ -169,7 +169,7 @@ class ContainerSandboxIT {
             assertThat(words.readLine()).isNull();
         } finally {
             containers()
-                    .forEach(container -> engine.ask(
+                    .forEach(container -> engine.call(
                             "removing a cell",
                             docker -> docker.removeContainerCmd(container.getId())
                                     .withForce(true)
@@ -243,12 +243,13 @@ class ContainerSandboxIT {
         } finally {
             workbook.destroyForcibly().waitFor();
         }
-        assertThat(new Sweep(engine, Labels.of(run), run).dead()).isNotEmpty();
+        assertThat(new ContainerLeftovers(engine, Labels.of(run), run).removeOfDeadRuns())
+                .isNotEmpty();
         assertThat(said.readLine()).isEqualTo("ready");
     }
 
     private List<?> running(String ofRun) {
-        return engine.ask(
+        return engine.call(
                 "looking for cells",
                 docker -> docker.listContainersCmd()
                         .withFilter("label", List.of(Labels.RUN + "=" + ofRun))

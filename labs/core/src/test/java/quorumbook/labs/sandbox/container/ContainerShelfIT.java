@@ -50,7 +50,7 @@ class ContainerShelfIT {
     @AfterEach
     void close() {
         shelf.close();
-        List<?> left = engine.ask(
+        List<?> left = engine.call(
                 "looking for who holds a shelf",
                 docker -> docker.listContainersCmd()
                         .withShowAll(true)
@@ -62,7 +62,7 @@ class ContainerShelfIT {
 
     /** A program of a stranger's, in a container that is gone when this returns. */
     private List<String> run(String script) {
-        String image = engine.ask(
+        String image = engine.call(
                 "looking for the image",
                 docker -> docker.inspectContainerCmd(shelf.id()).exec().getImageId());
         return OneShotContainer.run(
@@ -78,7 +78,7 @@ class ContainerShelfIT {
                                         .withNetworkMode("none")
                                         .withReadonlyRootfs(true)
                                         .withVolumesFrom(new VolumesFrom(shelf.id()))))
-                .said();
+                .output();
     }
 
     @Test

@@ -150,7 +150,7 @@ class LabWithoutEngineIT {
     /** By the engine of this machine, behind the back of whoever brought the server up. */
     private static void killServer(Run run) {
         List<String> killed = Engine.connect(EngineAddress.find(System.getenv()))
-                .ask("killing", docker -> {
+                .call("killing", docker -> {
                     List<String> servers = docker
                             .listContainersCmd()
                             .withFilter("label", List.of(Labels.RUN + "=" + run.id()))

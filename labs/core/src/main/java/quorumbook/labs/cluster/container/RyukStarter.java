@@ -11,16 +11,16 @@ import quorumbook.labs.io.DaemonThreads;
 
 /**
  * Starts Testcontainers' Ryuk, if its image is present or can be pulled. Ryuk removes Quorumbook's containers seconds after this JVM is
- * killed, whereas {@link Sweep} removes them only at the next start. It starts in the background, so a cluster never waits for it.
+ * killed, whereas {@link ContainerLeftovers} removes them only at the next start. It starts in the background, so a cluster never waits for it.
  * {@code TESTCONTAINERS_RYUK_DISABLED=true} turns it off.
  */
-final class Guard {
-    private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
-    private static final String OFFICIAL = "testcontainers/ryuk:0.14.0";
+final class RyukStarter {
+    private static final Logger LOG = LoggerFactory.getLogger(RyukStarter.class);
+    private static final String DEFAULT_IMAGE = "testcontainers/ryuk:0.14.0";
 
-    private Guard() {}
+    private RyukStarter() {}
 
-    static void raise(ImageStore store, Map<String, String> environment) {
+    static void startInBackground(ImageStore store, Map<String, String> environment) {
         if (!isEnabled(environment)) {
             return;
         }
@@ -38,11 +38,11 @@ final class Guard {
 
     static String image() {
         return Images.substituted(
-                TestcontainersConfiguration.getInstance().getEnvVarOrProperty("ryuk.container.image", OFFICIAL));
+                TestcontainersConfiguration.getInstance().getEnvVarOrProperty("ryuk.container.image", DEFAULT_IMAGE));
     }
 
     static void pull(ImageStore store, Progress progress) {
-        store.need(image(), "TESTCONTAINERS_RYUK_CONTAINER_IMAGE", progress);
+        store.require(image(), "TESTCONTAINERS_RYUK_CONTAINER_IMAGE", progress);
     }
 
     private static void connect(ImageStore store) {

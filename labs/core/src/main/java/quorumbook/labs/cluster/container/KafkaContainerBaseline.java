@@ -18,13 +18,13 @@ import quorumbook.labs.cluster.Run;
  * A benchmark baseline that starts Testcontainers' {@code KafkaContainer} on the same image. It always starts one node, whatever the spec
  * says. The build copies its jar to a separate folder outside the class path, because nothing else uses it.
  */
-final class KafkaContainerRival implements Rival {
+final class KafkaContainerBaseline implements Rival {
     private static final String JAR = "labs/core/target/comparison/testcontainers-kafka.jar";
 
     private final Path jar;
     private final String image;
 
-    private KafkaContainerRival(Path jar, String image) {
+    private KafkaContainerBaseline(Path jar, String image) {
         this.jar = jar;
         this.image = image;
     }
@@ -37,10 +37,10 @@ final class KafkaContainerRival implements Rival {
             return Optional.empty();
         }
         DockerClientFactory.instance().client();
-        return Optional.of(new KafkaContainerRival(jar, image));
+        return Optional.of(new KafkaContainerBaseline(jar, image));
     }
 
-    private record One(GenericContainer<?> container, URLClassLoader loader, String bootstrapServers)
+    private record RunningContainer(GenericContainer<?> container, URLClassLoader loader, String bootstrapServers)
             implements Running {
         @Override
         public String connectString() {
@@ -62,7 +62,7 @@ final class KafkaContainerRival implements Rival {
     @Override
     public Running launch(ClusterSpec spec, Run run) throws IOException {
         URLClassLoader loader =
-                new URLClassLoader(new URL[] {jar.toUri().toURL()}, KafkaContainerRival.class.getClassLoader());
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, KafkaContainerBaseline.class.getClassLoader());
         try {
             GenericContainer<?> container = Class.forName("org.testcontainers.kafka.KafkaContainer", true, loader)
                     .asSubclass(GenericContainer.class)
@@ -72,7 +72,7 @@ final class KafkaContainerRival implements Rival {
             container.start();
             String servers = (String)
                     container.getClass().getMethod("getBootstrapServers").invoke(container);
-            return new One(container, loader, servers);
+            return new RunningContainer(container, loader, servers);
         } catch (ReflectiveOperationException e) {
             loader.close();
             throw new ClusterException(jar + " has no KafkaContainer of the kind that we know.", e);

@@ -10,30 +10,30 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 
 /** Determines the {@link Condition} of each node, from the container state that Docker reports and from whether a stop was requested. */
-final class Conditions {
+final class ContainerConditions {
     private final Collection<ContainerNode> nodes;
-    private final Listing listing;
+    private final ContainerStateCache stateCache;
     /** The nodes that are down on purpose: an action has stopped them, or they have not been started yet. */
     private final Set<NodeId> down = ConcurrentHashMap.newKeySet();
 
     /** @param nodes containers that have been created but not started */
-    Conditions(Engine engine, Collection<ContainerNode> nodes) {
+    ContainerConditions(Engine engine, Collection<ContainerNode> nodes) {
         this.nodes = nodes;
-        this.listing = Listing.of(engine, nodes);
-        nodes.forEach(this::wantDown);
+        this.stateCache = ContainerStateCache.of(engine, nodes);
+        nodes.forEach(this::expectDown);
     }
 
-    void wantDown(ContainerNode node) {
+    void expectDown(ContainerNode node) {
         down.add(node.id());
     }
 
-    void wantUp(ContainerNode node) {
+    void expectUp(ContainerNode node) {
         down.remove(node.id());
     }
 
     /** Must be called after each action, even a failed one, so that the next query does not return cached states. */
-    void mayHaveChanged() {
-        listing.forget();
+    void invalidate() {
+        stateCache.invalidate();
     }
 
     Condition of(ContainerNode node) {
@@ -48,7 +48,7 @@ final class Conditions {
     }
 
     Map<NodeId, Condition> ofAll() {
-        Map<String, String> states = listing.states();
+        Map<String, String> states = stateCache.states();
         return nodes.stream()
                 .collect(Collectors.toMap(
                         ContainerNode::id, node -> listed(node, states.getOrDefault(node.container(), ""))));
@@ -56,10 +56,10 @@ final class Conditions {
 
     /** Docker's list lags while a container starts or exits. So a container that is not in the expected state is inspected directly. */
     private Condition listed(ContainerNode node, String state) {
-        boolean wantedDown = down.contains(node.id());
+        boolean expectedDown = down.contains(node.id());
         return switch (state) {
-            case "running" -> wantedDown ? of(node) : Condition.RUNNING;
-            case "created", "exited" -> wantedDown ? Condition.STOPPED : of(node);
+            case "running" -> expectedDown ? of(node) : Condition.RUNNING;
+            case "created", "exited" -> expectedDown ? Condition.STOPPED : of(node);
             default -> of(node);
         };
     }

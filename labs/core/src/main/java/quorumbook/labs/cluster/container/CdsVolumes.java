@@ -22,23 +22,23 @@ import quorumbook.labs.cluster.driver.DriverCluster;
  * Manages the CDS archives, in one Docker volume per image. An archive halves the work of starting a server. The image's own JVM must write
  * it, so a small cluster is started once as a training run. A node with a missing or incompatible archive starts normally.
  */
-record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
-    private static final Logger LOG = LoggerFactory.getLogger(ClassData.class);
-    private static final Duration READY = Duration.ofMinutes(2);
+record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
+    private static final Logger LOG = LoggerFactory.getLogger(CdsVolumes.class);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     /** The timeout for stopping a server is long, because its JVM writes the archive while it exits. */
     private static final int WRITING_SECONDS = 120;
 
     /** The archive for a node on this image, if one has been created. */
-    ContainerSpec.Archive of(ImageStore.Found image) {
-        return isMade(image) ? new ContainerSpec.Archive.Read(volume(image)) : new ContainerSpec.Archive.None();
+    ContainerSpec.Archive of(ImageStore.LocalImage image) {
+        return exists(image) ? new ContainerSpec.Archive.Read(volume(image)) : new ContainerSpec.Archive.None();
     }
 
-    boolean isMade(ImageStore.Found image) {
-        return cache.read(mark(image)).isPresent() && volumeExists(volume(image));
+    boolean exists(ImageStore.LocalImage image) {
+        return cache.read(markerName(image)).isPresent() && volumeExists(volume(image));
     }
 
     /** The smallest cluster in which a server of this kind loads the classes that it will need. */
-    static ClusterSpec shape(Software software) {
+    static ClusterSpec trainingSpec(Software software) {
         return switch (software) {
             case ZOOKEEPER -> Ensemble.of(3);
             case KAFKA -> KRaft.combined(1);
@@ -48,14 +48,14 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
 
     /** The node of the training cluster that writes the archive. */
     private static NodeSpec writer(Software software) {
-        return shape(software).nodes().stream()
+        return trainingSpec(software).nodes().stream()
                 .filter(node -> node.software() == software)
                 .reduce((first, second) -> second)
                 .orElseThrow();
     }
 
     /** The choice of archives for a training run: one node writes the archive for this software, and the others read existing ones. */
-    Launch.Archives writing(Software software) {
+    ContainerLaunch.Archives writing(Software software) {
         return (node, image) ->
                 node.equals(writer(software)) ? new ContainerSpec.Archive.Write(volume(image)) : of(image);
     }
@@ -63,26 +63,26 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
     /**
      * Does the training run: starts the cluster, waits until it is ready, and stops the writer gracefully so that it writes the archive.
      */
-    void make(Software software, ImageStore.Found image, Launch launch) {
+    void create(Software software, ImageStore.LocalImage image, ContainerLaunch launch) {
         removeVolume(volume(image));
-        engine.ask(
+        engine.call(
                 "creating a volume",
                 docker -> docker.createVolumeCmd()
                         .withName(volume(image))
                         .withLabels(labels.ofHome())
                         .exec());
         try (ContainerDriver driver = launch.begin(ClientPorts.RANDOM)) {
-            new DriverCluster(driver).awaitReady(READY, Progress.silent());
+            new DriverCluster(driver).awaitReady(READY_TIMEOUT, Progress.silent());
             driver.end(writer(software).id(), node -> node.stop(WRITING_SECONDS));
         }
-        cache.write(mark(image), new byte[0]);
+        cache.write(markerName(image), new byte[0]);
         LOG.info("made the class-data archive of {}", image.name());
     }
 
     /** Removes the archives of images that are no longer used. */
-    void tidy(Set<ImageStore.Found> used) {
+    void removeUnused(Set<ImageStore.LocalImage> used) {
         List<String> names = used.stream().map(this::volume).toList();
-        Optional.ofNullable(engine.ask(
+        Optional.ofNullable(engine.call(
                                 "looking for old volumes",
                                 docker -> docker.listVolumesCmd()
                                         .withFilter("label", labels.filter())
@@ -97,7 +97,7 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
 
     private boolean volumeExists(String name) {
         try {
-            engine.ask(
+            engine.call(
                     "looking for a volume",
                     docker -> docker.inspectVolumeCmd(name).exec());
             return true;
@@ -108,18 +108,18 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
 
     private void removeVolume(String name) {
         try {
-            engine.ask(
+            engine.call(
                     "removing a volume", docker -> docker.removeVolumeCmd(name).exec());
         } catch (NotFoundException | ConflictException e) {
             // The volume does not exist, or a cluster still uses it. In that case a later clean-up removes it.
         }
     }
 
-    private String volume(ImageStore.Found image) {
+    private String volume(ImageStore.LocalImage image) {
         return "quorumbook-classes-" + labels.home().substring(0, 8) + "-" + image.shortId();
     }
 
-    private static String mark(ImageStore.Found image) {
+    private static String markerName(ImageStore.LocalImage image) {
         return "classes-" + image.shortId();
     }
 }

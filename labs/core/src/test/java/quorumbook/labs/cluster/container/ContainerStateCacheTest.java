@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ListingTest {
+class ContainerStateCacheTest {
     private long now;
     private String state = "running";
     private Runnable meanwhile = () -> {};
-    private final Listing listing = new Listing(this::answer, () -> now);
+    private final ContainerStateCache listing = new ContainerStateCache(this::answer, () -> now);
 
     @Test
     void tellsWhatHappenedUnaskedAFifthOfASecondLater() {
@@ -42,7 +42,7 @@ class ListingTest {
 
     private void pause() {
         state = "paused";
-        listing.forget();
+        listing.invalidate();
     }
 
     private Map<String, String> answer() {

@@ -17,22 +17,22 @@ import quorumbook.labs.cluster.Together;
 import quorumbook.labs.text.Texts;
 
 /** Removes the containers and networks that dead runs have left, and finds them by their labels. Several processes may do so at once. */
-public record Sweep(Engine engine, Labels labels, Run run) {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+public record ContainerLeftovers(Engine engine, Labels labels, Run run) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** The HTTP status with which Docker refuses to remove a network that still has containers. */
     private static final int IN_USE = 403;
 
-    private static final Pattern OF_RUN = Pattern.compile("\"" + Pattern.quote(Labels.RUN) + "\":\\s*\"([^\"]+)\"");
+    private static final Pattern RUN_LABEL = Pattern.compile("\"" + Pattern.quote(Labels.RUN) + "\":\\s*\"([^\"]+)\"");
 
     /** Whether a dead run has left a container or a network. This runs at every start, so it avoids loading a Docker client. */
-    static boolean isDue(EngineProbe probe, Labels labels, Run run) {
-        String ours = URLEncoder.encode(
+    static boolean exist(EngineProbe probe, Labels labels, Run run) {
+        String labelFilter = URLEncoder.encode(
                 "{\"label\":[\"" + String.join("\",\"", labels.filter()) + "\"]}", StandardCharsets.UTF_8);
         try {
-            String left = probe.get("/containers/json?all=true&filters=" + ours, PATIENCE)
+            String listings = probe.get("/containers/json?all=true&filters=" + labelFilter, TIMEOUT)
                             .body()
-                    + probe.get("/networks?filters=" + ours, PATIENCE).body();
-            return OF_RUN.matcher(left).results().anyMatch(found -> !run.isAlive(found.group(1)));
+                    + probe.get("/networks?filters=" + labelFilter, TIMEOUT).body();
+            return RUN_LABEL.matcher(listings).results().anyMatch(found -> !run.isAlive(found.group(1)));
         } catch (IOException e) {
             // If no engine answers, there is nothing that could be removed.
             return false;
@@ -40,14 +40,14 @@ public record Sweep(Engine engine, Labels labels, Run run) {
     }
 
     /** Removes the leftovers, and returns sentences that say what was removed. */
-    public List<String> dead() {
+    public List<String> removeOfDeadRuns() {
         return remove(id -> !run.isAlive(id));
     }
 
     private List<String> remove(Predicate<String> ofRun) {
         List<String> filter = labels.filter();
         List<Container> containers = engine
-                .ask(
+                .call(
                         "looking for containers of dead runs",
                         docker -> docker.listContainersCmd()
                                 .withShowAll(true)
@@ -57,7 +57,7 @@ public record Sweep(Engine engine, Labels labels, Run run) {
                 .filter(container -> isOf(container.getLabels(), ofRun))
                 .toList();
         List<Network> networks = engine
-                .ask(
+                .call(
                         "looking for networks of dead runs",
                         docker -> docker.listNetworksCmd()
                                 .withFilter("label", filter)
@@ -87,7 +87,9 @@ public record Sweep(Engine engine, Labels labels, Run run) {
         }
     }
 
-    private static boolean isOf(Map<String, String> marks, Predicate<String> ofRun) {
-        return marks != null && marks.containsKey(Labels.RUN) && ofRun.test(marks.get(Labels.RUN));
+    private static boolean isOf(Map<String, String> resourceLabels, Predicate<String> ofRun) {
+        return resourceLabels != null
+                && resourceLabels.containsKey(Labels.RUN)
+                && ofRun.test(resourceLabels.get(Labels.RUN));
     }
 }

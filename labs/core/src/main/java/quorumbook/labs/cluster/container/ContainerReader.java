@@ -16,7 +16,7 @@ import java.util.function.Function;
 import quorumbook.labs.text.Texts;
 
 /** Reads files and the log from a container, whether or not it is running. */
-record Contents(Engine engine, String container, String called) {
+record ContainerReader(Engine engine, String container, String displayName) {
     /** Reads a file by its absolute path. Empty if there is none. */
     Optional<byte[]> file(String path) {
         return file(path, Integer.MAX_VALUE);
@@ -33,7 +33,7 @@ record Contents(Engine engine, String container, String called) {
 
     private <T> T read(String path, Function<InputStream, T> reader, T ifMissing) {
         try {
-            return engine.ask(Texts.of("reading a file of {0}", called), docker -> {
+            return engine.call(Texts.of("reading a file of {0}", displayName), docker -> {
                 try (InputStream archive =
                         docker.copyArchiveFromContainerCmd(container, path).exec()) {
                     return reader.apply(archive);
@@ -49,8 +49,8 @@ record Contents(Engine engine, String container, String called) {
     /** The last lines of the container's standard output and standard error. */
     List<String> log(int lines) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        return engine.ask(Texts.of("reading the server log of {0}", called), docker -> {
-            try (ResultCallback.Adapter<Frame> frames = new Collected(bytes)) {
+        return engine.call(Texts.of("reading the server log of {0}", displayName), docker -> {
+            try (ResultCallback.Adapter<Frame> frames = new FrameCollector(bytes)) {
                 // No timeout here: the engine call has one, which throws. A partial log would look as if the rest had
                 // not happened.
                 docker.logContainerCmd(container)
@@ -68,10 +68,10 @@ record Contents(Engine engine, String container, String called) {
         });
     }
 
-    private static final class Collected extends ResultCallback.Adapter<Frame> {
+    private static final class FrameCollector extends ResultCallback.Adapter<Frame> {
         private final ByteArrayOutputStream bytes;
 
-        Collected(ByteArrayOutputStream bytes) {
+        FrameCollector(ByteArrayOutputStream bytes) {
             this.bytes = bytes;
         }
 

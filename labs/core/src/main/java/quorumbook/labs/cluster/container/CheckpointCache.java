@@ -17,11 +17,11 @@ import quorumbook.labs.text.Texts;
  * Provides the KRaft checkpoint file that {@code kafka-storage format} creates. The tool runs once per image and its result is cached, so
  * every further cluster on that image starts without formatting.
  */
-record Checkpoint(Engine engine, Labels labels, ImageInfoCache cache) {
+record CheckpointCache(Engine engine, Labels labels, ImageInfoCache cache) {
     private static final String FOLDER = "/tmp/format";
     private static final String SETTINGS = "/tmp/format.properties";
 
-    byte[] of(ImageStore.Found image, Progress progress) {
+    byte[] of(ImageStore.LocalImage image, Progress progress) {
         String name = "checkpoint-" + image.shortId();
         return cache.read(name).orElseGet(() -> {
             progress.phase(Texts.of("formatting once for {0}", image.name()));
@@ -31,7 +31,7 @@ record Checkpoint(Engine engine, Labels labels, ImageInfoCache cache) {
         });
     }
 
-    private byte[] make(ImageStore.Found image) {
+    private byte[] make(ImageStore.LocalImage image) {
         String settings = KRaftIdentity.formatConfiguration(FOLDER);
         return OneShotContainer.run(
                         engine,

@@ -30,8 +30,8 @@ import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.text.Texts;
 
 /** Creates and starts the containers of one cluster. If that fails, it removes everything that it has created. */
-final class Launch {
-    private static final Logger LOG = LoggerFactory.getLogger(Launch.class);
+final class ContainerLaunch {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerLaunch.class);
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static final int ATTEMPTS = 5;
 
@@ -40,28 +40,28 @@ final class Launch {
     private final Path folder;
     private final ClusterSpec spec;
     private final Set<Capability> capabilities;
-    private final Map<Software, ImageStore.Found> images;
+    private final Map<Software, ImageStore.LocalImage> images;
     private final Archives archives;
     private final KRaftIdentity identity;
-    private final String toolbox;
+    private final String ipToolImage;
     private final Progress progress;
 
     /** Chooses the CDS archive for a node. */
     @FunctionalInterface
     interface Archives {
-        ContainerSpec.Archive of(NodeSpec node, ImageStore.Found image);
+        ContainerSpec.Archive of(NodeSpec node, ImageStore.LocalImage image);
     }
 
-    /** @param toolbox an image with the ip command */
-    Launch(
+    /** @param ipToolImage an image with the ip command */
+    ContainerLaunch(
             Engine engine,
             Run run,
             ClusterSpec spec,
             Set<Capability> capabilities,
-            Map<Software, ImageStore.Found> images,
+            Map<Software, ImageStore.LocalImage> images,
             Archives archives,
             KRaftIdentity identity,
-            String toolbox,
+            String ipToolImage,
             Progress progress) {
         this.engine = engine;
         this.labels = Labels.of(run);
@@ -71,7 +71,7 @@ final class Launch {
         this.images = images;
         this.archives = archives;
         this.identity = identity;
-        this.toolbox = toolbox;
+        this.ipToolImage = ipToolImage;
         this.progress = progress;
     }
 
@@ -81,7 +81,7 @@ final class Launch {
             // Retry on random ports, because the engine may refuse a standard port that appears free to this JVM, and
             // would do so each time.
             ClientPorts wanted = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
-            ContainerDriver driver = ShutdownGuard.never(() -> create(wanted));
+            ContainerDriver driver = ShutdownGuard.runProtected(() -> create(wanted));
             try {
                 if (spec.initially() == Initially.RUNNING) {
                     progress.phase(Texts.of("starting {0}", spec.describe()));
@@ -119,9 +119,9 @@ final class Launch {
             Map<NodeId, ContainerNode> nodes = new HashMap<>();
             created.forEach(node -> nodes.put(node.id(), node));
             ContainerResources resources =
-                    new ContainerResources(spec, networks, ports, nodes, folder.resolve(name)).guarded();
+                    new ContainerResources(spec, networks, ports, nodes, folder.resolve(name)).withShutdownHook();
             return new ContainerDriver(
-                    engine, resources, new ContainerLinks(engine, resources, labels, toolbox), capabilities);
+                    engine, resources, new ContainerLinks(engine, resources, labels, ipToolImage), capabilities);
         } catch (RuntimeException e) {
             removeAll(name, networks);
             ports.close();
@@ -132,7 +132,7 @@ final class Launch {
     private ContainerSpec containerSpec(NodeSpec node, LoopbackPorts ports) {
         ConfigWriter writer = new ConfigWriter(spec, identity);
         Supplier<NodeFiles> files = () -> writer.files(node.id(), ImageLayout.layout(spec, node, ports::of));
-        ImageStore.Found image = Objects.requireNonNull(images.get(node.software()));
+        ImageStore.LocalImage image = Objects.requireNonNull(images.get(node.software()));
         return new ContainerSpec(node, image, files.get(), files, ports.of(node.id()), archives.of(node, image));
     }
 
@@ -151,13 +151,13 @@ final class Launch {
 
     /** The last of these messages is Docker Desktop's, which it also gives for a port that Windows has reserved. */
     static boolean isPortTaken(DockerException e) {
-        String said = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+        String message = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
         return Stream.of(
                         "port is already allocated",
                         "address already in use",
                         "failed to bind host port",
                         "ports are not available")
-                .anyMatch(said::contains);
+                .anyMatch(message::contains);
     }
 
     private ClusterException refused(DockerException e) {

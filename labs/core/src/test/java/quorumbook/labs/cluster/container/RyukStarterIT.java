@@ -18,7 +18,7 @@ import org.testcontainers.DockerClientFactory;
 import quorumbook.labs.await.Eventually;
 
 /** Testcontainers' Ryuk and a killed workbook; skipped where Ryuk's image is missing. */
-class GuardIT {
+class RyukStarterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int LINES = 20;
     private static final Map<String, String> AS_LAUNCHED = Map.of(
@@ -34,7 +34,7 @@ class GuardIT {
         Engines.required();
         EngineProbe probe = new EngineProbe(EngineAddress.find(System.getenv()));
         Assumptions.assumeTrue(
-                Guard.isEnabled(AS_LAUNCHED) && probe.hasImage(Guard.image()), "Ryuk's image is not here");
+                RyukStarter.isEnabled(AS_LAUNCHED) && probe.hasImage(RyukStarter.image()), "Ryuk's image is not here");
     }
 
     @Test
@@ -54,7 +54,7 @@ class GuardIT {
     }
 
     private static boolean knows(Container guard) {
-        return new Contents(Workbooks.ENGINE, guard.getId(), "Ryuk")
+        return new ContainerReader(Workbooks.ENGINE, guard.getId(), "Ryuk")
                 .log(LINES).stream().anyMatch(line -> line.contains("adding filter"));
     }
 
@@ -68,7 +68,7 @@ class GuardIT {
     }
 
     private static List<Container> containers(String filter, String value) {
-        return Workbooks.ENGINE.ask(
+        return Workbooks.ENGINE.call(
                 "looking for containers",
                 docker -> docker.listContainersCmd()
                         .withFilter(filter, List.of(value))

@@ -22,7 +22,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 
 @Tag("ci")
-class SweepIT {
+class ContainerLeftoversIT {
     @TempDir
     Path state;
 

@@ -21,7 +21,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 
-class ClassDataIT {
+class CdsVolumesIT {
     private final Engine engine = Engine.connect(EngineAddress.find(System.getenv()));
 
     @TempDir
@@ -42,7 +42,7 @@ class ClassDataIT {
             backend.warm(run, Set.of(Software.ZOOKEEPER));
 
             assertThat(memoryOfAServer(run)).contains(ImageLayout.ARCHIVE);
-            new ClassData(engine, Labels.of(run), ImageInfoCache.of(run)).tidy(Set.of());
+            new CdsVolumes(engine, Labels.of(run), ImageInfoCache.of(run)).removeUnused(Set.of());
         }
     }
 
@@ -50,7 +50,7 @@ class ClassDataIT {
     private String memoryOfAServer(Run run) throws Exception {
         try (Cluster cluster = backend.launch(Ensemble.standalone(), run, Progress.silent())) {
             cluster.awaitReady(Duration.ofSeconds(60), Progress.silent());
-            return engine.ask("looking at memory", docker -> {
+            return engine.call("looking at memory", docker -> {
                 String container = docker.listContainersCmd()
                         .withFilter("label", List.of(Labels.RUN + "=" + run.id()))
                         .exec()

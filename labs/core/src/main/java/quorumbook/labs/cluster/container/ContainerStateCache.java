@@ -15,29 +15,29 @@ import java.util.stream.Collectors;
  * Caches the Docker state of each container of a cluster, such as {@code running}. It gets all states in one request, at most five times a
  * second. Inspecting each container on every poll took half a processor away from the servers that were being waited for.
  */
-final class Listing {
+final class ContainerStateCache {
     /** Caching for this long loses little, because Docker itself takes as long to notice that a container has exited. */
-    private static final Duration FRESH = Duration.ofMillis(200);
+    private static final Duration MAX_AGE = Duration.ofMillis(200);
 
-    private final Supplier<Map<String, String>> question;
+    private final Supplier<Map<String, String>> query;
     private final LongSupplier nanoTime;
-    private final AtomicReference<Answer> last;
+    private final AtomicReference<CachedStates> last;
 
-    private record Answer(Map<String, String> states, long goodUntil) {}
+    private record CachedStates(Map<String, String> states, long validUntil) {}
 
-    Listing(Supplier<Map<String, String>> question, LongSupplier nanoTime) {
-        this.question = question;
+    ContainerStateCache(Supplier<Map<String, String>> query, LongSupplier nanoTime) {
+        this.query = query;
         this.nanoTime = nanoTime;
-        this.last = new AtomicReference<>(new Answer(Map.of(), nanoTime.getAsLong()));
+        this.last = new AtomicReference<>(new CachedStates(Map.of(), nanoTime.getAsLong()));
     }
 
-    static Listing of(Engine engine, Collection<ContainerNode> nodes) {
+    static ContainerStateCache of(Engine engine, Collection<ContainerNode> nodes) {
         List<String> containers = nodes.stream().map(ContainerNode::container).toList();
-        return new Listing(() -> ask(engine, containers), System::nanoTime);
+        return new ContainerStateCache(() -> listStates(engine, containers), System::nanoTime);
     }
 
-    private static Map<String, String> ask(Engine engine, List<String> containers) {
-        List<Container> listed = engine.ask(
+    private static Map<String, String> listStates(Engine engine, List<String> containers) {
+        List<Container> listed = engine.call(
                 "looking at the servers",
                 docker -> docker.listContainersCmd()
                         .withShowAll(true)
@@ -48,19 +48,19 @@ final class Listing {
 
     /** The states by container id. A removed container has no entry. */
     Map<String, String> states() {
-        Answer before = Objects.requireNonNull(last.get());
+        CachedStates before = Objects.requireNonNull(last.get());
         long now = nanoTime.getAsLong();
-        if (now - before.goodUntil() < 0) {
+        if (now - before.validUntil() < 0) {
             return before.states();
         }
-        Answer anew = new Answer(question.get(), now + FRESH.toNanos());
+        CachedStates fresh = new CachedStates(query.get(), now + MAX_AGE.toNanos());
         // Do not cache the result if the cache was invalidated during the request.
-        last.compareAndSet(before, anew);
-        return anew.states();
+        last.compareAndSet(before, fresh);
+        return fresh.states();
     }
 
     /** Discards the cached states, after an action on a container. */
-    void forget() {
-        last.set(new Answer(Map.of(), nanoTime.getAsLong()));
+    void invalidate() {
+        last.set(new CachedStates(Map.of(), nanoTime.getAsLong()));
     }
 }
