@@ -43,14 +43,14 @@ public final class DriverCluster implements Cluster {
     private final ClusterDriver driver;
     private final Operations operations;
     private final LinkFaults links;
-    private final DataCopies copies;
+    private final DataBackups backups;
     private final VerbRules rules = new VerbRules(this);
 
     public DriverCluster(ClusterDriver driver) {
         this.driver = driver;
         this.operations = new Operations(driver);
         this.links = new LinkFaults(driver);
-        this.copies = new DataCopies(driver);
+        this.backups = new DataBackups(driver);
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class DriverCluster implements Cluster {
 
     @Override
     public Condition condition(NodeId node) {
-        return links.condition(node, driver.condition(known(node)));
+        return links.condition(node, driver.condition(requireKnown(node)));
     }
 
     @Override
@@ -82,7 +82,7 @@ public final class DriverCluster implements Cluster {
 
     @Override
     public Endpoint client(NodeId node) {
-        return driver.client(known(node));
+        return driver.client(requireKnown(node));
     }
 
     @Override
@@ -134,13 +134,13 @@ public final class DriverCluster implements Cluster {
 
     @Override
     public Kept keep(NodeId node) {
-        Path copy = copies.next(node);
-        return new Kept(copy, operations.run("kept", node, rules::mustNotRun, id -> copies.keep(id, copy)));
+        Path copy = backups.next(node);
+        return new Kept(copy, operations.run("kept", node, rules::mustNotRun, id -> backups.backUp(id, copy)));
     }
 
     @Override
     public Proof setBack(Kept kept) {
-        return operations.run("set back", kept.node(), rules::mustNotRun, id -> copies.setBack(id, kept.copy()));
+        return operations.run("set back", kept.node(), rules::mustNotRun, id -> backups.restore(id, kept.copy()));
     }
 
     @Override
@@ -174,9 +174,9 @@ public final class DriverCluster implements Cluster {
     }
 
     @Override
-    public void awaitReady(Duration deadline, Progress progress) {
+    public void awaitReady(Duration timeout, Progress progress) {
         try {
-            Readiness.await(this, deadline, progress);
+            Readiness.await(this, timeout, progress);
         } catch (ClusterException e) {
             Optional<Shortage> shortage = fatalShortage().or(() -> machine().causeOf(e));
             if (shortage.isPresent()) {
@@ -215,7 +215,7 @@ public final class DriverCluster implements Cluster {
     @Override
     public List<String> serverLog(NodeId node, int lines) {
         try {
-            return driver.serverLog(known(node), lines);
+            return driver.serverLog(requireKnown(node), lines);
         } catch (IOException e) {
             throw new ClusterException(Texts.of("Cannot read the server log of {0} ({1}).", node, e.getMessage()), e);
         }
@@ -278,10 +278,10 @@ public final class DriverCluster implements Cluster {
     }
 
     private FileDriver files(NodeId node) {
-        return driver.files(known(node));
+        return driver.files(requireKnown(node));
     }
 
-    private NodeId known(NodeId node) {
+    private NodeId requireKnown(NodeId node) {
         return spec().node(node).id();
     }
 

@@ -11,27 +11,27 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
 /** Backs up and restores data folders, with checksums as the evidence. */
-final class DataCopies {
+final class DataBackups {
     private final ClusterDriver driver;
-    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger counter = new AtomicInteger();
 
-    DataCopies(ClusterDriver driver) {
+    DataBackups(ClusterDriver driver) {
         this.driver = driver;
     }
 
     /** An unused path for a backup. */
     Path next(NodeId node) {
-        return driver.copyFolder().resolve(node + "-" + made.incrementAndGet());
+        return driver.copyFolder().resolve(node + "-" + counter.incrementAndGet());
     }
 
-    List<String> keep(NodeId node, Path copy) throws IOException {
+    List<String> backUp(NodeId node, Path copy) throws IOException {
         FileDriver files = driver.files(node);
         Files.createDirectories(driver.copyFolder());
         files.copyTo(copy);
         return List.of(Texts.of("its data folder holds {0}", files.sumOf(copy)));
     }
 
-    List<String> setBack(NodeId node, Path copy) throws IOException {
+    List<String> restore(NodeId node, Path copy) throws IOException {
         if (!copy.startsWith(driver.copyFolder()) || !Files.exists(copy)) {
             throw new ClusterException(Texts.of("This cluster no longer has the saved copy of the data of {0}.", node));
         }
