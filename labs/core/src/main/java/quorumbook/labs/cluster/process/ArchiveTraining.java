@@ -22,7 +22,7 @@ import quorumbook.labs.machine.Resources;
  * that it has loaded. A lock prevents two training runs at a time, and a kind of server that has an archive is skipped.
  */
 final class ArchiveTraining {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 
     private final ProcessBackend backend;
     private final ProcessEnvironment environment;
@@ -53,13 +53,13 @@ final class ArchiveTraining {
     private void train(Software software) throws IOException {
         Path draft = environment.archives().draft(software, run.id());
         NodeId node = software == Software.ZOOKEEPER ? NodeId.zk(2) : NodeId.kafka(1);
-        Commands commands = environment.commands(run).training(node, draft);
-        try (Cluster cluster = backend.launch(shape(software), run, commands, Progress.silent())) {
-            cluster.awaitReady(PATIENCE, Progress.silent());
+        ServerCommands commands = environment.commands(run).training(node, draft);
+        try (Cluster cluster = backend.launch(trainingSpec(software), run, commands, Progress.silent())) {
+            cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             if (software == Software.ZOOKEEPER) {
                 // Kill the leader, so that the training node loads the classes of both a follower and a leader.
                 cluster.kill(NodeId.zk(3));
-                cluster.awaitReady(PATIENCE, Progress.silent());
+                cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             }
             cluster.stop(node);
             if (Files.exists(draft)) {
@@ -70,7 +70,7 @@ final class ArchiveTraining {
         }
     }
 
-    private static ClusterSpec shape(Software software) {
+    private static ClusterSpec trainingSpec(Software software) {
         return switch (software) {
             case ZOOKEEPER -> Ensemble.of(3);
             case KAFKA -> KRaft.combined(1);

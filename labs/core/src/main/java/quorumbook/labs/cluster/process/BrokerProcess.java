@@ -36,7 +36,7 @@ final class BrokerProcess implements StandaloneBroker {
     static BrokerProcess prepare(Path folder, NodeFiles files, List<String> command, PidFiles pids) throws IOException {
         Files.writeString(folder.resolve(files.name()), files.text());
         Files.writeString(folder.resolve(files.logName()), files.logText());
-        new Disk.Own(folder.resolve(StandaloneFiles.DATA)).lay(files);
+        new ServerStorage.Managed(folder.resolve(StandaloneFiles.DATA)).initialize(files);
         return new BrokerProcess(folder, command, pids);
     }
 

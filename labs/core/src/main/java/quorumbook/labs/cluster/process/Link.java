@@ -40,7 +40,7 @@ final class Link {
     }
 
     /** Whether the link forwards everything without delay. */
-    boolean isWhole() {
+    boolean isIntact() {
         return !held && delay.isZero();
     }
 
@@ -59,7 +59,7 @@ final class Link {
         delay = by;
     }
 
-    void pass() {
+    void heal() {
         held = false;
         delay = Duration.ZERO;
     }

@@ -18,12 +18,12 @@ import quorumbook.labs.cluster.config.NodeAddresses;
  * one link can be cut without affecting any other.
  */
 final class Links implements AutoCloseable {
-    private final Relay relay;
+    private final TcpProxy proxy;
     private final List<Link> links;
     private final Map<NodeId, Map<NodeId, NodeAddresses>> views;
 
-    private Links(Relay relay, List<Link> links, Map<NodeId, Map<NodeId, NodeAddresses>> views) {
-        this.relay = relay;
+    private Links(TcpProxy proxy, List<Link> links, Map<NodeId, Map<NodeId, NodeAddresses>> views) {
+        this.proxy = proxy;
         this.links = links;
         this.views = views;
     }
@@ -38,7 +38,7 @@ final class Links implements AutoCloseable {
 
     /** @param servers where each server really listens */
     static Links between(Map<NodeId, NodeAddresses> servers) throws IOException {
-        Relay relay = Relay.create();
+        TcpProxy proxy = TcpProxy.create();
         List<Link> links = new ArrayList<>();
         Map<NodeId, Map<NodeId, NodeAddresses>> views = new HashMap<>();
         servers.forEach((viewer, own) -> views.put(viewer, new HashMap<>(Map.of(viewer, own))));
@@ -49,30 +49,32 @@ final class Links implements AutoCloseable {
                 NodeId other = ids.get(j);
                 Link link = new Link(one, other);
                 links.add(link);
-                ServerSocketChannel forth = relay.build();
-                ServerSocketChannel back = relay.build();
-                of(views, one).put(other, doors(relay, link, of(servers, other), forth, back));
-                of(views, other).put(one, doors(relay, link, of(servers, one), back, forth));
+                ServerSocketChannel forth = proxy.bindPort();
+                ServerSocketChannel back = proxy.bindPort();
+                of(views, one).put(other, openProxyPorts(proxy, link, of(servers, other), forth, back));
+                of(views, other).put(one, openProxyPorts(proxy, link, of(servers, one), back, forth));
             }
         }
-        relay.start();
-        return new Links(relay, List.copyOf(links), views);
+        proxy.start();
+        return new Links(proxy, List.copyOf(links), views);
     }
 
     /**
-     * Opens the proxy ports that lead to one server. {@code votes} leads to its election port, and the address of {@code back} replaces the
+     * Opens the proxy ports that lead to one server. {@code electionPort} leads to its election port, and the address of {@code back} replaces the
      * sender's address in each new election connection.
      */
-    private static NodeAddresses doors(
-            Relay relay, Link link, NodeAddresses server, ServerSocketChannel votes, ServerSocketChannel back)
+    private static NodeAddresses openProxyPorts(
+            TcpProxy proxy, Link link, NodeAddresses server, ServerSocketChannel electionPort, ServerSocketChannel back)
             throws IOException {
-        ServerSocketChannel peers = relay.build();
-        relay.open(peers, new Relay.Door(link, server.peers().port(), Opening.PLAIN));
-        relay.open(votes, new Relay.Door(link, server.votes().port(), new ElectionOpening(Relay.port(back))));
+        ServerSocketChannel peers = proxy.bindPort();
+        proxy.open(peers, new TcpProxy.Route(link, server.peers().port(), FirstMessageRewriter.NONE));
+        proxy.open(
+                electionPort,
+                new TcpProxy.Route(link, server.votes().port(), new ElectionMessageRewriter(TcpProxy.port(back))));
         return new NodeAddresses(
                 server.client(),
-                new Endpoint(Ports.HOST, Relay.port(peers)),
-                new Endpoint(Ports.HOST, Relay.port(votes)));
+                new Endpoint(Ports.HOST, TcpProxy.port(peers)),
+                new Endpoint(Ports.HOST, TcpProxy.port(electionPort)));
     }
 
     /** The addresses that this server uses for itself and for its peers. */
@@ -93,11 +95,11 @@ final class Links implements AutoCloseable {
     }
 
     void heal(Link link) {
-        relay.heal(link);
+        proxy.heal(link);
     }
 
     @Override
     public void close() {
-        relay.close();
+        proxy.close();
     }
 }

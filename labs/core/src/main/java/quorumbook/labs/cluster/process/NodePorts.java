@@ -15,12 +15,12 @@ import quorumbook.labs.cluster.config.NodeAddresses;
 final class NodePorts {
     private final List<Ports.Reserved> reserved;
     private final NodeAddresses addresses;
-    private final String others;
+    private final String retryAdvice;
 
-    private NodePorts(List<Ports.Reserved> reserved, NodeAddresses addresses, String others) {
+    private NodePorts(List<Ports.Reserved> reserved, NodeAddresses addresses, String retryAdvice) {
         this.reserved = reserved;
         this.addresses = addresses;
-        this.others = others;
+        this.retryAdvice = retryAdvice;
     }
 
     static NodePorts reserve(Software software, Ports ports, Optional<StandardPort> preferred) {
@@ -29,25 +29,25 @@ final class NodePorts {
                         preferred.flatMap(Ports::claim).stream(), Stream.generate(ports::reserve))
                 .limit(count)
                 .toList();
-        List<Endpoint> doors = reserved.stream()
+        List<Endpoint> endpoints = reserved.stream()
                 .map(port -> new Endpoint(Ports.HOST, port.number()))
                 .toList();
         // Brokers connect to each other on the client port, because a separate listener has no benefit on one machine.
         NodeAddresses addresses = software == Software.ZOOKEEPER
-                ? new NodeAddresses(doors.get(0), doors.get(1), doors.get(2))
-                : new NodeAddresses(doors.get(0), doors.get(0), doors.get(1));
+                ? new NodeAddresses(endpoints.get(0), endpoints.get(1), endpoints.get(2))
+                : new NodeAddresses(endpoints.get(0), endpoints.get(0), endpoints.get(1));
         return new NodePorts(reserved, addresses, "/reset for a cluster on other ports");
     }
 
     /** Claims the given ports of a hand-installed server, so that other Quorumbook processes do not use them. */
-    static NodePorts claim(HandInstalled.Doors doors) {
+    static NodePorts claim(HandInstalled.Doors endpoints) {
         List<Ports.Reserved> claimed = new ArrayList<>();
         try {
-            for (int port : new int[] {doors.client(), doors.quorum(), doors.election()}) {
+            for (int port : new int[] {endpoints.client(), endpoints.quorum(), endpoints.election()}) {
                 claimed.add(Ports.claim(port));
             }
         } catch (ClusterException e) {
-            claimed.forEach(Ports.Reserved::giveUp);
+            claimed.forEach(Ports.Reserved::release);
             throw e;
         }
         List<Endpoint> found = claimed.stream()
@@ -58,16 +58,16 @@ final class NodePorts {
     }
 
     /** Tells the learner how to get other ports, as a clause for an error message. */
-    String others() {
-        return others;
+    String retryAdvice() {
+        return retryAdvice;
     }
 
     NodeAddresses address() {
         return addresses;
     }
 
-    void giveUp() {
-        reserved.forEach(Ports.Reserved::giveUp);
+    void release() {
+        reserved.forEach(Ports.Reserved::release);
     }
 
     /** The first of these ports that another program is using. */

@@ -17,7 +17,7 @@ import quorumbook.labs.machine.FixedLocale;
  * needs it. This is a benchmark baseline. The jars, the configuration and the {@link Guard} are the usual ones, so a benchmark measures
  * only the difference in how the servers are started.
  */
-final class OfficialCommands implements Commands {
+final class OfficialCommands implements ServerCommands {
     /** The flags that {@code kafka-run-class.sh} passes to every JVM. */
     private static final List<String> KAFKA = List.of(
             "-server",
@@ -59,7 +59,8 @@ final class OfficialCommands implements Commands {
                 files,
                 flags(node.software()),
                 List.of(Guard.class.getName(), JvmFlags.mainClass(node.software()), "./" + files.name()));
-        return Detachment.here().command(node.software() == Software.KAFKA ? afterFormat(node, files, server) : server);
+        return CtrlCProtection.forThisSystem()
+                .command(node.software() == Software.KAFKA ? afterFormat(node, files, server) : server);
     }
 
     private List<String> afterFormat(NodeSpec node, NodeFiles files, List<String> server) {
@@ -73,7 +74,7 @@ final class OfficialCommands implements Commands {
 
     private List<String> java(NodeSpec node, NodeFiles files, List<String> flags, List<String> main) {
         List<String> java =
-                new ArrayList<>(List.of(ServerProcess.java(), PidFiles.mark(run), "-Dquorumbook.node=" + node.id()));
+                new ArrayList<>(List.of(ServerProcess.java(), PidFiles.marker(run), "-Dquorumbook.node=" + node.id()));
         java.addAll(flags);
         java.addAll(FixedLocale.OPTIONS);
         java.addAll(JvmFlags.properties(node.software(), "./" + files.logName()));

@@ -26,26 +26,26 @@ final class PidFiles {
     /** Start times may differ by this much, because the system clock can be adjusted. A pid is not reused within so short a time. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Path folder;
-    private final String mark;
+    private final String marker;
 
     PidFiles(Path run, String id) {
         this.folder = run.resolve(FOLDER);
-        this.mark = mark(id);
+        this.marker = marker(id);
     }
 
     /** The JVM flag that marks every server of a run. It must be the first flag, because the system truncates a long command line. */
-    static String mark(String run) {
+    static String marker(String run) {
         return "-Dquorumbook.run=" + run;
     }
 
     void add(ServerProcess child) throws IOException {
         Files.createDirectories(folder);
-        String birth =
+        String startTime =
                 child.handle().info().startInstant().map(Instant::toString).orElse("");
-        Files.writeString(folder.resolve(String.valueOf(child.pid())), birth);
+        Files.writeString(folder.resolve(String.valueOf(child.pid())), startTime);
     }
 
     void remove(ServerProcess child) {
@@ -73,23 +73,23 @@ final class PidFiles {
     }
 
     private Optional<ProcessHandle> survivor(Path file) throws IOException {
-        String birth = Files.readString(file);
+        String startTime = Files.readString(file);
         return ProcessHandle.of(Long.parseLong(file.getFileName().toString()))
                 .filter(ProcessHandle::isAlive)
-                .filter(process -> isOurs(process.info(), birth));
+                .filter(process -> belongsToRun(process.info(), startTime));
     }
 
-    private boolean isOurs(ProcessHandle.Info process, String birth) {
+    private boolean belongsToRun(ProcessHandle.Info process, String startTime) {
         return process.commandLine()
-                .map(line -> line.contains(mark))
+                .map(line -> line.contains(marker))
                 .orElseGet(() -> process.startInstant()
-                        .map(started -> isSameMoment(started, birth))
+                        .map(started -> isSameMoment(started, startTime))
                         .orElse(false));
     }
 
-    private static boolean isSameMoment(Instant started, String birth) {
+    private static boolean isSameMoment(Instant started, String startTime) {
         try {
-            return Duration.between(Instant.parse(birth), started).abs().compareTo(TOLERANCE) <= 0;
+            return Duration.between(Instant.parse(startTime), started).abs().compareTo(TOLERANCE) <= 0;
         } catch (DateTimeParseException e) {
             return false;
         }
@@ -99,7 +99,7 @@ final class PidFiles {
         CompletableFuture<?>[] ends =
                 processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
         try {
-            CompletableFuture.allOf(ends).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            CompletableFuture.allOf(ends).get(KILL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

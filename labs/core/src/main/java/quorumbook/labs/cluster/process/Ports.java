@@ -22,7 +22,7 @@ final class Ports {
      * How long a socket may stay open after it was closed. A process that is forked at that moment inherits the socket, and holds it until
      * it closes its inherited file descriptors.
      */
-    static final Duration INHERITED = Duration.ofSeconds(2);
+    static final Duration SOCKET_RELEASE_DELAY = Duration.ofSeconds(2);
 
     private final Random random;
 
@@ -33,7 +33,7 @@ final class Ports {
     /** @param claim releases the claim on the port */
     record Reserved(int number, Runnable claim) {
         /** Releases the port, once no server will be started on it again. */
-        void giveUp() {
+        void release() {
             claim.run();
         }
     }
@@ -45,16 +45,16 @@ final class Ports {
 
     /** Claims a given port. Two clusters of this JVM that were given the same port share the claim. */
     static Reserved claim(int port) {
-        if (!SharedClaims.take(port) && !awaitClaim(port)) {
+        if (!SharedClaims.acquire(port) && !awaitClaim(port)) {
             throw new PortTaken(Texts.of(
                     "Port {0} belongs to another workbook on this machine. Leave that one, or open the lesson"
                             + " again with /goto for other ports.",
                     port));
         }
-        AtomicBoolean given = new AtomicBoolean();
+        AtomicBoolean released = new AtomicBoolean();
         return new Reserved(port, () -> {
-            if (given.compareAndSet(false, true)) {
-                SharedClaims.giveBack(port);
+            if (released.compareAndSet(false, true)) {
+                SharedClaims.release(port);
             }
         });
     }
@@ -64,10 +64,10 @@ final class Ports {
         return port.claim().map(claim -> new Reserved(port.number(), claim::close));
     }
 
-    /** Retries the claim, because the socket of this JVM's previous cluster may still hold it; see {@link #INHERITED}. */
+    /** Retries the claim, because the socket of this JVM's previous cluster may still hold it; see {@link #SOCKET_RELEASE_DELAY}. */
     private static boolean awaitClaim(int port) {
         try {
-            return Eventually.holds(INHERITED, () -> SharedClaims.take(port));
+            return Eventually.holds(SOCKET_RELEASE_DELAY, () -> SharedClaims.acquire(port));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterException(Texts.of("The wait for port {0} was interrupted.", port), e);

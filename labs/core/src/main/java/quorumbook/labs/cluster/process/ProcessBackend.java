@@ -103,7 +103,7 @@ public final class ProcessBackend implements Backend {
         return launch(spec, run, environment(run).commands(run), progress);
     }
 
-    Cluster launch(ClusterSpec spec, Run run, Commands commands, Progress progress) {
+    Cluster launch(ClusterSpec spec, Run run, ServerCommands commands, Progress progress) {
         if (!spec.nodes().stream().map(NodeSpec::software).allMatch(this::canRun)) {
             throw new ClusterException(Texts.of("{0}{1}", NOT_ON_WINDOWS, KAFKA_ON_WINDOWS));
         }
@@ -171,7 +171,7 @@ public final class ProcessBackend implements Backend {
         List<String> removed = new ArrayList<>();
         for (String dead : run.dead()) {
             try {
-                removed.addAll(ProcessEnvironment.sweep(run, dead));
+                removed.addAll(ProcessEnvironment.removeLeftovers(run, dead));
             } catch (IOException e) {
                 LOG.warn("run {} was not swept", dead, e);
             }
@@ -192,12 +192,12 @@ public final class ProcessBackend implements Backend {
 
     @Override
     public Optional<Rival> rival() {
-        return Platform.isOnPath("sh") ? Optional.of(new OfficialStart()) : Optional.empty();
+        return Platform.isOnPath("sh") ? Optional.of(new OfficialScriptsBaseline()) : Optional.empty();
     }
 
     /** The benchmark baseline: the same servers and configuration, with the flags of the official start scripts. */
-    private final class OfficialStart implements Rival {
-        private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private final class OfficialScriptsBaseline implements Rival {
+        private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
         @Override
         public String words() {
@@ -206,10 +206,11 @@ public final class ProcessBackend implements Backend {
 
         @Override
         public Running launch(ClusterSpec spec, Run run) {
-            Commands commands = new OfficialCommands(run.id(), environment(run).classPath());
+            ServerCommands commands =
+                    new OfficialCommands(run.id(), environment(run).classPath());
             Cluster cluster = ProcessBackend.this.launch(spec, run, commands, Progress.silent());
             try {
-                cluster.awaitReady(PATIENCE, Progress.silent());
+                cluster.awaitReady(READY_TIMEOUT, Progress.silent());
                 return cluster;
             } catch (RuntimeException e) {
                 cluster.close();
@@ -232,7 +233,8 @@ public final class ProcessBackend implements Backend {
                             ? new Finding(Level.GOOD, subject, Texts.of("{0} jars", count), "")
                             : new Finding(Level.BAD, subject, "no jars", jars.remedy()));
         }
-        findings.add(new Finding(Level.GOOD, "Ctrl-C", Detachment.here().words(), ""));
+        findings.add(new Finding(
+                Level.GOOD, "Ctrl-C", CtrlCProtection.forThisSystem().description(), ""));
         findings.add(
                 Suspension.isPossible()
                         ? new Finding(Level.GOOD, "pausing servers", Texts.of("by {0}", Suspension.mechanism()), "")

@@ -43,8 +43,8 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
 
     @Override
     public List<String> start(NodeId id) throws IOException, InterruptedException {
-        Node node = resources.node(id);
-        resources.takeOver(node);
+        ServerNode node = resources.node(id);
+        resources.copyLearnerConfiguration(node);
         List<String> evidence = node.start(resources.command(node));
         if (isClosed()) {
             // close() does not take the cluster's lock, so it may have missed this process while it was starting.
@@ -96,8 +96,8 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
     @Override
     public Optional<NodeId> nodeWithTakenPort() {
         return resources.nodes().stream()
-                .filter(Node::foundPortTaken)
-                .map(Node::id)
+                .filter(ServerNode::foundPortTaken)
+                .map(ServerNode::id)
                 .findFirst();
     }
 

@@ -27,10 +27,10 @@ final class ProcessEnvironment {
     static final String FOLDER = "processes";
 
     private final GuardedClassPath classPath;
-    private final Archives archives;
-    private final Checkpoints checkpoints;
+    private final ServerArchives archives;
+    private final KRaftCheckpoints checkpoints;
 
-    private ProcessEnvironment(GuardedClassPath classPath, Archives archives, Checkpoints checkpoints) {
+    private ProcessEnvironment(GuardedClassPath classPath, ServerArchives archives, KRaftCheckpoints checkpoints) {
         this.classPath = classPath;
         this.archives = archives;
         this.checkpoints = checkpoints;
@@ -39,13 +39,14 @@ final class ProcessEnvironment {
     static ProcessEnvironment at(Path state) {
         try {
             GuardedClassPath classPath = GuardedClassPath.of(state, ServerJars.ofThisInstallation());
-            return new ProcessEnvironment(classPath, new Archives(state, classPath), new Checkpoints(state, classPath));
+            return new ProcessEnvironment(
+                    classPath, new ServerArchives(state, classPath), new KRaftCheckpoints(state, classPath));
         } catch (IOException e) {
             throw unwritable(state, e);
         }
     }
 
-    Archives archives() {
+    ServerArchives archives() {
         return archives;
     }
 
@@ -58,7 +59,7 @@ final class ProcessEnvironment {
     }
 
     /** Creates the folder, ports and files of a new cluster. If the files cannot be written, everything is removed again. */
-    ProcessResources prepare(ClusterSpec spec, Run run, Commands commands, ClientPorts clientPorts) {
+    ProcessResources prepare(ClusterSpec spec, Run run, ServerCommands commands, ClientPorts clientPorts) {
         try {
             Path folder = newFolder(run);
             KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec) && !commands.formats()
@@ -67,7 +68,7 @@ final class ProcessEnvironment {
             PidFiles pids = new PidFiles(folder, run.id());
             ProcessResources resources = ProcessResources.prepare(
                     spec, folder, new ConfigWriter(spec, identity), commands, pids, clientPorts);
-            return laid(resources);
+            return withFilesWritten(resources);
         } catch (IOException e) {
             throw unwritable(run.folder(), e);
         }
@@ -90,9 +91,9 @@ final class ProcessEnvironment {
         return Folders.createIn(run.folder().resolve(FOLDER), "cluster-");
     }
 
-    private static ProcessResources laid(ProcessResources resources) throws IOException {
+    private static ProcessResources withFilesWritten(ProcessResources resources) throws IOException {
         try {
-            resources.lay();
+            resources.writeFiles();
             return resources;
         } catch (IOException e) {
             resources.clear();
@@ -101,19 +102,19 @@ final class ProcessEnvironment {
     }
 
     /** Kills the servers that a dead run has left and deletes their folders. Returns a sentence for each thing that was removed. */
-    static List<String> sweep(Run run, String dead) throws IOException {
-        Path ours = run.folder(dead).resolve(FOLDER);
+    static List<String> removeLeftovers(Run run, String deadRun) throws IOException {
+        Path processesFolder = run.folder(deadRun).resolve(FOLDER);
         List<String> removed = new ArrayList<>();
-        for (Path cluster : clusters(ours)) {
-            for (long pid : new PidFiles(cluster, dead).killSurvivors()) {
+        for (Path cluster : clusters(processesFolder)) {
+            for (long pid : new PidFiles(cluster, deadRun).killSurvivors()) {
                 removed.add(Texts.of("Ended server process {0}, which a workbook that died had left.", pid));
             }
             Folders.delete(cluster);
-            removed.add(Texts.of("Removed the server data of a workbook that died (run {0}).", dead));
+            removed.add(Texts.of("Removed the server data of a workbook that died (run {0}).", deadRun));
         }
-        Folders.delete(ours);
-        if (Folders.deleteIfEmpty(run.folder(dead))) {
-            run.forget(dead);
+        Folders.delete(processesFolder);
+        if (Folders.deleteIfEmpty(run.folder(deadRun))) {
+            run.forget(deadRun);
         }
         return removed;
     }

@@ -19,7 +19,7 @@ import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.driver.FileDriver;
 
 /** Accesses a server's files on this machine. A backup is a folder, with a numbered subfolder for each folder that the server writes. */
-record ProcessFiles(ProcessResources resources, Node node) implements FileDriver {
+record ProcessFiles(ProcessResources resources, ServerNode node) implements FileDriver {
     @Override
     public NodeFiles original() {
         return resources.files(node);
@@ -83,21 +83,21 @@ record ProcessFiles(ProcessResources resources, Node node) implements FileDriver
     }
 
     private Path inDataFolder(String path) {
-        return node.disk().data().resolve(path).normalize();
+        return node.storage().data().resolve(path).normalize();
     }
 
     @Override
     public List<String> wipe() throws IOException {
         NodeFiles files = original();
-        node.disk().wipe();
-        node.disk().lay(files);
-        return List.of(node.disk().emptiness(files));
+        node.storage().wipe();
+        node.storage().initialize(files);
+        return List.of(node.storage().describeWiped(files));
     }
 
     @Override
     public void copyTo(Path copy) throws IOException {
         int part = 0;
-        for (Path written : node.disk().written()) {
+        for (Path written : node.storage().writtenFolders()) {
             Path target = Files.createDirectories(copy.resolve(String.valueOf(part++)));
             if (Files.exists(written)) {
                 Folders.copy(written, target);
@@ -107,9 +107,9 @@ record ProcessFiles(ProcessResources resources, Node node) implements FileDriver
 
     @Override
     public void restoreFrom(Path copy) throws IOException {
-        node.disk().wipe();
+        node.storage().wipe();
         int part = 0;
-        for (Path written : node.disk().written()) {
+        for (Path written : node.storage().writtenFolders()) {
             Folders.copy(copy.resolve(String.valueOf(part++)), written);
         }
     }
@@ -118,7 +118,7 @@ record ProcessFiles(ProcessResources resources, Node node) implements FileDriver
     public DataSum sum() throws IOException {
         DataSum sum = DataSum.ofNothing();
         int part = 0;
-        for (Path written : node.disk().written()) {
+        for (Path written : node.storage().writtenFolders()) {
             sum = sum.and(String.valueOf(part++), DataSum.of(written));
         }
         return sum;

@@ -12,7 +12,7 @@ import quorumbook.labs.text.Texts;
 
 /** Injects link faults between ZooKeeper processes, which reach each other through a proxy that can hold or delay their bytes. */
 record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
-    private static final Duration LOOK_FOR_BYTES = Duration.ofSeconds(1);
+    private static final Duration TRAFFIC_TIMEOUT = Duration.ofSeconds(1);
 
     @Override
     public List<String> isolate(NodeId node) throws InterruptedException {
@@ -35,9 +35,9 @@ record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
 
     @Override
     public List<String> rejoin(NodeId node, Set<NodeId> isolated) {
-        List<Link> harmed =
-                links.of(node).stream().filter(link -> !link.isWhole()).toList();
-        List<Link> healing = harmed.stream()
+        List<Link> faulty =
+                links.of(node).stream().filter(link -> !link.isIntact()).toList();
+        List<Link> healing = faulty.stream()
                 .filter(link -> isolated.stream().noneMatch(peer -> link.joins(node, peer)))
                 .toList();
         long bytes = healing.stream().mapToLong(Link::bytes).sum();
@@ -47,7 +47,7 @@ record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
                 Texts.of("{0} bytes were delayed", bytes),
                 Texts.of(
                         "still cut: {0}",
-                        names(harmed.stream()
+                        names(faulty.stream()
                                 .filter(link -> !healing.contains(link))
                                 .toList())));
     }
@@ -76,7 +76,7 @@ record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
 
     private static long sent(List<Link> links) throws InterruptedException {
         return Eventually.look(
-                        LOOK_FOR_BYTES,
+                        TRAFFIC_TIMEOUT,
                         () -> links.stream().mapToLong(Link::bytes).sum(),
                         bytes -> bytes > 0)
                 .last()

@@ -25,18 +25,23 @@ import quorumbook.labs.text.Texts;
 /** The folder, ports, links and configuration files of one cluster, prepared before any server starts. */
 final class ProcessResources {
     private static final String DATA = "data";
-    private static final String KEPT = "kept";
+    private static final String BACKUPS = "kept";
 
     private final ClusterSpec spec;
     private final Path folder;
     private final ConfigWriter writer;
-    private final Commands commands;
-    private final List<Node> nodes;
+    private final ServerCommands commands;
+    private final List<ServerNode> nodes;
     private final Links links;
     private volatile boolean cleared;
 
     private ProcessResources(
-            ClusterSpec spec, Path folder, ConfigWriter writer, Commands commands, List<Node> nodes, Links links) {
+            ClusterSpec spec,
+            Path folder,
+            ConfigWriter writer,
+            ServerCommands commands,
+            List<ServerNode> nodes,
+            Links links) {
         this.spec = spec;
         this.folder = folder;
         this.writer = writer;
@@ -49,22 +54,22 @@ final class ProcessResources {
             ClusterSpec spec,
             Path folder,
             ConfigWriter writer,
-            Commands commands,
+            ServerCommands commands,
             PidFiles pids,
             ClientPorts clientPorts)
             throws IOException {
         Ports ports = new Ports(new Random());
-        List<Node> nodes = new ArrayList<>();
+        List<ServerNode> nodes = new ArrayList<>();
         Map<NodeId, NodeAddresses> ensemble = new LinkedHashMap<>();
         for (NodeSpec node : spec.nodes()) {
             Path home = folder.resolve(node.id().toString());
-            if (spec instanceof HandInstalled theirs) {
-                Disk disk = new Disk.Others(theirs, node.id());
-                nodes.add(new Node(node, home, disk, NodePorts.claim(theirs.doors(node.id())), pids));
+            if (spec instanceof HandInstalled installed) {
+                ServerStorage storage = new ServerStorage.LearnerInstalled(installed, node.id());
+                nodes.add(new ServerNode(node, home, storage, NodePorts.claim(installed.doors(node.id())), pids));
                 continue;
             }
             NodePorts own = NodePorts.reserve(node.software(), ports, clientPorts.preferredFor(node.id()));
-            nodes.add(new Node(node, home, new Disk.Own(home.resolve(DATA)), own, pids));
+            nodes.add(new ServerNode(node, home, new ServerStorage.Managed(home.resolve(DATA)), own, pids));
             if (node.id().kind() == NodeId.Kind.ZK && Links.arePossibleIn(spec)) {
                 ensemble.put(node.id(), own.address());
             }
@@ -73,10 +78,10 @@ final class ProcessResources {
     }
 
     /** Writes each server's files, unless the learner installs the servers. */
-    void lay() throws IOException {
-        for (Node node : nodes) {
+    void writeFiles() throws IOException {
+        for (ServerNode node : nodes) {
             if (!(spec instanceof HandInstalled)) {
-                node.lay(files(node));
+                node.writeFiles(files(node));
             }
         }
     }
@@ -85,14 +90,14 @@ final class ProcessResources {
      * For a hand-installed server, copies the learner's current configuration into the node's own folder. So any files that the server
      * writes next to its configuration do not end up in the learner's folder.
      */
-    void takeOver(Node node) throws IOException {
-        if (spec instanceof HandInstalled theirs) {
-            Path configuration = theirs.configuration(node.id());
+    void copyLearnerConfiguration(ServerNode node) throws IOException {
+        if (spec instanceof HandInstalled installed) {
+            Path configuration = installed.configuration(node.id());
             if (!Files.isRegularFile(configuration)) {
                 throw new ClusterException(
                         Texts.of("{0} cannot start: there is no file {1}.", node.id(), configuration));
             }
-            node.lay(configuration, files(node));
+            node.writeFiles(configuration, files(node));
         }
     }
 
@@ -100,49 +105,49 @@ final class ProcessResources {
         return spec;
     }
 
-    List<Node> nodes() {
+    List<ServerNode> nodes() {
         return nodes;
     }
 
-    Node node(NodeId id) {
+    ServerNode node(NodeId id) {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
     }
 
     Path copyFolder() {
-        return folder.resolve(KEPT);
+        return folder.resolve(BACKUPS);
     }
 
     Links links() {
         return links;
     }
 
-    List<String> command(Node node) {
+    List<String> command(ServerNode node) {
         return commands.start(node.spec(), files(node));
     }
 
-    NodeFiles files(Node node) {
+    NodeFiles files(ServerNode node) {
         return writer.files(
                 node.id(),
-                new Layout("./" + DATA, Node.serverLog(), node.ports().address(), seen(node)));
+                new Layout("./" + DATA, ServerNode.serverLog(), node.ports().address(), addressesSeenBy(node)));
     }
 
-    String configuration(Node node) throws IOException {
+    String configuration(ServerNode node) throws IOException {
         return spec instanceof HandInstalled ? files(node).text() : Files.readString(configurationFile(node));
     }
 
-    Path configurationFile(Node node) {
-        return spec instanceof HandInstalled theirs
-                ? theirs.configuration(node.id())
+    Path configurationFile(ServerNode node) {
+        return spec instanceof HandInstalled installed
+                ? installed.configuration(node.id())
                 : folder.resolve(node.id().toString()).resolve(files(node).name());
     }
 
-    private Map<NodeId, NodeAddresses> seen(Node viewer) {
-        Map<NodeId, NodeAddresses> seen = new HashMap<>();
-        nodes.forEach(node -> seen.put(node.id(), node.ports().address()));
+    private Map<NodeId, NodeAddresses> addressesSeenBy(ServerNode viewer) {
+        Map<NodeId, NodeAddresses> addresses = new HashMap<>();
+        nodes.forEach(node -> addresses.put(node.id(), node.ports().address()));
         if (viewer.id().kind() == NodeId.Kind.ZK && Links.arePossibleIn(spec)) {
-            seen.putAll(links.seenBy(viewer.id()));
+            addresses.putAll(links.seenBy(viewer.id()));
         }
-        return seen;
+        return addresses;
     }
 
     boolean isCleared() {
@@ -154,11 +159,11 @@ final class ProcessResources {
      */
     void clear() {
         cleared = true;
-        nodes.forEach(Node::end);
+        nodes.forEach(ServerNode::end);
         links.close();
         boolean interrupted = Thread.interrupted();
         try {
-            for (Node node : nodes) {
+            for (ServerNode node : nodes) {
                 node.awaitEnd();
             }
             Folders.deleteWithEmptyParent(folder);

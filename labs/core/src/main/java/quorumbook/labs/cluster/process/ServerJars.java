@@ -32,7 +32,7 @@ final class ServerJars {
     Optional<String> missing() {
         for (Software software : Software.values()) {
             if (!Files.isDirectory(folder(software))) {
-                return Optional.of(absence(software));
+                return Optional.of(missingMessage(software));
             }
         }
         return Optional.empty();
@@ -42,7 +42,7 @@ final class ServerJars {
     List<Path> required(Software software) {
         List<Path> jars = list(software);
         if (jars.isEmpty()) {
-            throw new ClusterException(Texts.of("{0} {1}", absence(software), remedy()));
+            throw new ClusterException(Texts.of("{0} {1}", missingMessage(software), remedy()));
         }
         return jars;
     }
@@ -65,7 +65,7 @@ final class ServerJars {
         return new Installation(home).repairAdvice();
     }
 
-    private String absence(Software software) {
+    private String missingMessage(Software software) {
         return Texts.of(
                 "The jars of {0} {1} are not in {2}.",
                 software.lineup(), Versions.built().of(software), folder(software));

@@ -17,7 +17,7 @@ import quorumbook.labs.text.Texts;
 /** One server's operating-system process. It exits when its standard input closes, so it cannot outlive this JVM. */
 final class ServerProcess {
     /** These variables would affect every child JVM: they print a banner, override the server's flags, or add unrelated classes. */
-    private static final List<String> FOREIGN =
+    private static final List<String> REMOVED_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "CLASSPATH");
 
     private final Process process;
@@ -34,7 +34,7 @@ final class ServerProcess {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()));
         Map<String, String> environment = builder.environment();
-        FOREIGN.forEach(environment::remove);
+        REMOVED_VARIABLES.forEach(environment::remove);
         environment.putAll(FixedLocale.ENVIRONMENT);
         return new ServerProcess(builder.start());
     }
@@ -94,7 +94,7 @@ final class ServerProcess {
     }
 
     /** Waits until the process has exited, and returns false if the timeout passes first. */
-    boolean awaitEnd(Duration patience) throws InterruptedException {
-        return process.waitFor(patience.toNanos(), TimeUnit.NANOSECONDS);
+    boolean awaitEnd(Duration timeout) throws InterruptedException {
+        return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 }

@@ -14,7 +14,7 @@ final class SharedClaims {
     private record Held(PortClaim claim, int holders) {}
 
     /** Claims the port or joins an existing claim of this JVM. Returns false if the port cannot be claimed. */
-    static synchronized boolean take(int port) {
+    static synchronized boolean acquire(int port) {
         Held held = HELD.get(port);
         if (held != null) {
             HELD.put(port, new Held(held.claim(), held.holders() + 1));
@@ -25,7 +25,7 @@ final class SharedClaims {
         return claim.isPresent();
     }
 
-    static synchronized void giveBack(int port) {
+    static synchronized void release(int port) {
         HELD.computeIfPresent(port, (number, held) -> {
             if (held.holders() > 1) {
                 return new Held(held.claim(), held.holders() - 1);

@@ -12,7 +12,7 @@ import java.util.List;
 /** Reads the last lines of a growing file, without reading the whole file. */
 final class Tail {
     private static final int BYTES_PER_LINE = 512;
-    private static final int MOST = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
 
     private Tail() {}
 
@@ -22,7 +22,7 @@ final class Tail {
         }
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "r")) {
             long length = bytes.length();
-            int size = (int) Math.min(Math.min(length, MOST), (long) lines * BYTES_PER_LINE);
+            int size = (int) Math.min(Math.min(length, MAX_BYTES), (long) lines * BYTES_PER_LINE);
             byte[] end = new byte[size];
             bytes.seek(length - size);
             bytes.readFully(end);

@@ -14,23 +14,24 @@ import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.labs.machine.OwnNameLookup;
 
 /** Builds the usual command line of a server, tuned for a fast start. In a training run, one server also writes a CDS archive. */
-final class TunedCommands implements Commands {
+final class TunedCommands implements ServerCommands {
     private final String run;
     private final GuardedClassPath classPath;
-    private final Archives archives;
+    private final ServerArchives archives;
     private final Optional<Training> training;
 
     /** The node of a training run that writes its CDS archive on exit. All servers of that cluster run at the lowest priority. */
     record Training(NodeId node, Path draft) {}
 
-    private TunedCommands(String run, GuardedClassPath classPath, Archives archives, Optional<Training> training) {
+    private TunedCommands(
+            String run, GuardedClassPath classPath, ServerArchives archives, Optional<Training> training) {
         this.run = run;
         this.classPath = classPath;
         this.archives = archives;
         this.training = training;
     }
 
-    static TunedCommands usual(String run, GuardedClassPath classPath, Archives archives) {
+    static TunedCommands usual(String run, GuardedClassPath classPath, ServerArchives archives) {
         return new TunedCommands(run, classPath, archives, Optional.empty());
     }
 
@@ -43,7 +44,7 @@ final class TunedCommands implements Commands {
         Software software = node.software();
         List<String> java = new ArrayList<>();
         java.add(ServerProcess.java());
-        java.add(PidFiles.mark(run));
+        java.add(PidFiles.marker(run));
         java.add("-Dquorumbook.node=" + node.id());
         java.addAll(JvmFlags.tuned(software));
         java.addAll(NativeCodecs.options());
@@ -56,8 +57,8 @@ final class TunedCommands implements Commands {
         java.add(Guard.class.getName());
         java.add(JvmFlags.mainClass(software));
         java.add("./" + files.name());
-        Detachment detachment = Detachment.here();
-        return training.isPresent() ? detachment.politeCommand(java) : detachment.command(java);
+        CtrlCProtection protection = CtrlCProtection.forThisSystem();
+        return training.isPresent() ? protection.lowPriorityCommand(java) : protection.command(java);
     }
 
     private List<String> archive(NodeSpec node) {

@@ -44,7 +44,7 @@ class HandInstalledIT {
         Path folder = Files.createDirectories(temp.resolve("theirs"));
         Ports ports = new Ports(new Random());
         List<Ports.Reserved> free = List.of(ports.reserve(), ports.reserve(), ports.reserve());
-        free.forEach(Ports.Reserved::giveUp);
+        free.forEach(Ports.Reserved::release);
         Doors doors = new Doors(
                 free.get(0).number(), free.get(1).number(), free.get(2).number());
         shape = new HandInstalled(folder, List.of(doors));

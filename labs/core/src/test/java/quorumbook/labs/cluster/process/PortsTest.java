@@ -17,7 +17,7 @@ class PortsTest {
 
         assertThat(Ports.isFree(port.number())).isTrue();
         assertThat(Ports.refuses(port.number())).isTrue();
-        port.giveUp();
+        port.release();
     }
 
     @Test
@@ -25,7 +25,7 @@ class PortsTest {
         Ports ports = new Ports(new Random(3));
         for (int i = 0; i < 100; i++) {
             Ports.Reserved port = ports.reserve();
-            port.giveUp();
+            port.release();
             assertThat(port.number()).isLessThan(PortRange.GIVEN.first());
         }
     }
@@ -43,11 +43,11 @@ class PortsTest {
         new Thread(starting).start();
         try {
             while (!starting.isDone()) {
-                port.giveUp();
+                port.release();
                 port = Ports.claim(port.number());
             }
         } finally {
-            port.giveUp();
+            port.release();
             starting.get();
         }
     }
@@ -58,7 +58,7 @@ class PortsTest {
         try {
             assertThatThrownBy(() -> Ports.claim(theirs.number())).hasMessageContaining("belongs to another workbook");
         } finally {
-            theirs.giveUp();
+            theirs.release();
         }
     }
 
@@ -68,7 +68,7 @@ class PortsTest {
         Ports.Reserved one = new Ports(new Random(7)).reserve();
         Ports.Reserved other = new Ports(new Random(7)).reserve();
         assertThat(other.number()).isNotEqualTo(one.number());
-        one.giveUp();
-        other.giveUp();
+        one.release();
+        other.release();
     }
 }

@@ -22,25 +22,25 @@ import quorumbook.labs.io.DaemonThreads;
  * <p>While a link is held, bytes in transit wait in the proxy, and new connections are accepted but not forwarded, as on a network that
  * drops all packets. When the link is healed, the older connections continue, and those that were opened meanwhile are closed.
  */
-final class Relay implements AutoCloseable {
-    private static final long PATIENCE_MILLIS = 2_000;
+final class TcpProxy implements AutoCloseable {
+    private static final long JOIN_TIMEOUT_MILLIS = 2_000;
 
     /** The destination of one proxy port: the link that it belongs to, and the server's port. */
-    record Door(Link link, int target, Opening opening) {}
+    record Route(Link link, int target, FirstMessageRewriter opening) {}
 
     private final Selector selector;
     private final Thread thread;
-    private final Queue<Runnable> errands = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     /** Accessed only by the proxy's thread. */
-    private final Set<RelayedConnection> connections = new HashSet<>();
+    private final Set<ProxiedConnection> connections = new HashSet<>();
 
-    private Relay(Selector selector) {
+    private TcpProxy(Selector selector) {
         this.selector = selector;
         this.thread = DaemonThreads.unstarted("quorumbook-relay", this::run);
     }
 
-    static Relay create() throws IOException {
-        return new Relay(Selector.open());
+    static TcpProxy create() throws IOException {
+        return new TcpProxy(Selector.open());
     }
 
     /** Starts the thread that accepts and forwards connections. */
@@ -49,39 +49,39 @@ final class Relay implements AutoCloseable {
     }
 
     /** Binds a new proxy port. It forwards nothing until {@link #open} gives it a destination. */
-    ServerSocketChannel build() throws IOException {
-        ServerSocketChannel door = ServerSocketChannel.open();
-        door.bind(new InetSocketAddress(Ports.HOST, 0));
-        door.configureBlocking(false);
-        return door;
+    ServerSocketChannel bindPort() throws IOException {
+        ServerSocketChannel proxyPort = ServerSocketChannel.open();
+        proxyPort.bind(new InetSocketAddress(Ports.HOST, 0));
+        proxyPort.configureBlocking(false);
+        return proxyPort;
     }
 
-    void open(ServerSocketChannel door, Door leading) {
-        onThread(() -> register(door, leading));
+    void open(ServerSocketChannel proxyPort, Route route) {
+        onThread(() -> register(proxyPort, route));
     }
 
-    static int port(ServerSocketChannel door) {
-        return door.socket().getLocalPort();
+    static int port(ServerSocketChannel proxyPort) {
+        return proxyPort.socket().getLocalPort();
     }
 
     /** Makes the link forward again, and resumes its connections. */
     void heal(Link link) {
-        link.pass();
+        link.heal();
         onThread(() -> List.copyOf(connections).stream()
                 .filter(connection -> connection.link() == link)
-                .forEach(RelayedConnection::resume));
+                .forEach(ProxiedConnection::resume));
     }
 
-    private void register(ServerSocketChannel channel, Door door) {
+    private void register(ServerSocketChannel channel, Route proxyPort) {
         try {
-            channel.register(selector, SelectionKey.OP_ACCEPT, door);
+            channel.register(selector, SelectionKey.OP_ACCEPT, proxyPort);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void onThread(Runnable errand) {
-        errands.add(errand);
+    private void onThread(Runnable task) {
+        tasks.add(task);
         selector.wakeup();
     }
 
@@ -90,14 +90,14 @@ final class Relay implements AutoCloseable {
             while (selector.isOpen()) {
                 selector.select(this::handle, millisToNextStep());
                 // Skip the tasks that are queued after the selector was closed, such as a second close().
-                while (selector.isOpen() && !errands.isEmpty()) {
-                    errands.remove().run();
+                while (selector.isOpen() && !tasks.isEmpty()) {
+                    tasks.remove().run();
                 }
                 if (!selector.isOpen()) {
                     return;
                 }
-                connections.forEach(RelayedConnection::goOn);
-                connections.removeIf(RelayedConnection::isOver);
+                connections.forEach(ProxiedConnection::runTimedSteps);
+                connections.removeIf(ProxiedConnection::isClosed);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -117,25 +117,25 @@ final class Relay implements AutoCloseable {
         if (!key.isValid()) {
             return;
         }
-        if (key.attachment() instanceof Door door) {
-            accept((ServerSocketChannel) key.channel(), door);
-        } else if (key.attachment() instanceof RelayedConnection connection) {
+        if (key.attachment() instanceof Route proxyPort) {
+            accept((ServerSocketChannel) key.channel(), proxyPort);
+        } else if (key.attachment() instanceof ProxiedConnection connection) {
             connection.ready(key);
         }
     }
 
-    private void accept(ServerSocketChannel channel, Door door) {
+    private void accept(ServerSocketChannel channel, Route proxyPort) {
         try {
-            SocketChannel caller = channel.accept();
-            if (caller != null) {
-                connections.add(RelayedConnection.begin(selector, door, caller));
+            SocketChannel client = channel.accept();
+            if (client != null) {
+                connections.add(ProxiedConnection.begin(selector, proxyPort, client));
             }
         } catch (IOException e) {
             // The client has already closed the connection, and will connect again.
         }
     }
 
-    private void shut() {
+    private void closeChannels() {
         try {
             for (SelectionKey key : Set.copyOf(selector.keys())) {
                 key.channel().close();
@@ -148,9 +148,9 @@ final class Relay implements AutoCloseable {
 
     @Override
     public void close() {
-        onThread(this::shut);
+        onThread(this::closeChannels);
         try {
-            thread.join(PATIENCE_MILLIS);
+            thread.join(JOIN_TIMEOUT_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 
 /** Lets the proxy inspect and rewrite the first bytes of a connection before it forwards anything. */
 @FunctionalInterface
-interface Opening {
+interface FirstMessageRewriter {
     /** Forwards all bytes unchanged. */
-    Opening PLAIN = received -> true;
+    FirstMessageRewriter NONE = received -> true;
 
     /**
      * Inspects the bytes that have been received so far, and may change them.

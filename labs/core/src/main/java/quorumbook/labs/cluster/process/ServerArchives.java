@@ -27,13 +27,13 @@ import quorumbook.labs.io.AtomicFiles;
  * <p>A JVM checks that an archive is compatible, but not that it is undamaged. So a file next to each archive holds its checksum, and the
  * folder of its installation.
  */
-final class Archives {
+final class ServerArchives {
     private final Path folder;
     private final GuardedClassPath classPath;
     /** The modification time of each archive whose checksum has been verified, so that it is not computed again at every server start. */
-    private final Map<Path, FileTime> whole = new ConcurrentHashMap<>();
+    private final Map<Path, FileTime> verified = new ConcurrentHashMap<>();
 
-    Archives(Path state, GuardedClassPath classPath) {
+    ServerArchives(Path state, GuardedClassPath classPath) {
         this.folder = state.resolve("cds");
         this.classPath = classPath;
     }
@@ -42,7 +42,7 @@ final class Archives {
     Optional<Path> of(Software software) {
         Path archive = file(software);
         try {
-            return Files.exists(archive) && isWhole(archive) ? Optional.of(archive) : Optional.empty();
+            return Files.exists(archive) && hasValidChecksum(archive) ? Optional.of(archive) : Optional.empty();
         } catch (IOException e) {
             // Treat an unreadable archive as missing, because servers also start without one.
             return Optional.empty();
@@ -61,32 +61,33 @@ final class Archives {
      */
     void adopt(Software software, Path draft) throws IOException {
         Path archive = file(software);
-        for (Path old : kept()) {
-            if (old.getFileName().toString().startsWith(ours(software)) || isLeftBehind(old)) {
+        for (Path old : listArchives()) {
+            if (old.getFileName().toString().startsWith(namePrefix(software)) || isOrphaned(old)) {
                 Files.deleteIfExists(old);
-                Files.deleteIfExists(checksum(old));
+                Files.deleteIfExists(checksumFile(old));
             }
         }
-        AtomicFiles.writeOwnerOnly(checksum(archive), (sum(draft) + "\n" + classPath.installation()).getBytes(UTF_8));
+        AtomicFiles.writeOwnerOnly(
+                checksumFile(archive), (sum(draft) + "\n" + classPath.installation()).getBytes(UTF_8));
         // The JVM makes it read-only, and Windows would then refuse to delete it when it is outdated.
         draft.toFile().setWritable(true);
         Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private List<Path> kept() throws IOException {
+    private List<Path> listArchives() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.toString().endsWith(".jsa")).toList();
         }
     }
 
-    private static boolean isLeftBehind(Path archive) throws IOException {
-        List<String> noted = noted(archive);
-        return noted.size() < 2 || !Files.exists(Path.of(noted.get(1)));
+    private static boolean isOrphaned(Path archive) throws IOException {
+        List<String> lines = readChecksumFile(archive);
+        return lines.size() < 2 || !Files.exists(Path.of(lines.get(1)));
     }
 
     /** The lines of the archive's checksum file: the checksum, and the folder of the installation. */
-    private static List<String> noted(Path archive) throws IOException {
-        return Files.exists(checksum(archive)) ? Files.readAllLines(checksum(archive)) : List.of();
+    private static List<String> readChecksumFile(Path archive) throws IOException {
+        return Files.exists(checksumFile(archive)) ? Files.readAllLines(checksumFile(archive)) : List.of();
     }
 
     Path folder() {
@@ -94,25 +95,25 @@ final class Archives {
     }
 
     private Path file(Software software) {
-        return folder.resolve(ours(software) + Integer.toHexString(contents(software)) + ".jsa");
+        return folder.resolve(namePrefix(software) + Integer.toHexString(contentHash(software)) + ".jsa");
     }
 
-    private String ours(Software software) {
+    private String namePrefix(Software software) {
         String installation =
                 Integer.toHexString(classPath.installation().toString().hashCode());
-        return software.lineup() + "-jdk" + Runtime.version().feature() + "-" + Integer.toHexString(jdk()) + "-"
+        return software.lineup() + "-jdk" + Runtime.version().feature() + "-" + Integer.toHexString(jdkHash()) + "-"
                 + installation + "-";
     }
 
     /** A hash that identifies the JDK build. It hashes only strings, because their hash codes are the same in every JVM. */
-    private static int jdk() {
+    private static int jdkHash() {
         return Stream.of("java.home", "java.vm.version", "java.vm.vendor", "os.arch")
                 .map(System::getProperty)
                 .toList()
                 .hashCode();
     }
 
-    private int contents(Software software) {
+    private int contentHash(Software software) {
         StringBuilder all = new StringBuilder().append(JvmFlags.tuned(software));
         for (Path jar : classPath.jars(software)) {
             all.append('\n').append(jar).append(' ').append(jar.toFile().length());
@@ -121,19 +122,20 @@ final class Archives {
         return all.toString().hashCode();
     }
 
-    private boolean isWhole(Path archive) throws IOException {
+    private boolean hasValidChecksum(Path archive) throws IOException {
         FileTime written = Files.getLastModifiedTime(archive);
-        if (written.equals(whole.get(archive))) {
+        if (written.equals(verified.get(archive))) {
             return true;
         }
-        boolean right = noted(archive).stream().findFirst().equals(Optional.of(Long.toString(sum(archive))));
-        if (right) {
-            whole.put(archive, written);
+        boolean matches =
+                readChecksumFile(archive).stream().findFirst().equals(Optional.of(Long.toString(sum(archive))));
+        if (matches) {
+            verified.put(archive, written);
         }
-        return right;
+        return matches;
     }
 
-    private static Path checksum(Path archive) {
+    private static Path checksumFile(Path archive) {
         return archive.resolveSibling(archive.getFileName() + ".crc");
     }
 

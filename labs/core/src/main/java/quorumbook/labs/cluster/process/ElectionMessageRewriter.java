@@ -10,9 +10,9 @@ import java.nio.ByteBuffer;
  * sid, and connects to the address in that message. That would bypass the proxy, so the address is replaced with the proxy port that leads
  * back to the sender.
  */
-record ElectionOpening(int doorBack) implements Opening {
-    private static final int BEFORE_ADDRESS = Long.BYTES + Long.BYTES + Integer.BYTES;
-    private static final int LONGEST_ADDRESS = 512;
+record ElectionMessageRewriter(int returnPort) implements FirstMessageRewriter {
+    private static final int ADDRESS_OFFSET = Long.BYTES + Long.BYTES + Integer.BYTES;
+    private static final int MAX_ADDRESS_LENGTH = 512;
 
     @Override
     public boolean complete(ByteBuffer received) {
@@ -24,27 +24,27 @@ record ElectionOpening(int doorBack) implements Opening {
             // Before ZooKeeper 3.5 the message was only the sid, with no address to replace.
             return true;
         }
-        if (end < BEFORE_ADDRESS) {
+        if (end < ADDRESS_OFFSET) {
             return false;
         }
-        int length = received.getInt(BEFORE_ADDRESS - Integer.BYTES);
-        if (length < 0 || length > LONGEST_ADDRESS) {
+        int length = received.getInt(ADDRESS_OFFSET - Integer.BYTES);
+        if (length < 0 || length > MAX_ADDRESS_LENGTH) {
             // The format is unknown. Forward the message unchanged, and let the receiving server report the error.
             return true;
         }
-        if (end < BEFORE_ADDRESS + length) {
+        if (end < ADDRESS_OFFSET + length) {
             return false;
         }
-        replace(received, BEFORE_ADDRESS + length, end);
+        replace(received, ADDRESS_OFFSET + length, end);
         return true;
     }
 
     private void replace(ByteBuffer received, int from, int end) {
         byte[] rest = new byte[end - from];
         received.get(from, rest);
-        byte[] address = (Ports.HOST + ":" + doorBack).getBytes(UTF_8);
-        received.putInt(BEFORE_ADDRESS - Integer.BYTES, address.length);
-        received.position(BEFORE_ADDRESS);
+        byte[] address = (Ports.HOST + ":" + returnPort).getBytes(UTF_8);
+        received.putInt(ADDRESS_OFFSET - Integer.BYTES, address.length);
+        received.position(ADDRESS_OFFSET);
         received.put(address).put(rest);
     }
 }

@@ -19,7 +19,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 
 /** Class-data archives: made by themselves, used if they fit, never in the way. */
-class ArchivesIT {
+class ServerArchivesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
@@ -29,7 +29,7 @@ class ArchivesIT {
     void areMadeOnceUsedAndPassedOverWhenCorrupt() throws IOException {
         ProcessBackend backend = new ProcessBackend();
         try (Run run = Run.begin(state)) {
-            Archives archives = ProcessEnvironment.at(state).archives();
+            ServerArchives archives = ProcessEnvironment.at(state).archives();
             assertThat(archives.of(Software.ZOOKEEPER)).isEmpty();
 
             backend.warm(run, Set.of(Software.ZOOKEEPER));

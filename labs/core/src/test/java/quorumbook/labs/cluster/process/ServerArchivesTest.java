@@ -11,14 +11,14 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Software;
 
 /** Several copies of the workbook on one machine share a state folder. */
-class ArchivesTest {
+class ServerArchivesTest {
     @TempDir
     Path folder;
 
     @Test
     void keepsWhatAnotherInstallationHas() throws IOException {
-        Archives one = installed("one");
-        Archives other = installed("other");
+        ServerArchives one = installed("one");
+        ServerArchives other = installed("other");
 
         adopt(one, "first");
         adopt(other, "second");
@@ -33,7 +33,7 @@ class ArchivesTest {
     void takesAwayWhatNobodyCanUseAnyMore() throws IOException {
         adopt(installed("gone"), "left behind");
         Folders.delete(folder.resolve("gone"));
-        Archives updated = installed("here");
+        ServerArchives updated = installed("here");
         adopt(updated, "before the update");
         Files.writeString(jar("here"), "a newer server");
 
@@ -44,10 +44,10 @@ class ArchivesTest {
                         && !file.equals(updated.of(Software.ZOOKEEPER).orElseThrow()));
     }
 
-    private Archives installed(String name) throws IOException {
+    private ServerArchives installed(String name) throws IOException {
         Files.createDirectories(jar(name).getParent());
         Files.writeString(jar(name), "a server");
-        return new Archives(
+        return new ServerArchives(
                 folder.resolve("state"),
                 GuardedClassPath.of(folder.resolve("state"), new ServerJars(folder.resolve(name))));
     }
@@ -56,7 +56,7 @@ class ArchivesTest {
         return folder.resolve(name).resolve("labs/servers/zookeeper/target/lib/zookeeper.jar");
     }
 
-    private static void adopt(Archives archives, String text) throws IOException {
+    private static void adopt(ServerArchives archives, String text) throws IOException {
         archives.adopt(Software.ZOOKEEPER, Files.writeString(archives.draft(Software.ZOOKEEPER, "run"), text));
     }
 }

@@ -23,24 +23,24 @@ import quorumbook.labs.text.Texts;
  * Provides the KRaft checkpoint file in which {@code kafka-storage format} records a new cluster's features. That tool runs once per Kafka
  * version. Its cached result is copied into each node's data folder, which saves one JVM start per node.
  */
-final class Checkpoints {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+final class KRaftCheckpoints {
+    private static final Duration FORMAT_TIMEOUT = Duration.ofSeconds(60);
 
     private final Path state;
     private final GuardedClassPath classPath;
 
-    Checkpoints(Path state, GuardedClassPath classPath) {
+    KRaftCheckpoints(Path state, GuardedClassPath classPath) {
         this.state = state;
         this.classPath = classPath;
     }
 
     /** @param scratch a temporary folder for the format tool, which must not exist yet */
     byte[] bytes(Path scratch) throws IOException {
-        Path kept = state.resolve("kafka-" + Versions.built().kafka() + ".bootstrap.checkpoint");
-        if (!Files.exists(kept)) {
-            AtomicFiles.writeOwnerOnly(kept, format(scratch));
+        Path cached = state.resolve("kafka-" + Versions.built().kafka() + ".bootstrap.checkpoint");
+        if (!Files.exists(cached)) {
+            AtomicFiles.writeOwnerOnly(cached, format(scratch));
         }
-        return Files.readAllBytes(kept);
+        return Files.readAllBytes(cached);
     }
 
     private byte[] format(Path scratch) throws IOException {
@@ -57,7 +57,7 @@ final class Checkpoints {
                 "-t", Uuid.randomUuid().toString(), "-c", config.getFileName().toString()));
         ServerProcess child = ServerProcess.start(command, scratch, console);
         try {
-            boolean ended = child.awaitEnd(PATIENCE);
+            boolean ended = child.awaitEnd(FORMAT_TIMEOUT);
             if (!ended || child.exitCode() != 0) {
                 throw new ClusterException(Texts.of(
                         ended ? "Kafka's own format tool failed: {0}" : "Kafka's own format tool did not end: {0}",

@@ -27,34 +27,34 @@ import quorumbook.labs.text.Texts;
  * One server of a cluster, running or not, with its folder, its ports and its process. Operations that change it need the cluster's lock.
  * Its condition may be queried at any time.
  */
-final class Node {
+final class ServerNode {
     private static final String LOG = "server.log";
     private static final String CONSOLE = "console.log";
-    private static final int LAST_WORDS = 200;
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
-    private static final Duration SIGNAL_PATIENCE = Duration.ofSeconds(5);
-    private static final int KILLED = 128 + 9;
+    private static final int SEARCHED_LOG_LINES = 200;
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
+    private static final int SIGKILL_EXIT_CODE = 128 + 9;
 
     /** The state in which the last operation has left the process. */
-    private enum Fate {
+    private enum ExpectedState {
         ENDED,
         RUNNING,
-        FROZEN
+        PAUSED
     }
 
     private final NodeSpec spec;
     private final Path folder;
-    private final Disk disk;
+    private final ServerStorage storage;
     private final NodePorts ports;
     private final PidFiles pids;
     private volatile @Nullable ServerProcess child;
-    private volatile Fate fate = Fate.ENDED;
+    private volatile ExpectedState expectedState = ExpectedState.ENDED;
 
     /** @param folder the server's working directory, which holds its generated configuration and its output */
-    Node(NodeSpec spec, Path folder, Disk disk, NodePorts ports, PidFiles pids) {
+    ServerNode(NodeSpec spec, Path folder, ServerStorage storage, NodePorts ports, PidFiles pids) {
         this.spec = spec;
         this.folder = folder;
-        this.disk = disk;
+        this.storage = storage;
         this.ports = ports;
         this.pids = pids;
     }
@@ -77,75 +77,75 @@ final class Node {
 
     /** The condition of the process. It is never {@link Condition#ISOLATED}, because the cluster tracks isolation. */
     Condition condition() {
-        Fate now = fate;
+        ExpectedState now = expectedState;
         ServerProcess current = child;
-        if (now == Fate.ENDED || current == null) {
+        if (now == ExpectedState.ENDED || current == null) {
             return Condition.STOPPED;
         }
         if (!current.isAlive()) {
             return Condition.DIED;
         }
-        return now == Fate.FROZEN ? Condition.PAUSED : Condition.RUNNING;
+        return now == ExpectedState.PAUSED ? Condition.PAUSED : Condition.RUNNING;
     }
 
     /** Writes the server's configuration files and its initial data. */
-    void lay(NodeFiles files) throws IOException {
+    void writeFiles(NodeFiles files) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve(files.name()), files.text());
         Files.writeString(folder.resolve(files.logName()), files.logText());
-        disk.lay(files);
+        storage.initialize(files);
     }
 
     /** Copies the learner's configuration file unchanged into the node's folder, and writes the log configuration next to it. */
-    void lay(Path configuration, NodeFiles files) throws IOException {
+    void writeFiles(Path configuration, NodeFiles files) throws IOException {
         Files.createDirectories(folder);
         Files.copy(configuration, folder.resolve(files.name()), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(folder.resolve(files.logName()), files.logText());
     }
 
     List<String> start(List<String> command) throws IOException, InterruptedException {
-        Optional<Integer> taken = Eventually.look(Ports.INHERITED, ports::taken, Optional::isEmpty)
+        Optional<Integer> taken = Eventually.look(Ports.SOCKET_RELEASE_DELAY, ports::taken, Optional::isEmpty)
                 .last()
                 .flatMap(port -> port);
         if (taken.isPresent()) {
             throw new PortTaken(Texts.of(
                     "Port {0} of {1} is held by another program on this machine. End that program, or {2}.",
-                    taken.get(), id(), ports.others()));
+                    taken.get(), id(), ports.retryAdvice()));
         }
         ServerProcess started = ServerProcess.start(command, folder, folder.resolve(CONSOLE));
         child = started;
-        fate = Fate.RUNNING;
+        expectedState = ExpectedState.RUNNING;
         pids.add(started);
         return List.of(Texts.of("process {0} runs", started.pid()));
     }
 
     List<String> stop() throws InterruptedException {
         ServerProcess current = running();
-        Fate before = fate;
-        fate = Fate.ENDED;
+        ExpectedState before = expectedState;
+        expectedState = ExpectedState.ENDED;
         current.terminate();
-        if (!current.awaitEnd(STOP_PATIENCE)) {
-            fate = before;
+        if (!current.awaitEnd(STOP_TIMEOUT)) {
+            expectedState = before;
             throw new Trouble(Texts.of(
                     "{0} was asked to end and still runs after {1} s. /kill {2} ends it without asking.",
-                    id(), STOP_PATIENCE.toSeconds(), id()));
+                    id(), STOP_TIMEOUT.toSeconds(), id()));
         }
         return ended(current, Texts.of("process {0} ended with exit code {1}", current.pid(), current.exitCode()));
     }
 
     List<String> kill() throws InterruptedException {
         ServerProcess current = running();
-        fate = Fate.ENDED;
+        expectedState = ExpectedState.ENDED;
         current.kill();
-        if (!current.awaitEnd(SIGNAL_PATIENCE)) {
+        if (!current.awaitEnd(SIGNAL_TIMEOUT)) {
             throw new Trouble(Texts.of("Process {0} of {1} was killed and is still there.", current.pid(), id()));
         }
         return ended(current, Texts.of("process {0} is gone", current.pid()));
     }
 
-    private List<String> ended(ServerProcess gone, String how) {
-        pids.remove(gone);
-        List<String> evidence = new ArrayList<>(List.of(how));
+    private List<String> ended(ServerProcess exited, String exitEvidence) {
+        pids.remove(exited);
+        List<String> evidence = new ArrayList<>(List.of(exitEvidence));
         if (Ports.refuses(ports.address().client().port())) {
             evidence.add(Texts.of(Proof.PORT_IS_CLOSED, ports.address().client()));
         }
@@ -160,7 +160,7 @@ final class Node {
             throw new Trouble(
                     Texts.of("Process {0} of {1} was not paused ({2}).", current.pid(), id(), e.getMessage()));
         }
-        fate = Fate.FROZEN;
+        expectedState = ExpectedState.PAUSED;
         return List.of(Texts.of("process {0} is suspended", current.pid()));
     }
 
@@ -172,12 +172,12 @@ final class Node {
             throw new Trouble(
                     Texts.of("Process {0} of {1} was not resumed ({2}).", current.pid(), id(), e.getMessage()));
         }
-        fate = Fate.RUNNING;
+        expectedState = ExpectedState.RUNNING;
         return List.of(Texts.of("process {0} is running again", current.pid()));
     }
 
-    Disk disk() {
-        return disk;
+    ServerStorage storage() {
+        return storage;
     }
 
     List<String> serverLog(int lines) throws IOException {
@@ -193,13 +193,13 @@ final class Node {
     /** Whether the process has exited by SIGKILL, which Linux sends to a large process when memory runs out. */
     boolean endedBySigkill() {
         ServerProcess current = child;
-        return current != null && !current.isAlive() && current.exitCode() == KILLED;
+        return current != null && !current.isAlive() && current.exitCode() == SIGKILL_EXIT_CODE;
     }
 
     /** Whether the end of the server's log says that it could not bind one of its ports. */
     boolean foundPortTaken() {
         try {
-            return serverLog(LAST_WORDS).stream().anyMatch(line -> line.contains("Address already in use"));
+            return serverLog(SEARCHED_LOG_LINES).stream().anyMatch(line -> line.contains("Address already in use"));
         } catch (IOException e) {
             throw new ClusterException(Texts.of("Cannot read the server log of {0} ({1}).", id(), e.getMessage()), e);
         }
@@ -207,18 +207,18 @@ final class Node {
 
     /** Kills the process in any condition and releases its ports. Does not wait for it to exit. */
     void end() {
-        fate = Fate.ENDED;
+        expectedState = ExpectedState.ENDED;
         ServerProcess current = child;
         if (current != null) {
             current.kill();
         }
-        ports.giveUp();
+        ports.release();
     }
 
     /** Waits until a process that {@link #end} has killed has exited. */
     void awaitEnd() throws InterruptedException {
         ServerProcess current = child;
-        if (current != null && current.awaitEnd(SIGNAL_PATIENCE)) {
+        if (current != null && current.awaitEnd(SIGNAL_TIMEOUT)) {
             pids.remove(current);
         }
     }

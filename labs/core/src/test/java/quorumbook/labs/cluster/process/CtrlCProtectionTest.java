@@ -17,11 +17,11 @@ import quorumbook.labs.cluster.process.guard.Guard;
 
 /** Every way to keep Ctrl-C away from a server, tried with a JVM, whichever this machine would choose. */
 @DisabledOnOs(OS.WINDOWS)
-class DetachmentTest {
+class CtrlCProtectionTest {
     @ParameterizedTest
     @EnumSource(names = {"DEAF", "DEAFENED"})
-    void aServerThatSharesTheTerminalOutlivesAnInterrupt(Detachment detachment) throws Exception {
-        Process server = start(detachment);
+    void aServerThatSharesTheTerminalOutlivesAnInterrupt(CtrlCProtection protection) throws Exception {
+        Process server = start(protection);
         try {
             signal("INT", server.pid());
             assertThat(server.waitFor(300, TimeUnit.MILLISECONDS)).isFalse();
@@ -34,8 +34,8 @@ class DetachmentTest {
 
     @ParameterizedTest
     @EnumSource
-    void aServerHaltsWhenItsParentLetsGo(Detachment detachment) throws Exception {
-        Process server = start(detachment);
+    void aServerHaltsWhenItsParentLetsGo(CtrlCProtection protection) throws Exception {
+        Process server = start(protection);
         try {
             server.getOutputStream().close();
             assertThat(server.waitFor(1, TimeUnit.MINUTES)).isTrue();
@@ -46,7 +46,7 @@ class DetachmentTest {
 
     @Test
     void aServerRunsItsShutdownHooksWhenAskedThroughStandardInput() throws Exception {
-        Process server = start(Detachment.DEAFENED);
+        Process server = start(CtrlCProtection.JVM_PROPERTY);
         try {
             server.getOutputStream().write(Guard.SHUT_DOWN);
             server.getOutputStream().flush();
@@ -59,7 +59,7 @@ class DetachmentTest {
         }
     }
 
-    private static Process start(Detachment detachment) throws IOException {
+    private static Process start(CtrlCProtection protection) throws IOException {
         List<String> java = List.of(
                 ServerProcess.java(),
                 "-XX:TieredStopAtLevel=1",
@@ -67,7 +67,7 @@ class DetachmentTest {
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 Guard.class.getName(),
                 Sleeper.class.getName());
-        Process server = new ProcessBuilder(detachment.command(java))
+        Process server = new ProcessBuilder(protection.command(java))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         BufferedReader output = new BufferedReader(new InputStreamReader(server.getInputStream(), UTF_8));

@@ -5,7 +5,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.config.NodeFiles;
 
 /** Builds the command line that starts a server. */
-interface Commands {
+interface ServerCommands {
     /** The command that starts the node. It must be run in the node's folder. */
     List<String> start(NodeSpec node, NodeFiles files);
 

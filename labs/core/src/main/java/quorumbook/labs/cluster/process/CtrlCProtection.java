@@ -9,42 +9,43 @@ import quorumbook.labs.machine.Platform;
  * The ways to protect the servers from Ctrl-C at the prompt. The terminal sends that signal to every process in its foreground process
  * group, and a child process inherits the group of its parent.
  */
-enum Detachment {
+enum CtrlCProtection {
     /** Starts the server with {@code setsid}, in a POSIX session and process group of its own. */
-    SESSION("each server has a session of its own (setsid)"),
+    SETSID("each server has a session of its own (setsid)"),
     /** For systems without {@code setsid}, such as macOS. A shell ignores the terminal's signals, and the server's JVM inherits that. */
-    DEAF("each server ignores the terminal's signals (no setsid on the PATH)"),
+    SHELL_TRAP("each server ignores the terminal's signals (no setsid on the PATH)"),
     /** For systems without a POSIX shell. A system property makes the server's JVM ignore Ctrl-C when it starts. */
-    DEAFENED("each server ignores Ctrl-C (Windows)");
+    JVM_PROPERTY("each server ignores Ctrl-C (Windows)");
 
-    private final String words;
+    private final String description;
 
-    Detachment(String words) {
-        this.words = words;
+    CtrlCProtection(String description) {
+        this.description = description;
     }
 
-    String words() {
-        return words;
+    String description() {
+        return description;
     }
 
-    static Detachment here() {
+    static CtrlCProtection forThisSystem() {
         if (Platform.IS_WINDOWS) {
-            return DEAFENED;
+            return JVM_PROPERTY;
         }
-        return Platform.isOnPath("setsid") ? SESSION : DEAF;
+        return Platform.isOnPath("setsid") ? SETSID : SHELL_TRAP;
     }
 
     /** Wraps the {@code java} command line. No extra process remains, so the pid of the child is the server's. */
     List<String> command(List<String> java) {
         return switch (this) {
-            case SESSION -> joined(List.of("setsid"), java);
-            case DEAF -> joined(List.of("sh", "-c", "trap '' INT QUIT TSTP; exec \"$@\"", "sh"), java);
-            case DEAFENED -> joined(List.of(java.get(0), "-D" + Guard.DEAF + "=true"), java.subList(1, java.size()));
+            case SETSID -> joined(List.of("setsid"), java);
+            case SHELL_TRAP -> joined(List.of("sh", "-c", "trap '' INT QUIT TSTP; exec \"$@\"", "sh"), java);
+            case JVM_PROPERTY ->
+                joined(List.of(java.get(0), "-D" + Guard.DEAF + "=true"), java.subList(1, java.size()));
         };
     }
 
     /** Like {@link #command}, but at the lowest CPU priority if {@code nice} is available. */
-    List<String> politeCommand(List<String> java) {
+    List<String> lowPriorityCommand(List<String> java) {
         return command(
                 !Platform.IS_WINDOWS && Platform.isOnPath("nice") ? joined(List.of("nice", "-n", "19"), java) : java);
     }

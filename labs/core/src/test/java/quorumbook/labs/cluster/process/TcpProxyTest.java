@@ -29,13 +29,13 @@ import quorumbook.labs.cluster.NodeId;
 
 /** A link through a relay: passes, holds, and passes again. */
 @Isolated("A process that another test is starting can hold a closed port for a moment.")
-class RelayTest {
+class TcpProxyTest {
     private static final int SOON_MILLIS = 60_000;
     private static final int A_MOMENT_MILLIS = 200;
 
     private final Link link = new Link(NodeId.zk(1), NodeId.zk(2));
     private final Link another = new Link(NodeId.zk(1), NodeId.zk(3));
-    private Relay relay;
+    private TcpProxy proxy;
     private ServerSocket target;
 
     @BeforeEach
@@ -43,13 +43,13 @@ class RelayTest {
         target = new ServerSocket();
         target.bind(new InetSocketAddress(Ports.HOST, 0));
         target.setSoTimeout(SOON_MILLIS);
-        relay = Relay.create();
-        relay.start();
+        proxy = TcpProxy.create();
+        proxy.start();
     }
 
     @AfterEach
     void close() throws IOException {
-        relay.close();
+        proxy.close();
         target.close();
     }
 
@@ -78,7 +78,7 @@ class RelayTest {
                     .isTrue();
             assertNothingComes(called);
 
-            relay.heal(link);
+            proxy.heal(link);
             assertThat(hear(called, 9)).isEqualTo("meanwhile");
         }
     }
@@ -108,7 +108,7 @@ class RelayTest {
                     .isTrue();
             assertNothingComes(called);
 
-            relay.heal(link);
+            proxy.heal(link);
             say(caller, " and prompt");
             assertThat(hear(called, 15)).isEqualTo("late and prompt");
         }
@@ -135,7 +135,7 @@ class RelayTest {
             link.hold();
             called.close();
             assertNothingComes(caller);
-            relay.heal(link);
+            proxy.heal(link);
             assertThat(caller.getInputStream().read()).isEqualTo(-1);
         }
     }
@@ -148,7 +148,7 @@ class RelayTest {
             assertNothingComes(caller);
             target.setSoTimeout(A_MOMENT_MILLIS);
             assertThatThrownBy(target::accept).isInstanceOf(SocketTimeoutException.class);
-            relay.heal(link);
+            proxy.heal(link);
             assertThat(caller.getInputStream().read()).isEqualTo(-1);
         }
     }
@@ -165,7 +165,7 @@ class RelayTest {
         });
         try {
             for (int time = 0; time < 200; time++) {
-                Relay closing = Relay.create();
+                TcpProxy closing = TcpProxy.create();
                 closing.start();
                 Thread other = new Thread(closing::close, "quorumbook-relay-closing");
                 other.start();
@@ -193,7 +193,7 @@ class RelayTest {
         int port = target.getLocalPort();
         target.close();
         long begun = System.nanoTime();
-        try (Socket caller = new Socket(Ports.HOST, door(link, port, Opening.PLAIN));
+        try (Socket caller = new Socket(Ports.HOST, door(link, port, FirstMessageRewriter.NONE));
                 ServerSocket late = new ServerSocket()) {
             say(caller, "early");
             late.bind(new InetSocketAddress(Ports.HOST, port));
@@ -209,7 +209,7 @@ class RelayTest {
     void hangsUpWhenNobodyIsThere() throws IOException {
         int port = target.getLocalPort();
         target.close();
-        try (Socket caller = new Socket(Ports.HOST, door(link, port, Opening.PLAIN))) {
+        try (Socket caller = new Socket(Ports.HOST, door(link, port, FirstMessageRewriter.NONE))) {
             caller.setSoTimeout(SOON_MILLIS);
             assertThat(caller.getInputStream().read()).isEqualTo(-1);
         }
@@ -221,7 +221,7 @@ class RelayTest {
         target.close();
         Duration before = worked();
         long begun = System.nanoTime();
-        try (Socket caller = new Socket(Ports.HOST, door(link, port, Opening.PLAIN))) {
+        try (Socket caller = new Socket(Ports.HOST, door(link, port, FirstMessageRewriter.NONE))) {
             caller.setSoTimeout(SOON_MILLIS);
             assertThat(caller.getInputStream().read()).isEqualTo(-1);
         }
@@ -240,7 +240,8 @@ class RelayTest {
 
     @Test
     void leadsACallBackToTheDoorOfTheCaller() throws IOException {
-        try (Socket caller = new Socket(Ports.HOST, door(link, target.getLocalPort(), new ElectionOpening(4711)))) {
+        try (Socket caller =
+                new Socket(Ports.HOST, door(link, target.getLocalPort(), new ElectionMessageRewriter(4711)))) {
             DataOutputStream out = new DataOutputStream(caller.getOutputStream());
             out.writeLong(-65536L);
             out.writeLong(2);
@@ -258,7 +259,7 @@ class RelayTest {
     @Test
     void passesAnOpeningInPiecesOnlyWhenItIsWhole() throws IOException {
         ByteBuffer received = ByteBuffer.allocate(100);
-        ElectionOpening opening = new ElectionOpening(4711);
+        ElectionMessageRewriter opening = new ElectionMessageRewriter(4711);
         assertThat(opening.complete(received.putLong(-65535L))).isFalse();
         assertThat(opening.complete(received.putLong(3))).isFalse();
         assertThat(opening.complete(received.putInt(4))).isFalse();
@@ -266,14 +267,14 @@ class RelayTest {
         assertThat(received.position()).isEqualTo(20 + "127.0.0.1:4711".length());
     }
 
-    private int door(Link over, int port, Opening opening) throws IOException {
-        ServerSocketChannel door = relay.build();
-        relay.open(door, new Relay.Door(over, port, opening));
-        return Relay.port(door);
+    private int door(Link over, int port, FirstMessageRewriter rewriter) throws IOException {
+        ServerSocketChannel door = proxy.bindPort();
+        proxy.open(door, new TcpProxy.Route(over, port, rewriter));
+        return TcpProxy.port(door);
     }
 
     private Socket call(Link over) throws IOException {
-        Socket caller = new Socket(Ports.HOST, door(over, target.getLocalPort(), Opening.PLAIN));
+        Socket caller = new Socket(Ports.HOST, door(over, target.getLocalPort(), FirstMessageRewriter.NONE));
         caller.setSoTimeout(SOON_MILLIS);
         return caller;
     }

@@ -14,25 +14,25 @@ import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.text.Texts;
 
 /** The folders in which a server stores its data, with the operations to initialize and wipe them. */
-sealed interface Disk {
+sealed interface ServerStorage {
     Path data();
 
     /** Writes the files that the server needs before its first start. */
-    void lay(NodeFiles files) throws IOException;
+    void initialize(NodeFiles files) throws IOException;
 
     /** The folders that the server writes to. */
-    List<Path> written();
+    List<Path> writtenFolders();
 
     /** Deletes everything that the server has written. */
     void wipe() throws IOException;
 
     /** Describes the folder's contents after a wipe, as a sentence for the proof. */
-    String emptiness(NodeFiles files);
+    String describeWiped(NodeFiles files);
 
     /** A data folder that Quorumbook creates and owns. */
-    record Own(Path data) implements Disk {
+    record Managed(Path data) implements ServerStorage {
         @Override
-        public void lay(NodeFiles files) throws IOException {
+        public void initialize(NodeFiles files) throws IOException {
             Files.createDirectories(data);
             for (Map.Entry<String, byte[]> file : files.data().entrySet()) {
                 Path path = data.resolve(file.getKey());
@@ -42,7 +42,7 @@ sealed interface Disk {
         }
 
         @Override
-        public List<Path> written() {
+        public List<Path> writtenFolders() {
             return List.of(data);
         }
 
@@ -52,7 +52,7 @@ sealed interface Disk {
         }
 
         @Override
-        public String emptiness(NodeFiles files) {
+        public String describeWiped(NodeFiles files) {
             return Texts.of(
                     "the data folder holds nothing but {0}",
                     files.data().isEmpty()
@@ -64,7 +64,7 @@ sealed interface Disk {
     }
 
     /** The folders of a server that the learner installs. Quorumbook writes nothing there, and a wipe deletes only the server's data. */
-    record Others(HandInstalled spec, NodeId server) implements Disk {
+    record LearnerInstalled(HandInstalled spec, NodeId server) implements ServerStorage {
         private static final String VERSION = "version-2";
 
         @Override
@@ -73,29 +73,29 @@ sealed interface Disk {
         }
 
         @Override
-        public void lay(NodeFiles files) {
+        public void initialize(NodeFiles files) {
             // The learner creates these files.
         }
 
         @Override
-        public List<Path> written() {
+        public List<Path> writtenFolders() {
             return Stream.of(data(), spec.home(server).resolve(HandInstalled.LOG))
-                    .map(place -> place.resolve(VERSION))
+                    .map(folder -> folder.resolve(VERSION))
                     .toList();
         }
 
         @Override
         public void wipe() throws IOException {
-            for (Path written : written()) {
+            for (Path written : writtenFolders()) {
                 if (Files.exists(written)) {
-                    mustLieInside(written);
+                    requireInsideInstallation(written);
                     Folders.delete(written);
                 }
             }
         }
 
         /** Refuses a symbolic link that leads outside, because it could point to the data of an unrelated server. */
-        private void mustLieInside(Path written) throws IOException {
+        private void requireInsideInstallation(Path written) throws IOException {
             if (!written.toRealPath().startsWith(spec.folder().toRealPath())) {
                 throw new ClusterException(Texts.of(
                         "{0} leads out of {1}, and is not emptied. Use a folder, not a link.", written, spec.folder()));
@@ -103,7 +103,7 @@ sealed interface Disk {
         }
 
         @Override
-        public String emptiness(NodeFiles files) {
+        public String describeWiped(NodeFiles files) {
             return Texts.of("{0} is gone", VERSION);
         }
     }

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** Buffers one direction of a proxied connection: the bytes that have been read but not yet written, and when they may be written. */
-final class Flow {
+final class ForwardingBuffer {
     private static final int SIZE = 64 * 1024;
 
     /** @param due the {@link System#nanoTime} at which these bytes may be written */
@@ -18,12 +18,12 @@ final class Flow {
 
     private final ByteBuffer buffer = ByteBuffer.allocate(SIZE);
     /** The batches that are still delayed, oldest first. Their bytes are at the end of the buffer. */
-    private final Deque<Batch> late = new ArrayDeque<>();
+    private final Deque<Batch> delayed = new ArrayDeque<>();
 
     private boolean ended;
 
-    boolean isComplete(Opening opening) {
-        return opening.complete(buffer);
+    boolean isComplete(FirstMessageRewriter rewriter) {
+        return rewriter.complete(buffer);
     }
 
     boolean isEmpty() {
@@ -54,7 +54,7 @@ final class Flow {
         ended |= read < 0;
         long nanos = delay.get().toNanos();
         if (read > 0 && nanos > 0) {
-            late.add(new Batch(read, System.nanoTime() + nanos));
+            delayed.add(new Batch(read, System.nanoTime() + nanos));
         }
         return Math.max(read, 0);
     }
@@ -65,25 +65,25 @@ final class Flow {
     }
 
     private int due() {
-        return buffer.position() - late.stream().mapToInt(Batch::bytes).sum();
+        return buffer.position() - delayed.stream().mapToInt(Batch::bytes).sum();
     }
 
     /** Releases the batches whose delay has passed, and returns whether there were any. */
-    boolean ripens() {
+    boolean releaseDueBatches() {
         long now = System.nanoTime();
-        return late.removeIf(batch -> batch.due() - now <= 0);
+        return delayed.removeIf(batch -> batch.due() - now <= 0);
     }
 
     /** The time until the next delayed batch may be written. Empty if nothing is delayed. */
     OptionalLong nanosToDue() {
-        return late.isEmpty()
+        return delayed.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, late.element().due() - System.nanoTime()));
+                : OptionalLong.of(Math.max(0, delayed.element().due() - System.nanoTime()));
     }
 
     /** Releases all delayed batches at once. */
-    void hurry() {
-        late.clear();
+    void releaseAll() {
+        delayed.clear();
     }
 
     /** Writes as many of the released bytes as the channel accepts. */
