@@ -40,7 +40,7 @@ enum CtrlCProtection {
             case SETSID -> joined(List.of("setsid"), java);
             case SHELL_TRAP -> joined(List.of("sh", "-c", "trap '' INT QUIT TSTP; exec \"$@\"", "sh"), java);
             case JVM_PROPERTY ->
-                joined(List.of(java.get(0), "-D" + Guard.DEAF + "=true"), java.subList(1, java.size()));
+                joined(List.of(java.get(0), "-D" + Guard.IGNORE_SIGINT + "=true"), java.subList(1, java.size()));
         };
     }
 

@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 public final class Guard {
     /** The system property that makes this JVM ignore SIGINT, for systems on which nothing else protects it from Ctrl-C. */
-    public static final String DEAF = "quorumbook.guard.deaf";
+    public static final String IGNORE_SIGINT = "quorumbook.guard.deaf";
 
     /** The byte on standard input that requests a graceful shutdown, on systems without SIGTERM. */
     public static final int SHUT_DOWN = 'T';
@@ -26,7 +26,7 @@ public final class Guard {
         Thread watch = new Thread(Guard::watchStandardInput, "quorumbook-guard");
         watch.setDaemon(true);
         watch.start();
-        if (Boolean.getBoolean(DEAF)) {
+        if (Boolean.getBoolean(IGNORE_SIGINT)) {
             ignoreInterrupts();
         }
         try {
