@@ -20,11 +20,11 @@ public final class FourLetterWord {
     /**
      * Returns the server's whole answer.
      *
-     * @param patience the timeout for connecting, and again for each read
+     * @param timeout the timeout for connecting, and again for each read
      * @throws IOException if the server does not answer, because it is not running, paused or unreachable
      */
-    public static String ask(Endpoint server, String word, Duration patience) throws IOException {
-        int millis = (int) patience.toMillis();
+    public static String ask(Endpoint server, String word, Duration timeout) throws IOException {
+        int millis = (int) timeout.toMillis();
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.host(), server.port()), millis);
             socket.setSoTimeout(millis);

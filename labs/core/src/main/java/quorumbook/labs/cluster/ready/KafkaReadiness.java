@@ -24,9 +24,9 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId.Kind;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.NodeSpec.Duty;
-import quorumbook.labs.cluster.ready.Awaited.Hopeless;
-import quorumbook.labs.cluster.ready.Awaited.Ready;
-import quorumbook.labs.cluster.ready.Awaited.Waiting;
+import quorumbook.labs.cluster.ready.ReadinessState.Failed;
+import quorumbook.labs.cluster.ready.ReadinessState.Ready;
+import quorumbook.labs.cluster.ready.ReadinessState.Waiting;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -35,7 +35,7 @@ import quorumbook.labs.text.Texts;
  */
 final class KafkaReadiness implements AutoCloseable {
     private static final String TOPIC = "__quorumbook_ready";
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final Cluster cluster;
     private final List<NodeSpec> brokers;
@@ -44,45 +44,45 @@ final class KafkaReadiness implements AutoCloseable {
     KafkaReadiness(Cluster cluster, List<NodeSpec> running) {
         this.cluster = cluster;
         this.brokers = brokers(running);
-        this.admin = Admin.create(settings(Map.of("default.api.timeout.ms", (int) PATIENCE.toMillis())));
+        this.admin = Admin.create(settings(Map.of("default.api.timeout.ms", (int) TIMEOUT.toMillis())));
     }
 
     /** Checks the brokers' ports with plain sockets first, because a Kafka client logs a message for each refused connection. */
-    static Awaited open(Cluster cluster, List<NodeSpec> running) {
+    static ReadinessState portsOpen(Cluster cluster, List<NodeSpec> running) {
         long voters = voters(cluster.spec().nodes().stream()
                 .filter(node -> !cluster.spec().isSpare(node.id()))
                 .toList());
         if (voters > 0 && voters(running) < voters / 2 + 1) {
-            return new Hopeless(
+            return new Failed(
                     running.get(0).id(),
                     Texts.of(
                             "cannot serve: a quorum is {0} of {1} controllers, and {2} run",
                             voters / 2 + 1, voters, voters(running)));
         }
         for (NodeSpec broker : brokers(running)) {
-            Endpoint door = cluster.client(broker.id());
+            Endpoint address = cluster.client(broker.id());
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(door.host(), door.port()), (int) PATIENCE.toMillis());
+                socket.connect(new InetSocketAddress(address.host(), address.port()), (int) TIMEOUT.toMillis());
             } catch (IOException e) {
                 return new Waiting(
                         Texts.of("starting {0}", broker.id()),
                         broker.id(),
-                        Texts.of("to answer at {0} ({1})", door, e.getMessage()));
+                        Texts.of("to answer at {0} ({1})", address, e.getMessage()));
             }
         }
         return new Ready();
     }
 
-    Awaited registered() throws InterruptedException {
+    ReadinessState registered() throws InterruptedException {
         try {
             List<Integer> known =
-                    admin.describeCluster().nodes().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).stream()
+                    admin.describeCluster().nodes().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).stream()
                             .map(Node::id)
                             .toList();
             return brokers.stream()
                     .filter(broker -> !known.contains(broker.serverId()))
                     .findFirst()
-                    .<Awaited>map(broker -> waitingFor(
+                    .<ReadinessState>map(broker -> waitingFor(
                             broker, Texts.of("to be registered; those that are: {0}", String.valueOf(known))))
                     .orElseGet(Ready::new);
         } catch (ExecutionException | TimeoutException e) {
@@ -90,7 +90,7 @@ final class KafkaReadiness implements AutoCloseable {
         }
     }
 
-    Awaited writable() throws InterruptedException {
+    ReadinessState writable() throws InterruptedException {
         try {
             create();
             write();
@@ -107,7 +107,7 @@ final class KafkaReadiness implements AutoCloseable {
     private void create() throws InterruptedException, ExecutionException, TimeoutException {
         List<Integer> replicas = brokers.stream().map(NodeSpec::serverId).toList();
         try {
-            within(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, replicas))))
+            await(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, replicas))))
                     .all());
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
@@ -117,7 +117,7 @@ final class KafkaReadiness implements AutoCloseable {
     }
 
     private void write() throws InterruptedException, ExecutionException, TimeoutException {
-        Map<String, Object> prompt = Map.of(
+        Map<String, Object> producerSettings = Map.of(
                 "acks",
                 "all",
                 "enable.idempotence",
@@ -125,26 +125,26 @@ final class KafkaReadiness implements AutoCloseable {
                 "linger.ms",
                 0,
                 "max.block.ms",
-                PATIENCE.toMillis(),
+                TIMEOUT.toMillis(),
                 "delivery.timeout.ms",
-                (int) PATIENCE.toMillis());
+                (int) TIMEOUT.toMillis());
         try (KafkaProducer<byte[], byte[]> producer =
-                new KafkaProducer<>(settings(prompt), new ByteArraySerializer(), new ByteArraySerializer())) {
-            within(producer.send(new ProducerRecord<>(TOPIC, new byte[] {1})));
+                new KafkaProducer<>(settings(producerSettings), new ByteArraySerializer(), new ByteArraySerializer())) {
+            await(producer.send(new ProducerRecord<>(TOPIC, new byte[] {1})));
         }
     }
 
-    private static <T> T within(Future<T> future) throws InterruptedException, ExecutionException, TimeoutException {
-        return future.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    private static <T> T await(Future<T> future) throws InterruptedException, ExecutionException, TimeoutException {
+        return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Deletes the test topic, and reports ready only when it is no longer listed, so that no client sees it afterwards. */
-    Awaited tidy() throws InterruptedException {
+    ReadinessState topicDeleted() throws InterruptedException {
         try {
-            if (!within(admin.listTopics().names()).contains(TOPIC)) {
+            if (!await(admin.listTopics().names()).contains(TOPIC)) {
                 return new Ready();
             }
-            within(admin.deleteTopics(List.of(TOPIC)).all());
+            await(admin.deleteTopics(List.of(TOPIC)).all());
             return new Waiting(
                     "checking", brokers.get(0).id(), Texts.of("and its peers to forget the topic {0}", TOPIC));
         } catch (ExecutionException | TimeoutException e) {
@@ -162,7 +162,7 @@ final class KafkaReadiness implements AutoCloseable {
                 brokers.stream()
                         .map(broker -> cluster.client(broker.id()).toString())
                         .collect(Collectors.joining(",")));
-        settings.put("request.timeout.ms", (int) PATIENCE.toMillis() / 2);
+        settings.put("request.timeout.ms", (int) TIMEOUT.toMillis() / 2);
         settings.put("reconnect.backoff.ms", 20);
         settings.put("reconnect.backoff.max.ms", 200);
         settings.put("retry.backoff.ms", 20);
@@ -170,8 +170,8 @@ final class KafkaReadiness implements AutoCloseable {
         return settings;
     }
 
-    private static Awaited waitingFor(NodeSpec broker, String words) {
-        return new Waiting("registering brokers", broker.id(), words);
+    private static ReadinessState waitingFor(NodeSpec broker, String description) {
+        return new Waiting("registering brokers", broker.id(), description);
     }
 
     private static String reason(Exception e) {

@@ -15,30 +15,30 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeId.Kind;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Progress;
-import quorumbook.labs.cluster.ready.Awaited.Hopeless;
-import quorumbook.labs.cluster.ready.Awaited.Ready;
-import quorumbook.labs.cluster.ready.Awaited.Waiting;
+import quorumbook.labs.cluster.ready.ReadinessState.Failed;
+import quorumbook.labs.cluster.ready.ReadinessState.Ready;
+import quorumbook.labs.cluster.ready.ReadinessState.Waiting;
 import quorumbook.labs.text.Texts;
 
 /** Waits until a cluster serves, by querying it as a client would. It reads a server's log only to explain a failure. */
 public final class Readiness {
 
     private final Cluster cluster;
-    private final Duration deadline;
+    private final Duration timeout;
     private final long end;
     private final Progress progress;
     private String phase = "";
 
-    private Readiness(Cluster cluster, Duration deadline, Progress progress) {
+    private Readiness(Cluster cluster, Duration timeout, Progress progress) {
         this.cluster = cluster;
-        this.deadline = deadline;
-        this.end = System.nanoTime() + deadline.toNanos();
+        this.timeout = timeout;
+        this.end = System.nanoTime() + timeout.toNanos();
         this.progress = progress;
     }
 
     /** See {@link Cluster#awaitReady}. */
-    public static void await(Cluster cluster, Duration deadline, Progress progress) {
-        new Readiness(cluster, deadline, progress).await(true);
+    public static void await(Cluster cluster, Duration timeout, Progress progress) {
+        new Readiness(cluster, timeout, progress).await(true);
     }
 
     /**
@@ -47,8 +47,8 @@ public final class Readiness {
      *
      * @throws ClusterException if the cluster is not ready within the timeout
      */
-    public static void confirm(Cluster cluster, Duration deadline) {
-        new Readiness(cluster, deadline, Progress.silent()).await(false);
+    public static void confirm(Cluster cluster, Duration timeout) {
+        new Readiness(cluster, timeout, Progress.silent()).await(false);
     }
 
     private void await(boolean writing) {
@@ -63,22 +63,22 @@ public final class Readiness {
             until(zooKeeper::serves);
         }
         if (kafkas.stream().anyMatch(node -> node.id().kind() == Kind.KAFKA)) {
-            until(() -> KafkaReadiness.open(cluster, kafkas));
+            until(() -> KafkaReadiness.portsOpen(cluster, kafkas));
             try (KafkaReadiness kafka = new KafkaReadiness(cluster, kafkas)) {
                 until(kafka::registered);
                 if (writing) {
                     until(kafka::writable);
-                    until(kafka::tidy);
+                    until(kafka::topicDeleted);
                 }
             }
         }
     }
 
-    private void until(Callable<Awaited> look) {
+    private void until(Callable<ReadinessState> check) {
         try {
-            Sight<Awaited> sight = Eventually.look(
-                    Duration.ofNanos(end - System.nanoTime()), () -> once(look), seen -> !(seen instanceof Waiting));
-            settle(sight);
+            Sight<ReadinessState> result = Eventually.look(
+                    Duration.ofNanos(end - System.nanoTime()), () -> poll(check), seen -> !(seen instanceof Waiting));
+            throwUnlessReady(result);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterException(
@@ -86,11 +86,11 @@ public final class Readiness {
         }
     }
 
-    private Awaited once(Callable<Awaited> look) throws Exception {
+    private ReadinessState poll(Callable<ReadinessState> check) throws Exception {
         Map<NodeId, Condition> conditions = cluster.conditions();
-        Awaited seen = died(node -> conditions.get(node) == Condition.DIED);
+        ReadinessState seen = died(node -> conditions.get(node) == Condition.DIED);
         if (seen instanceof Ready) {
-            seen = look.call();
+            seen = check.call();
         }
         if (seen instanceof Waiting waiting && !waiting.phase().equals(phase)) {
             phase = waiting.phase();
@@ -99,25 +99,26 @@ public final class Readiness {
         return seen;
     }
 
-    private Awaited died(Predicate<NodeId> isDead) {
+    private ReadinessState died(Predicate<NodeId> isDead) {
         return cluster.spec().nodes().stream()
                 .map(NodeSpec::id)
                 .filter(isDead)
                 .findFirst()
-                .<Awaited>map(id -> new Hopeless(id, "has died"))
+                .<ReadinessState>map(id -> new Failed(id, "has died"))
                 .orElseGet(Ready::new);
     }
 
-    private void settle(Sight<Awaited> sight) {
-        Awaited last = sight.last().orElseGet(() -> new Waiting("", first(), Texts.of("to answer; {0}", cause(sight))));
-        if (last instanceof Hopeless hopeless) {
+    private void throwUnlessReady(Sight<ReadinessState> result) {
+        ReadinessState last =
+                result.last().orElseGet(() -> new Waiting("", first(), Texts.of("to answer; {0}", cause(result))));
+        if (last instanceof Failed failed) {
             throw new ClusterException(
-                    Texts.of("{0} {1}.{2}", hopeless.node(), hopeless.words(), log(hopeless.node())));
+                    Texts.of("{0} {1}.{2}", failed.node(), failed.description(), log(failed.node())));
         }
         if (last instanceof Waiting waiting) {
             throw new ClusterException(Texts.of(
                     "Not ready after {0} s: waited for {1} {2}.{3}",
-                    deadline.toSeconds(), waiting.node(), waiting.words(), log(waiting.node())));
+                    timeout.toSeconds(), waiting.node(), waiting.description(), log(waiting.node())));
         }
     }
 
@@ -132,8 +133,8 @@ public final class Readiness {
         return cluster.spec().nodes().get(0).id();
     }
 
-    private static String cause(Sight<Awaited> sight) {
-        return sight.failure().map(Exception::toString).orElse("nothing was seen");
+    private static String cause(Sight<ReadinessState> result) {
+        return result.failure().map(Exception::toString).orElse("nothing was seen");
     }
 
     private List<NodeSpec> running(Kind... kinds) {

@@ -28,7 +28,7 @@ import quorumbook.labs.text.Texts;
 final class SyncProbe {
     private static final int SESSION_MILLIS = 10_000;
     private static final int PASSWORD_BYTES = 16;
-    private static final int LONGEST_REPLY = 1 << 16;
+    private static final int MAX_REPLY_BYTES = 1 << 16;
 
     private final DataInputStream in;
     private final DataOutputStream out;
@@ -44,11 +44,11 @@ final class SyncProbe {
      * @return why the request failed; empty if it succeeded
      * @throws IOException if the server does not answer in time, or closes the connection
      */
-    static Optional<String> failure(InetSocketAddress server, Duration patience) throws IOException {
+    static Optional<String> failure(InetSocketAddress server, Duration timeout) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout((int) patience.toMillis());
-            socket.connect(server, (int) patience.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.connect(server, (int) timeout.toMillis());
             return new SyncProbe(socket).run();
         }
     }
@@ -85,7 +85,7 @@ final class SyncProbe {
 
     private BinaryInputArchive receive() throws IOException {
         int length = in.readInt();
-        if (length < 0 || length > LONGEST_REPLY) {
+        if (length < 0 || length > MAX_REPLY_BYTES) {
             throw new IOException(Texts.of("a reply of {0} bytes", length));
         }
         byte[] reply = new byte[length];

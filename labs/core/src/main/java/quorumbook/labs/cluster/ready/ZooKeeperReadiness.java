@@ -9,14 +9,14 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.NodeSpec.Duty;
-import quorumbook.labs.cluster.ready.Awaited.Hopeless;
-import quorumbook.labs.cluster.ready.Awaited.Ready;
-import quorumbook.labs.cluster.ready.Awaited.Waiting;
+import quorumbook.labs.cluster.ready.ReadinessState.Failed;
+import quorumbook.labs.cluster.ready.ReadinessState.Ready;
+import quorumbook.labs.cluster.ready.ReadinessState.Waiting;
 import quorumbook.labs.text.Texts;
 
 /** Checks that ZooKeeper is ready: a quorum has one leader, every running server is serving, and a client's sync succeeds. */
 final class ZooKeeperReadiness {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Cluster cluster;
     private final List<NodeSpec> running;
@@ -26,11 +26,11 @@ final class ZooKeeperReadiness {
         this.running = running;
     }
 
-    Awaited formed() {
+    ReadinessState formed() {
         long voters = voters(cluster.spec().nodes());
         long quorum = voters / 2 + 1;
         if (voters(running) < quorum) {
-            return new Hopeless(
+            return new Failed(
                     running.get(0).id(),
                     Texts.of(
                             "cannot serve: a quorum is {0} of {1} voters, and {2} run",
@@ -39,7 +39,7 @@ final class ZooKeeperReadiness {
         List<String> modes = new ArrayList<>();
         for (NodeSpec server : running) {
             try {
-                String answer = FourLetterWord.ask(cluster.client(server.id()), "srvr", PATIENCE);
+                String answer = FourLetterWord.ask(cluster.client(server.id()), "srvr", TIMEOUT);
                 if (FourLetterWord.mode(answer).isEmpty()) {
                     String phase = voters == 1 ? Texts.of("starting {0}", server.id()) : Texts.of("electing");
                     return new Waiting(phase, server.id(), Texts.of("to serve; it says: {0}", answer.strip()));
@@ -64,20 +64,20 @@ final class ZooKeeperReadiness {
     }
 
     /** The servers' own status reports are not enough, so one server must also pass a client's request to the leader and answer it. */
-    Awaited serves() {
+    ReadinessState serves() {
         NodeSpec server = running.get(0);
         Endpoint address = cluster.client(server.id());
         try {
-            return SyncProbe.failure(new InetSocketAddress(address.host(), address.port()), PATIENCE)
-                    .<Awaited>map(instead -> unserved(server, instead))
+            return SyncProbe.failure(new InetSocketAddress(address.host(), address.port()), TIMEOUT)
+                    .<ReadinessState>map(failure -> unserved(server, failure))
                     .orElseGet(Ready::new);
         } catch (IOException e) {
             return unserved(server, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Waiting unserved(NodeSpec server, String instead) {
-        return new Waiting("checking", server.id(), Texts.of("to serve a client's sync; {0}", instead));
+    private static Waiting unserved(NodeSpec server, String failure) {
+        return new Waiting("checking", server.id(), Texts.of("to serve a client's sync; {0}", failure));
     }
 
     private long voters(List<NodeSpec> nodes) {
