@@ -15,20 +15,20 @@ import org.slf4j.LoggerFactory;
  */
 final class ClientConnection {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
-    private static final Parcel END = new Parcel(new byte[0], 0, true);
+    private static final QueuedFrame END = new QueuedFrame(new byte[0], 0, true);
 
     private final Socket client;
     private final Socket server;
     private final FrameRules rules;
     private final Conversation conversation;
-    private final BlockingQueue<Parcel> forth = new LinkedBlockingQueue<>();
-    private final BlockingQueue<Parcel> back = new LinkedBlockingQueue<>();
+    private final BlockingQueue<QueuedFrame> toServer = new LinkedBlockingQueue<>();
+    private final BlockingQueue<QueuedFrame> toClient = new LinkedBlockingQueue<>();
     private volatile boolean text;
-    private volatile boolean over;
+    private volatile boolean closed;
 
-    private record Parcel(byte[] bytes, long nanos, boolean isEnd) {
-        static Parcel of(byte[] bytes) {
-            return new Parcel(bytes, System.nanoTime(), false);
+    private record QueuedFrame(byte[] bytes, long nanos, boolean isEnd) {
+        static QueuedFrame of(byte[] bytes) {
+            return new QueuedFrame(bytes, System.nanoTime(), false);
         }
     }
 
@@ -48,24 +48,24 @@ final class ClientConnection {
         client.setTcpNoDelay(true);
         server.setTcpNoDelay(true);
         thread("requests", this::readRequests);
-        thread("requests on", () -> write(forth, server));
+        thread("requests on", () -> write(toServer, server));
         thread("replies", this::readReplies);
-        thread("replies on", () -> write(back, client));
+        thread("replies on", () -> write(toClient, client));
     }
 
     boolean carries(long session) {
-        return !over && conversation.session() == session;
+        return !closed && conversation.session() == session;
     }
 
-    boolean isOver() {
-        return over;
+    boolean isClosed() {
+        return closed;
     }
 
     /** Closes both sockets at once, and discards any frames in transit. */
-    void hangUp() {
-        over = true;
-        forth.add(END);
-        back.add(END);
+    void close() {
+        closed = true;
+        toServer.add(END);
+        toClient.add(END);
         for (Socket socket : new Socket[] {client, server}) {
             try {
                 socket.close();
@@ -87,64 +87,64 @@ final class ClientConnection {
             work.run();
         } catch (IOException e) {
             LOG.debug("a connection through a client link ended", e);
-            hangUp();
+            close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            hangUp();
+            close();
         } catch (RuntimeException e) {
             LOG.warn("a client link does not understand what it relays", e);
-            hangUp();
+            close();
         }
     }
 
     private void readRequests() throws IOException {
-        Frames frames = new Frames(client.getInputStream());
+        FrameReader frames = new FrameReader(client.getInputStream());
         text = frames.isText();
         while (true) {
-            Optional<byte[]> next = text ? frames.some() : frames.next();
+            Optional<byte[]> next = text ? frames.nextBytes() : frames.next();
             Optional<byte[]> passed = text || next.isEmpty() ? next : conversation.request(next.get());
             if (passed.isEmpty()) {
                 // A lost request ends the connection, but the requests that are already queued are still delivered.
-                forth.add(END);
+                toServer.add(END);
                 return;
             }
-            forth.add(Parcel.of(passed.get()));
+            toServer.add(QueuedFrame.of(passed.get()));
         }
     }
 
     private void readReplies() throws IOException {
-        Frames frames = new Frames(server.getInputStream());
+        FrameReader frames = new FrameReader(server.getInputStream());
         // Wait for the first byte. A server only ever answers, so by then the request reader has set the text flag.
         frames.isText();
         while (true) {
-            Optional<byte[]> next = text ? frames.some() : frames.next();
+            Optional<byte[]> next = text ? frames.nextBytes() : frames.next();
             if (next.isEmpty()) {
-                back.add(END);
+                toClient.add(END);
                 return;
             }
             Optional<byte[]> passed = text ? next : conversation.reply(next.get());
             if (passed.isEmpty()) {
                 // A lost reply ends the connection, but the replies that are already queued are still delivered.
-                back.add(END);
+                toClient.add(END);
                 return;
             }
-            back.add(Parcel.of(passed.get()));
+            toClient.add(QueuedFrame.of(passed.get()));
         }
     }
 
-    private void write(BlockingQueue<Parcel> queue, Socket to) throws IOException, InterruptedException {
+    private void write(BlockingQueue<QueuedFrame> queue, Socket to) throws IOException, InterruptedException {
         OutputStream out = to.getOutputStream();
-        for (Parcel parcel = queue.take(); !parcel.isEnd(); parcel = queue.take()) {
-            rules.pass(parcel.nanos(), this::isOver);
-            if (over) {
+        for (QueuedFrame frame = queue.take(); !frame.isEnd(); frame = queue.take()) {
+            rules.awaitRelease(frame.nanos(), this::isClosed);
+            if (closed) {
                 // hangUp may not have closed the socket yet, and a held or delayed frame must not get through.
                 return;
             }
-            out.write(parcel.bytes());
+            out.write(frame.bytes());
         }
         if (to == client) {
-            hangUp();
-        } else if (!over) {
+            close();
+        } else if (!closed) {
             to.shutdownOutput();
         }
     }

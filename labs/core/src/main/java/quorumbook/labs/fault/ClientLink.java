@@ -29,13 +29,13 @@ import quorumbook.labs.text.Texts;
  */
 public final class ClientLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientLink.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /** The active fault. Its function returns the evidence that it took effect, or empty if it did not. */
-    private record Disturbance(String words, Function<FrameRules, Optional<String>> bite) {}
+    private record Disturbance(String description, Function<FrameRules, Optional<String>> effectEvidence) {}
 
     private final NodeId node;
-    private final ServerSocket door;
+    private final ServerSocket serverSocket;
     private final FrameRules rules = new FrameRules();
     private final Function<FrameRules, Conversation> conversation;
     private final AtomicLong refusals = new AtomicLong();
@@ -47,10 +47,10 @@ public final class ClientLink implements AutoCloseable {
     private Optional<Disturbance> disturbance = Optional.empty();
 
     private ClientLink(
-            NodeId node, Endpoint target, ServerSocket door, Function<FrameRules, Conversation> conversation) {
+            NodeId node, Endpoint target, ServerSocket serverSocket, Function<FrameRules, Conversation> conversation) {
         this.node = node;
         this.target = target;
-        this.door = door;
+        this.serverSocket = serverSocket;
         this.conversation = conversation;
     }
 
@@ -75,16 +75,16 @@ public final class ClientLink implements AutoCloseable {
 
     /** The address to which clients connect. */
     public Endpoint endpoint() {
-        return new Endpoint(door.getInetAddress().getHostAddress(), door.getLocalPort());
+        return new Endpoint(serverSocket.getInetAddress().getHostAddress(), serverSocket.getLocalPort());
     }
 
     /** Closes all client connections, and closes each new one at once until {@link #pass} is called. */
     public Proof cut() {
         disturb(new Disturbance(LinkVerb.CUT_FROM_CLIENTS.id(), nothing -> Optional.of("calls were refused")));
         rules.cut();
-        int ended = hangUpAll();
+        int ended = closeConnections();
         try {
-            return proof(LinkVerb.CUT_FROM_CLIENTS.id(), Texts.of("{0} connections ended", ended), refusal());
+            return proof(LinkVerb.CUT_FROM_CLIENTS.id(), Texts.of("{0} connections ended", ended), verifyCut());
         } catch (ClusterException e) {
             pass();
             throw e;
@@ -95,7 +95,7 @@ public final class ClientLink implements AutoCloseable {
     public void redirect(Endpoint server) {
         requireZooKeeper("sessions of ");
         target = server;
-        hangUpAll();
+        closeConnections();
     }
 
     /** Closes all connections, and from now on refuses any client that tries to resume this session. Only for ZooKeeper. */
@@ -103,9 +103,9 @@ public final class ClientLink implements AutoCloseable {
         requireZooKeeper("sessions of ");
         disturb(new Disturbance(
                 LinkVerb.CUT_FROM_SESSION.id(),
-                done -> Optional.of(Texts.of("{0} calls for it were in vain", done.callsInVain()))));
-        rules.keepOff(session);
-        return proof(LinkVerb.CUT_FROM_SESSION.id(), Texts.of("{0} connections ended", hangUpAll()));
+                done -> Optional.of(Texts.of("{0} calls for it were in vain", done.refusedAttempts()))));
+        rules.blockSession(session);
+        return proof(LinkVerb.CUT_FROM_SESSION.id(), Texts.of("{0} connections ended", closeConnections()));
     }
 
     /** The client of this session gets Expired when it next reconnects, but the server keeps the session. */
@@ -116,7 +116,7 @@ public final class ClientLink implements AutoCloseable {
 
     /** How many attempts to resume the session have been refused since {@link #keepOff}. */
     public long callsInVain() {
-        return rules.callsInVain();
+        return rules.refusedAttempts();
     }
 
     /** Holds all frames in both directions until {@link #pass} is called. */
@@ -124,9 +124,11 @@ public final class ClientLink implements AutoCloseable {
         disturb(new Disturbance(
                 "held",
                 done -> Optional.of(Texts.of("{0} frames were held", done.heldFrames()))
-                        .filter(words -> done.heldFrames() > 0)));
+                        .filter(description -> done.heldFrames() > 0)));
         rules.hold();
-        return proof(LinkVerb.HELD.id(), Texts.of("{0} connections of clients are held from now on", open()));
+        return proof(
+                LinkVerb.HELD.id(),
+                Texts.of("{0} connections of clients are held from now on", countOpenConnections()));
     }
 
     /** The control that makes consumers lag, for a link to a broker. It works independently of any fault on the link. */
@@ -139,35 +141,40 @@ public final class ClientLink implements AutoCloseable {
         disturb(new Disturbance(
                 "delayed",
                 done -> Optional.of(Texts.of("{0} frames were delayed by {1} ms", done.delayedFrames(), by.toMillis()))
-                        .filter(words -> done.delayedFrames() > 0)));
+                        .filter(description -> done.delayedFrames() > 0)));
         rules.delay(by);
-        return proof(LinkVerb.DELAYED.id(), Texts.of("{0} connections of clients are delayed from now on", open()));
+        return proof(
+                LinkVerb.DELAYED.id(),
+                Texts.of("{0} connections of clients are delayed from now on", countOpenConnections()));
     }
 
     /**
      * Drops the reply to the next request of this kind that the server carries out, and closes that connection.
      *
-     * @param below a path prefix that the request must match; empty for any path, which is the only choice for Kafka
+     * @param pathPrefix a path prefix that the request must match; empty for any path, which is the only choice for Kafka
      */
-    public Proof loseNextReply(RequestKind kind, String below) {
-        requireAskable(kind, below);
+    public Proof loseNextReply(RequestKind kind, String pathPrefix) {
+        requireSupported(kind, pathPrefix);
         disturb(new Disturbance(
                 "lost",
-                done -> done.losses().stream().findFirst().map(words -> Texts.of("{0}; nobody was told", words))));
-        rules.want(kind, below, FrameRules.Fate.LOST);
-        return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be lost", about(kind, below)));
+                done -> done.losses().stream()
+                        .findFirst()
+                        .map(description -> Texts.of("{0}; nobody was told", description))));
+        rules.target(kind, pathPrefix, FrameRules.Effect.DROP_REPLY);
+        return proof(
+                LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be lost", about(kind, pathPrefix)));
     }
 
     /**
      * Drops the next request of this kind before the server gets it, and closes that connection.
      *
-     * @param below a path prefix, as in {@link #loseNextReply}
+     * @param pathPrefix a path prefix, as in {@link #loseNextReply}
      */
-    public Proof loseNextRequest(RequestKind kind, String below) {
-        requireAskable(kind, below);
+    public Proof loseNextRequest(RequestKind kind, String pathPrefix) {
+        requireSupported(kind, pathPrefix);
         disturb(new Disturbance("lost", done -> done.losses().stream().findFirst()));
-        rules.want(kind, below, FrameRules.Fate.NEVER_ARRIVES);
-        return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the next {0} will be lost", about(kind, below)));
+        rules.target(kind, pathPrefix, FrameRules.Effect.DROP_REQUEST);
+        return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the next {0} will be lost", about(kind, pathPrefix)));
     }
 
     /**
@@ -175,25 +182,27 @@ public final class ClientLink implements AutoCloseable {
      * happens between that request and the client's next one. A Kafka client's requests that were sent before the reply arrived are not
      * held.
      *
-     * @param below a path prefix, as in {@link #loseNextReply}
+     * @param pathPrefix a path prefix, as in {@link #loseNextReply}
      */
-    public Proof holdNextReply(RequestKind kind, String below) {
-        requireAskable(kind, below);
+    public Proof holdNextReply(RequestKind kind, String pathPrefix) {
+        requireSupported(kind, pathPrefix);
         disturb(new Disturbance(
-                "held", done -> done.heldReply().map(words -> Texts.of("{0}; the answer was held", words))));
-        rules.want(kind, below, FrameRules.Fate.HELD);
-        return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be held", about(kind, below)));
+                "held",
+                done -> done.heldReply().map(description -> Texts.of("{0}; the answer was held", description))));
+        rules.target(kind, pathPrefix, FrameRules.Effect.HOLD_REPLY);
+        return proof(
+                LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be held", about(kind, pathPrefix)));
     }
 
     /**
-     * From now on, runs {@code act} whenever a request of this kind has been answered or dropped, before the client learns the result. So
+     * From now on, runs {@code action} whenever a request of this kind has been answered or dropped, before the client learns the result. So
      * the data that the client reads may already be stale when it arrives. This is not a fault, and works alongside any fault. On a link to
      * a broker, it runs only for replies, and the client's other connections continue.
      *
-     * @param below a path prefix, as in {@link #loseNextReply}
+     * @param pathPrefix a path prefix, as in {@link #loseNextReply}
      */
-    public void meanwhile(RequestKind kind, String below, Runnable act) {
-        rules.meanwhile(kind, below, act);
+    public void meanwhile(RequestKind kind, String pathPrefix, Runnable action) {
+        rules.setCallback(kind, pathPrefix, action);
     }
 
     private void requireZooKeeper(String what) {
@@ -202,14 +211,15 @@ public final class ClientLink implements AutoCloseable {
         }
     }
 
-    private void requireAskable(RequestKind kind, String below) {
-        if (kind.isZooKeepers() != (node.kind() == NodeId.Kind.ZK) || !kind.isZooKeepers() && !below.isEmpty()) {
-            throw new IllegalArgumentException(Texts.of("nobody asks {0} for {1}", node, about(kind, below)));
+    private void requireSupported(RequestKind kind, String pathPrefix) {
+        if (kind.isForZooKeeper() != (node.kind() == NodeId.Kind.ZK)
+                || !kind.isForZooKeeper() && !pathPrefix.isEmpty()) {
+            throw new IllegalArgumentException(Texts.of("nobody asks {0} for {1}", node, about(kind, pathPrefix)));
         }
     }
 
-    private static String about(RequestKind kind, String below) {
-        return below.isEmpty() ? kind.words() : Texts.of("{0} of {1}", kind.words(), below);
+    private static String about(RequestKind kind, String pathPrefix) {
+        return pathPrefix.isEmpty() ? kind.displayName() : Texts.of("{0} of {1}", kind.displayName(), pathPrefix);
     }
 
     /** Whether the reply that {@link #holdNextReply} waits for has arrived, and is being held. */
@@ -253,22 +263,22 @@ public final class ClientLink implements AutoCloseable {
      * @throws ClusterException if no fault is active, or if it had no effect because no client sent a matching request
      */
     public synchronized Proof pass() {
-        Disturbance was = disturbance.orElseThrow(
+        Disturbance healed = disturbance.orElseThrow(
                 () -> new ClusterException(Texts.of("The link to {0} passes everything already.", node)));
-        Optional<String> bite = was.bite().apply(rules);
-        rules.open();
+        Optional<String> effectEvidence = healed.effectEvidence().apply(rules);
+        rules.clearFault();
         disturbance = Optional.empty();
         return proof(
                 LinkVerb.RESTORED.id(),
-                bite.orElseThrow(() -> new ClusterException(Texts.of(
+                effectEvidence.orElseThrow(() -> new ClusterException(Texts.of(
                         "Nothing was {0} on the way to {1}: no client asked it for that meanwhile.",
-                        was.words(), node))));
+                        healed.description(), node))));
     }
 
     private synchronized void disturb(Disturbance next) {
         if (disturbance.isPresent()) {
             throw new ClusterException(Texts.of(
-                    "The link to {0} is {1} already.", node, disturbance.get().words()));
+                    "The link to {0} is {1} already.", node, disturbance.get().description()));
         }
         disturbance = Optional.of(next);
     }
@@ -278,12 +288,12 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /** Connects to the link as a client would, and returns the evidence that the connection was closed. */
-    private String refusal() {
-        try (Socket caller = new Socket()) {
-            caller.connect(
-                    new InetSocketAddress(door.getInetAddress(), door.getLocalPort()), (int) PATIENCE.toMillis());
-            caller.setSoTimeout((int) PATIENCE.toMillis());
-            if (caller.getInputStream().read() >= 0) {
+    private String verifyCut() {
+        try (Socket client = new Socket()) {
+            client.connect(new InetSocketAddress(serverSocket.getInetAddress(), serverSocket.getLocalPort()), (int)
+                    CONNECT_TIMEOUT.toMillis());
+            client.setSoTimeout((int) CONNECT_TIMEOUT.toMillis());
+            if (client.getInputStream().read() >= 0) {
                 throw new ClusterException(Texts.of("The link to {0} is cut, and yet somebody answers there.", node));
             }
         } catch (java.net.SocketTimeoutException e) {
@@ -294,8 +304,8 @@ public final class ClientLink implements AutoCloseable {
         return Texts.of("{0} hangs up on whoever calls", endpoint());
     }
 
-    private synchronized int open() {
-        connections.removeIf(ClientConnection::isOver);
+    private synchronized int countOpenConnections() {
+        connections.removeIf(ClientConnection::isClosed);
         return connections.size();
     }
 
@@ -307,17 +317,17 @@ public final class ClientLink implements AutoCloseable {
         return connections.stream().anyMatch(each -> each.carries(session));
     }
 
-    synchronized int hangUpAll() {
-        int ended = open();
-        connections.forEach(ClientConnection::hangUp);
+    synchronized int closeConnections() {
+        int ended = countOpenConnections();
+        connections.forEach(ClientConnection::close);
         connections.clear();
         return ended;
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!serverSocket.isClosed()) {
             try {
-                connect(door.accept());
+                connect(serverSocket.accept());
             } catch (IOException e) {
                 LOG.debug("no connection through the link to {}", node, e);
             } catch (RuntimeException e) {
@@ -327,14 +337,16 @@ public final class ClientLink implements AutoCloseable {
         }
     }
 
-    private void connect(Socket caller) throws IOException {
+    private void connect(Socket client) throws IOException {
         accepted.incrementAndGet();
-        Socket called = new Socket();
+        Socket serverSide = new Socket();
         try {
             if (!rules.isCut() && !disconnected) {
                 Endpoint server = target;
-                called.connect(new InetSocketAddress(server.host(), server.port()), (int) PATIENCE.toMillis());
-                ClientConnection connection = new ClientConnection(caller, called, rules, conversation.apply(rules));
+                serverSide.connect(
+                        new InetSocketAddress(server.host(), server.port()), (int) CONNECT_TIMEOUT.toMillis());
+                ClientConnection connection =
+                        new ClientConnection(client, serverSide, rules, conversation.apply(rules));
                 add(connection);
                 return;
             }
@@ -342,27 +354,27 @@ public final class ClientLink implements AutoCloseable {
         } catch (IOException e) {
             LOG.debug("{} refuses", node, e);
         }
-        caller.close();
-        called.close();
+        client.close();
+        serverSide.close();
     }
 
     private synchronized void add(ClientConnection connection) throws IOException {
-        open();
+        countOpenConnections();
         connections.add(connection);
-        if (rules.isCut() || disconnected || door.isClosed()) {
-            connection.hangUp();
+        if (rules.isCut() || disconnected || serverSocket.isClosed()) {
+            connection.close();
         } else {
             connection.start();
         }
     }
 
     boolean hasLostNoConnection() {
-        return accepted.get() == open();
+        return accepted.get() == countOpenConnections();
     }
 
     void disconnect() {
         disconnected = true;
-        hangUpAll();
+        closeConnections();
         lag().end();
     }
 
@@ -382,7 +394,7 @@ public final class ClientLink implements AutoCloseable {
     @Override
     public void close() {
         try {
-            door.close();
+            serverSocket.close();
         } catch (IOException e) {
             LOG.debug("closed either way", e);
         }

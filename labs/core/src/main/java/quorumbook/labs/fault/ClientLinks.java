@@ -30,14 +30,14 @@ public final class ClientLinks implements AutoCloseable {
     public static ClientLinks to(Cluster cluster, Function<NodeId, Optional<? extends Interceptor>> interceptors) {
         Map<NodeId, ClientLink> links = new LinkedHashMap<>();
         Map<Integer, Integer> ports = new HashMap<>();
-        BrokerNames names = new BrokerNames(ports);
+        BrokerAddressRewriter addressRewriter = new BrokerAddressRewriter(ports);
         for (NodeSpec spec : cluster.spec().nodes()) {
             NodeId node = spec.id();
             if (node.kind() != NodeId.Kind.CONTROLLER) {
                 ClientLink link = ClientLink.open(
                         node,
                         cluster.client(node),
-                        rules -> conversation(node, rules, names, interceptors.apply(node)));
+                        rules -> conversation(node, rules, addressRewriter, interceptors.apply(node)));
                 links.put(node, link);
                 ports.put(cluster.client(node).port(), link.endpoint().port());
             }
@@ -47,13 +47,16 @@ public final class ClientLinks implements AutoCloseable {
     }
 
     private static Conversation conversation(
-            NodeId node, FrameRules rules, BrokerNames names, Optional<? extends Interceptor> interceptor) {
+            NodeId node,
+            FrameRules rules,
+            BrokerAddressRewriter addressRewriter,
+            Optional<? extends Interceptor> interceptor) {
         if (node.kind() == NodeId.Kind.ZK) {
-            ZooKeeperConversation relay = new ZooKeeperConversation(rules);
-            return interceptor.isPresent() ? new InterceptedZooKeeper(relay, interceptor.get()) : relay;
+            ZooKeeperConversation decoder = new ZooKeeperConversation(rules);
+            return interceptor.isPresent() ? new InterceptedZooKeeper(decoder, interceptor.get()) : decoder;
         }
-        Conversation relay = new KafkaConversation(rules, names);
-        return interceptor.isPresent() ? new InterceptedKafka(relay, interceptor.get()) : relay;
+        Conversation decoder = new KafkaConversation(rules, addressRewriter);
+        return interceptor.isPresent() ? new InterceptedKafka(decoder, interceptor.get()) : decoder;
     }
 
     /** Closes all connections, discards the frames in transit, and refuses new connections from now on. The ports stay bound. */

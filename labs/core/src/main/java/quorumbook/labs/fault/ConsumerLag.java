@@ -67,7 +67,7 @@ public final class ConsumerLag {
             refusing = false;
             withRecords.forEach(partition ->
                     partition.setRecords(MemoryRecords.EMPTY).setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
-            return BrokerNames.frameOf(fetch, request);
+            return BrokerAddressRewriter.frameOf(fetch, request);
         }
         hold();
         return reply;

@@ -12,7 +12,7 @@ import quorumbook.labs.text.Texts;
  * would teach something false.
  */
 public final class Demands {
-    private static final Map<Capability, String> WORDS = Map.of(
+    private static final Map<Capability, String> DESCRIPTIONS = Map.of(
             Capability.KILL, "kill a server",
             Capability.PAUSE, "pause a server",
             Capability.ISOLATE_ZOOKEEPER, "isolate a ZooKeeper server",
@@ -28,16 +28,17 @@ public final class Demands {
      *
      * @param runtime the backend's name, for the sentence
      */
-    public static Optional<String> refusal(Set<Capability> needed, String runtime, Set<Capability> able) {
-        Set<Capability> missing = Capability.missing(needed, able);
+    public static Optional<String> refusal(Set<Capability> needed, String runtime, Set<Capability> supported) {
+        Set<Capability> missing = Capability.missing(needed, supported);
         if (missing.isEmpty()) {
             return Optional.empty();
         }
         String other = runtime.equals("processes") ? "containers" : "processes";
-        String acts = Texts.join(" and ", missing.stream().map(WORDS::get).toList());
+        String actions =
+                Texts.join(" and ", missing.stream().map(DESCRIPTIONS::get).toList());
         return Optional.of(Texts.of(
                 "This exercise has to {0}, which the runtime '{1}' cannot do here. Try --runtime {2}.",
-                acts, runtime, other));
+                actions, runtime, other));
     }
 
     /**

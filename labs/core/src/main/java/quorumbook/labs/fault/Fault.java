@@ -276,7 +276,7 @@ public sealed interface Fault
 
         @Override
         public String words() {
-            return Texts.of("reply of {0} to {1} lost", link.node(), kind.words());
+            return Texts.of("reply of {0} to {1} lost", link.node(), kind.displayName());
         }
 
         @Override
@@ -295,7 +295,7 @@ public sealed interface Fault
     record LostRequest(ClientLink link, RequestKind kind, String below) implements OnClientLink {
         @Override
         public String words() {
-            return Texts.of("request to {0} for {1} lost", link.node(), kind.words());
+            return Texts.of("request to {0} for {1} lost", link.node(), kind.displayName());
         }
 
         @Override
@@ -314,7 +314,7 @@ public sealed interface Fault
     record ReplyHeld(ClientLink link, RequestKind kind, String below) implements OnClientLink {
         @Override
         public String words() {
-            return Texts.of("reply of {0} to {1} held", link.node(), kind.words());
+            return Texts.of("reply of {0} to {1} held", link.node(), kind.displayName());
         }
 
         @Override

@@ -18,39 +18,39 @@ final class FrameRules {
     private boolean cut;
     private boolean held;
     private Duration delay = Duration.ZERO;
-    private OptionalLong keptOff = OptionalLong.empty();
-    private long callsInVain;
-    private Optional<Wanted> wanted = Optional.empty();
-    private Optional<Wanted> claimed = Optional.empty();
-    private Fate fate = Fate.LOST;
+    private OptionalLong blockedSession = OptionalLong.empty();
+    private long refusedAttempts;
+    private Optional<RequestFilter> target = Optional.empty();
+    private Optional<RequestFilter> matchedTarget = Optional.empty();
+    private Effect effect = Effect.DROP_REPLY;
     private final List<String> losses = new ArrayList<>();
     private Optional<String> heldReply = Optional.empty();
     private long heldFrames;
     private long delayedFrames;
     // The fields below last for the life of the link, and are not reset when a fault is healed.
-    private final Map<Integer, Long> asked = new HashMap<>();
+    private final Map<Integer, Long> requestCounts = new HashMap<>();
     private final List<Handshake> handshakes = new ArrayList<>();
     private final Set<Long> abandoned = new HashSet<>();
     private final Set<Long> ended = new HashSet<>();
     private boolean unreachable;
-    private long told;
+    private long notificationCount;
     private int longestPacket;
-    private Optional<Meanwhile> meanwhile = Optional.empty();
+    private Optional<Callback> callback = Optional.empty();
 
-    /** Selects requests by kind and by the path prefix {@code below}. An empty prefix matches every path. */
-    private record Wanted(RequestKind kind, String below) {}
+    /** Selects requests by kind and by the path prefix {@code pathPrefix}. An empty prefix matches every path. */
+    private record RequestFilter(RequestKind kind, String pathPrefix) {}
 
     /** An action to run whenever a matching request has been answered or dropped, before the client learns the result. */
-    private record Meanwhile(Wanted request, Runnable act) {}
+    private record Callback(RequestFilter request, Runnable action) {}
 
     /** What the fault does to the targeted request or its reply. */
-    enum Fate {
+    enum Effect {
         /** The reply is dropped. */
-        LOST,
+        DROP_REPLY,
         /** The reply is held in the proxy, together with all later frames in both directions. */
-        HELD,
+        HOLD_REPLY,
         /** The request is dropped before the server gets it. */
-        NEVER_ARRIVES
+        DROP_REQUEST
     }
 
     ConsumerLag lag() {
@@ -58,15 +58,15 @@ final class FrameRules {
     }
 
     /** Clears the active fault and its counters, and releases all held frames. */
-    synchronized void open() {
+    synchronized void clearFault() {
         cut = false;
         held = false;
         delay = Duration.ZERO;
-        keptOff = OptionalLong.empty();
-        callsInVain = 0;
-        wanted = Optional.empty();
-        claimed = Optional.empty();
-        fate = Fate.LOST;
+        blockedSession = OptionalLong.empty();
+        refusedAttempts = 0;
+        target = Optional.empty();
+        matchedTarget = Optional.empty();
+        effect = Effect.DROP_REPLY;
         losses.clear();
         heldReply = Optional.empty();
         heldFrames = 0;
@@ -91,15 +91,15 @@ final class FrameRules {
         delay = by;
     }
 
-    synchronized void keepOff(long session) {
-        keptOff = OptionalLong.of(session);
+    synchronized void blockSession(long session) {
+        blockedSession = OptionalLong.of(session);
     }
 
     /** Returns whether an attempt to connect with this session must be refused, and counts the attempts for the blocked session. */
-    synchronized boolean keepsOff(long session) {
-        boolean inVain = keptOff.isPresent() && keptOff.getAsLong() == session;
-        callsInVain += inVain ? 1 : 0;
-        return inVain || (unreachable && !isAbandoned(session));
+    synchronized boolean refusesSession(long session) {
+        boolean isBlocked = blockedSession.isPresent() && blockedSession.getAsLong() == session;
+        refusedAttempts += isBlocked ? 1 : 0;
+        return isBlocked || (unreachable && !isAbandoned(session));
     }
 
     /**
@@ -125,51 +125,52 @@ final class FrameRules {
         return abandoned.contains(session);
     }
 
-    synchronized long callsInVain() {
-        return callsInVain;
+    synchronized long refusedAttempts() {
+        return refusedAttempts;
     }
 
-    synchronized void want(RequestKind kind, String below, Fate then) {
-        wanted = Optional.of(new Wanted(kind, below));
-        fate = then;
+    synchronized void target(RequestKind kind, String pathPrefix, Effect newEffect) {
+        target = Optional.of(new RequestFilter(kind, pathPrefix));
+        effect = newEffect;
     }
 
     /**
-     * Returns whether this request is the one that the fault targets. It matches only once, and the filter then moves to {@link #claimed}.
+     * Returns whether this request is the one that the fault targets. It matches only once, and the filter then moves to {@link #matchedTarget}.
      *
-     * @param isAbout tests whether the request has a path with the given prefix
+     * @param hasPathPrefix tests whether the request has a path with the given prefix
      */
-    synchronized boolean claims(int code, Predicate<String> isAbout) {
-        Optional<Wanted> met = wanted.filter(each -> each.kind().hasCode(code) && isAbout.test(each.below()));
-        if (met.isPresent()) {
-            claimed = met;
-            wanted = Optional.empty();
+    synchronized boolean matchesTarget(int code, Predicate<String> hasPathPrefix) {
+        Optional<RequestFilter> matched =
+                target.filter(each -> each.kind().hasCode(code) && hasPathPrefix.test(each.pathPrefix()));
+        if (matched.isPresent()) {
+            matchedTarget = matched;
+            target = Optional.empty();
         }
-        return met.isPresent();
+        return matched.isPresent();
     }
 
     /** Called when the targeted request arrives. Returns whether it must be dropped before the server gets it. */
-    synchronized boolean losesRequest(String evidence) {
-        if (fate == Fate.NEVER_ARRIVES) {
-            lost(evidence);
+    synchronized boolean dropsRequest(String evidence) {
+        if (effect == Effect.DROP_REQUEST) {
+            recordLoss(evidence);
         }
-        return fate == Fate.NEVER_ARRIVES;
+        return effect == Effect.DROP_REQUEST;
     }
 
     /** Whether the reply to the targeted request is to be held. */
-    synchronized boolean holdsWanted() {
-        return fate == Fate.HELD;
+    synchronized boolean holdsTargetedReply() {
+        return effect == Effect.HOLD_REPLY;
     }
 
     /** Called when the server has refused the targeted request. It changed nothing, so the next matching request is targeted instead. */
-    synchronized void refused() {
-        wanted = claimed;
+    synchronized void retarget() {
+        target = matchedTarget;
     }
 
     /** Called when the targeted reply arrives. Returns true if it must be dropped. Otherwise the link holds it before it is forwarded. */
-    synchronized boolean loses(String evidence) {
-        if (fate == Fate.LOST) {
-            lost(evidence);
+    synchronized boolean dropsReply(String evidence) {
+        if (effect == Effect.DROP_REPLY) {
+            recordLoss(evidence);
             return true;
         }
         held = true;
@@ -182,23 +183,22 @@ final class FrameRules {
     }
 
     /** Sets the action for matching requests, in place of any earlier one. It is independent of the active fault. */
-    synchronized void meanwhile(RequestKind kind, String below, Runnable act) {
-        meanwhile = Optional.of(new Meanwhile(new Wanted(kind, below), act));
+    synchronized void setCallback(RequestKind kind, String pathPrefix, Runnable action) {
+        callback = Optional.of(new Callback(new RequestFilter(kind, pathPrefix), action));
     }
 
     /** The action to run once this request has been answered or dropped, if there is one. */
-    synchronized Optional<Runnable> meanwhile(int code, Predicate<String> isAbout) {
-        return meanwhile
-                .filter(each -> each.request().kind().hasCode(code)
-                        && isAbout.test(each.request().below()))
-                .map(Meanwhile::act);
+    synchronized Optional<Runnable> callbackFor(int code, Predicate<String> hasPathPrefix) {
+        return callback.filter(each -> each.request().kind().hasCode(code)
+                        && hasPathPrefix.test(each.request().pathPrefix()))
+                .map(Callback::action);
     }
 
-    synchronized void asked(int code) {
-        asked.merge(code, 1L, Long::sum);
+    synchronized void countRequest(int code) {
+        requestCounts.merge(code, 1L, Long::sum);
     }
 
-    synchronized void shaken(Handshake handshake) {
+    synchronized void recordHandshake(Handshake handshake) {
         handshakes.add(handshake);
         if (handshake.granted() == 0 && !isAbandoned(handshake.asked())) {
             ended(handshake.asked());
@@ -209,12 +209,12 @@ final class FrameRules {
         return List.copyOf(handshakes);
     }
 
-    synchronized void told() {
-        told++;
+    synchronized void countNotification() {
+        notificationCount++;
     }
 
     /** Updates the size of the longest packet. The frame includes its length prefix. */
-    synchronized void saw(byte[] frame) {
+    synchronized void recordPacketSize(byte[] frame) {
         longestPacket = Math.max(longestPacket, frame.length - Integer.BYTES);
     }
 
@@ -223,21 +223,21 @@ final class FrameRules {
     }
 
     synchronized long requests() {
-        return asked.values().stream().mapToLong(Long::longValue).sum();
+        return requestCounts.values().stream().mapToLong(Long::longValue).sum();
     }
 
     synchronized long requests(RequestKind kind) {
-        return asked.entrySet().stream()
+        return requestCounts.entrySet().stream()
                 .filter(each -> kind.hasCode(each.getKey()))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
     }
 
     synchronized long notifications() {
-        return told;
+        return notificationCount;
     }
 
-    synchronized void lost(String evidence) {
+    synchronized void recordLoss(String evidence) {
         losses.add(evidence);
     }
 
@@ -254,10 +254,10 @@ final class FrameRules {
     }
 
     /** Blocks a frame that arrived at {@code nanos} for as long as it is held or delayed, or until its connection is closed. */
-    synchronized void pass(long nanos, BooleanSupplier over) throws InterruptedException {
+    synchronized void awaitRelease(long nanos, BooleanSupplier isClosed) throws InterruptedException {
         boolean wasHeld = false;
         boolean wasDelayed = false;
-        while (!over.getAsBoolean()) {
+        while (!isClosed.getAsBoolean()) {
             long left = nanos + delay.toNanos() - System.nanoTime();
             if (held) {
                 heldFrames += wasHeld ? 0 : 1;

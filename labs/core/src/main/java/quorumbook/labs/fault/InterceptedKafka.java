@@ -17,18 +17,18 @@ import quorumbook.labs.fault.Interceptor.Reply;
 
 /** Passes the requests of a Kafka connection that change something to an {@link Interceptor}. {@link KafkaDecoder} selects them. */
 final class InterceptedKafka implements Conversation {
-    private static final int LENGTH = 4;
+    private static final int LENGTH_PREFIX_BYTES = 4;
     private static final int SHORTEST_REQUEST = 12;
 
-    private final Conversation relay;
+    private final Conversation delegate;
     private final Interception interception;
     private volatile Optional<Set<Committed>> lastCommit = Optional.empty();
 
     /** A request has the topic's name or its id, depending on its version. */
     private record Committed(String group, String topic, Uuid topicId, int partition, long offset) {}
 
-    InterceptedKafka(Conversation relay, Interceptor interceptor) {
-        this.relay = relay;
+    InterceptedKafka(Conversation delegate, Interceptor interceptor) {
+        this.delegate = delegate;
         this.interception = new Interception(interceptor);
     }
 
@@ -36,22 +36,22 @@ final class InterceptedKafka implements Conversation {
     public Optional<byte[]> request(byte[] frame) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         Set<RequestKind> kinds =
-                frame.length < SHORTEST_REQUEST ? Set.of() : RequestKind.ofKafka(buffer.getShort(LENGTH));
+                frame.length < SHORTEST_REQUEST ? Set.of() : RequestKind.ofKafka(buffer.getShort(LENGTH_PREFIX_BYTES));
         if (kinds.isEmpty()) {
-            return relay.request(frame);
+            return delegate.request(frame);
         }
-        RequestHeader header = RequestHeader.parse(buffer.position(LENGTH));
+        RequestHeader header = RequestHeader.parse(buffer.position(LENGTH_PREFIX_BYTES));
         AbstractRequest parsed = AbstractRequest.parseRequest(
                         header.apiKey(), header.apiVersion(), new ByteBufferAccessor(buffer))
                 .request;
         Optional<ClientRequest> described = KafkaDecoder.describe(parsed, kinds);
         if (described.isEmpty() || repeatsLastCommit(parsed)) {
-            return relay.request(frame);
+            return delegate.request(frame);
         }
         boolean passes = parsed instanceof ProduceRequest produce && produce.acks() == 0
                 ? interception.requestWithoutReplyPasses(described.get())
                 : interception.requestPasses(header.correlationId(), described.get(), reply -> describe(header, reply));
-        return passes ? relay.request(frame) : Optional.empty();
+        return passes ? delegate.request(frame) : Optional.empty();
     }
 
     /**
@@ -78,13 +78,15 @@ final class InterceptedKafka implements Conversation {
 
     @Override
     public Optional<byte[]> reply(byte[] frame) throws IOException {
-        Optional<byte[]> relayed = relay.reply(frame);
-        return interception.replyPasses(ByteBuffer.wrap(frame).getInt(LENGTH), frame) ? relayed : Optional.empty();
+        Optional<byte[]> forwarded = delegate.reply(frame);
+        return interception.replyPasses(ByteBuffer.wrap(frame).getInt(LENGTH_PREFIX_BYTES), frame)
+                ? forwarded
+                : Optional.empty();
     }
 
     private Reply describe(RequestHeader header, byte[] frame) {
         Optional<Errors> error = KafkaDecoder.error(
-                AbstractResponse.parseResponse(ByteBuffer.wrap(frame).position(LENGTH), header));
+                AbstractResponse.parseResponse(ByteBuffer.wrap(frame).position(LENGTH_PREFIX_BYTES), header));
         if (error.isEmpty()) {
             return Reply.OK;
         }

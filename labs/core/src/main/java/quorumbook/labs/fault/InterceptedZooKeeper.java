@@ -8,18 +8,18 @@ import quorumbook.labs.history.Event;
 
 /** Passes the frames of a ZooKeeper connection to an {@link Interceptor}. It holds no lock while the interceptor runs. */
 final class InterceptedZooKeeper implements Conversation {
-    private static final int XID = 4;
+    private static final int XID_OFFSET = 4;
     private static final int NOTIFICATION = -1;
 
-    private final ZooKeeperConversation relay;
+    private final ZooKeeperConversation delegate;
     private final Interceptor interceptor;
     private final Interception interception;
     // These flags need no lock, because each is used only by the reader thread of one direction.
     private boolean connectSent;
     private boolean connectAnswered;
 
-    InterceptedZooKeeper(ZooKeeperConversation relay, Interceptor interceptor) {
-        this.relay = relay;
+    InterceptedZooKeeper(ZooKeeperConversation delegate, Interceptor interceptor) {
+        this.delegate = delegate;
         this.interceptor = interceptor;
         this.interception = new Interception(interceptor);
     }
@@ -35,30 +35,30 @@ final class InterceptedZooKeeper implements Conversation {
                 && (request.isEmpty()
                         || interception.requestPasses(
                                 xid(frame), request.get(), reply -> ZooKeeperDecoder.reply(request.get(), reply)));
-        return passes ? relay.request(frame) : Optional.empty();
+        return passes ? delegate.request(frame) : Optional.empty();
     }
 
     @Override
     public Optional<byte[]> reply(byte[] frame) throws IOException {
-        Optional<byte[]> relayed = relay.reply(frame);
+        Optional<byte[]> forwarded = delegate.reply(frame);
         if (!connectAnswered) {
             connectAnswered = true;
-            interceptor.connected(relay.handshake(ByteBuffer.wrap(frame)));
+            interceptor.connected(delegate.handshake(ByteBuffer.wrap(frame)));
         } else if (xid(frame) == NOTIFICATION) {
             WatchedEvent event = ZooKeeperDecoder.notification(frame);
             interceptor.notified(event.getType().name(), String.valueOf(event.getPath()));
         } else if (!interception.replyPasses(xid(frame), frame)) {
             return Optional.empty();
         }
-        return relayed;
+        return forwarded;
     }
 
     @Override
     public long session() {
-        return relay.session();
+        return delegate.session();
     }
 
     private static int xid(byte[] frame) {
-        return ByteBuffer.wrap(frame).getInt(XID);
+        return ByteBuffer.wrap(frame).getInt(XID_OFFSET);
     }
 }

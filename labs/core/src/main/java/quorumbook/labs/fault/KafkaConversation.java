@@ -18,19 +18,19 @@ import quorumbook.labs.text.Texts;
 final class KafkaConversation implements Conversation {
     private static final int SHORTEST_REQUEST = 12;
     private static final int SHORTEST_REPLY = 8;
-    private static final int LENGTH = 4;
+    private static final int LENGTH_PREFIX_BYTES = 4;
 
     private final FrameRules rules;
-    private final BrokerNames names;
+    private final BrokerAddressRewriter addressRewriter;
     /** The pending requests whose replies may contain broker addresses, by correlation id. */
-    private final Map<Integer, RequestHeader> naming = new ConcurrentHashMap<>();
+    private final Map<Integer, RequestHeader> pendingHeaders = new ConcurrentHashMap<>();
 
     private final Map<Integer, Runnable> beforeReply = new ConcurrentHashMap<>();
-    private OptionalInt losing = OptionalInt.empty();
+    private OptionalInt targetedRequest = OptionalInt.empty();
 
-    KafkaConversation(FrameRules rules, BrokerNames names) {
+    KafkaConversation(FrameRules rules, BrokerAddressRewriter addressRewriter) {
         this.rules = rules;
-        this.names = names;
+        this.addressRewriter = addressRewriter;
     }
 
     @Override
@@ -41,17 +41,17 @@ final class KafkaConversation implements Conversation {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         int apiKey = buffer.getShort(4);
         int correlation = buffer.getInt(8);
-        rules.asked(apiKey);
-        if (rules.claims(apiKey, String::isEmpty)) {
-            if (rules.losesRequest(Texts.of("request {0} never reached the broker", correlation))) {
+        rules.countRequest(apiKey);
+        if (rules.matchesTarget(apiKey, String::isEmpty)) {
+            if (rules.dropsRequest(Texts.of("request {0} never reached the broker", correlation))) {
                 return Optional.empty();
             }
-            losing = OptionalInt.of(correlation);
+            targetedRequest = OptionalInt.of(correlation);
         }
-        rules.meanwhile(apiKey, String::isEmpty).ifPresent(action -> beforeReply.put(correlation, action));
-        if (ApiKeys.hasId(apiKey) && BrokerNames.areIn(ApiKeys.forId(apiKey))) {
+        rules.callbackFor(apiKey, String::isEmpty).ifPresent(action -> beforeReply.put(correlation, action));
+        if (ApiKeys.hasId(apiKey) && BrokerAddressRewriter.hasBrokerAddresses(ApiKeys.forId(apiKey))) {
             try {
-                naming.put(correlation, RequestHeader.parse(buffer.position(LENGTH)));
+                pendingHeaders.put(correlation, RequestHeader.parse(buffer.position(LENGTH_PREFIX_BYTES)));
             } catch (ApiException e) {
                 throw new IOException("a request to a broker that our own client does not understand", e);
             }
@@ -64,8 +64,8 @@ final class KafkaConversation implements Conversation {
         if (frame.length < SHORTEST_REPLY) {
             return Optional.of(frame);
         }
-        int correlation = ByteBuffer.wrap(frame).getInt(LENGTH);
-        RequestHeader header = naming.remove(correlation);
+        int correlation = ByteBuffer.wrap(frame).getInt(LENGTH_PREFIX_BYTES);
+        RequestHeader header = pendingHeaders.remove(correlation);
         Optional.ofNullable(beforeReply.remove(correlation)).ifPresent(Runnable::run);
         if (isLost(correlation, frame)) {
             return Optional.empty();
@@ -74,14 +74,14 @@ final class KafkaConversation implements Conversation {
             return Optional.of(frame);
         }
         // This runs outside the lock, so that requests are still forwarded while a reply is held.
-        return Optional.of(names.rewritten(rules.lag().pass(header, frame), header));
+        return Optional.of(addressRewriter.rewritten(rules.lag().pass(header, frame), header));
     }
 
     private synchronized boolean isLost(int correlation, byte[] frame) {
-        if (!losing.equals(OptionalInt.of(correlation))) {
+        if (!targetedRequest.equals(OptionalInt.of(correlation))) {
             return false;
         }
-        losing = OptionalInt.empty();
-        return rules.loses(Texts.of("the broker answered request {0} with {1} bytes", correlation, frame.length));
+        targetedRequest = OptionalInt.empty();
+        return rules.dropsReply(Texts.of("the broker answered request {0} with {1} bytes", correlation, frame.length));
     }
 }

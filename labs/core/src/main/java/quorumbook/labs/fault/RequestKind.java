@@ -44,23 +44,23 @@ public enum RequestKind {
     }
 
     /** True for a ZooKeeper request, and false for a Kafka request. */
-    boolean isZooKeepers() {
+    boolean isForZooKeeper() {
         return ordinal() < PRODUCE.ordinal();
     }
 
-    String words() {
+    String displayName() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     static Set<RequestKind> ofZooKeeper(int type) {
         return Stream.of(values())
-                .filter(kind -> kind.isZooKeepers() && kind.hasCode(type))
+                .filter(kind -> kind.isForZooKeeper() && kind.hasCode(type))
                 .collect(Collectors.toSet());
     }
 
     static Set<RequestKind> ofKafka(int apiKey) {
         return Stream.of(values())
-                .filter(kind -> !kind.isZooKeepers() && kind.hasCode(apiKey))
+                .filter(kind -> !kind.isForZooKeeper() && kind.hasCode(apiKey))
                 .collect(Collectors.toSet());
     }
 }

@@ -13,31 +13,34 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 
 /** Extracts the znode paths from a ZooKeeper request: the path at the start of its body, or the paths of a transaction's operations. */
 final class RequestedPaths {
-    private static final int TYPE = 8;
-    private static final int BODY = 12;
+    private static final int TYPE_OFFSET = 8;
+    private static final int BODY_OFFSET = 12;
 
     private RequestedPaths() {}
 
     /** @param frame the request, including its length prefix */
     static Stream<String> of(byte[] frame) {
-        int type = ByteBuffer.wrap(frame).getInt(TYPE);
+        int type = ByteBuffer.wrap(frame).getInt(TYPE_OFFSET);
         return type == OpCode.multi || type == OpCode.multiRead ? ofTransaction(frame) : Stream.of(first(frame));
     }
 
     private static String first(byte[] frame) {
-        int length =
-                frame.length < BODY + Integer.BYTES ? 0 : ByteBuffer.wrap(frame).getInt(BODY);
-        return length <= 0 || length > frame.length - BODY - Integer.BYTES
+        int length = frame.length < BODY_OFFSET + Integer.BYTES
+                ? 0
+                : ByteBuffer.wrap(frame).getInt(BODY_OFFSET);
+        return length <= 0 || length > frame.length - BODY_OFFSET - Integer.BYTES
                 ? ""
-                : new String(frame, BODY + Integer.BYTES, length, StandardCharsets.UTF_8);
+                : new String(frame, BODY_OFFSET + Integer.BYTES, length, StandardCharsets.UTF_8);
     }
 
     private static Stream<String> ofTransaction(byte[] frame) {
         MultiOperationRecord transaction = new MultiOperationRecord();
         try {
             transaction.deserialize(
-                    BinaryInputArchive.getArchive(new ByteArrayInputStream(frame, BODY, frame.length - BODY)), "");
-        } catch (IOException torn) {
+                    BinaryInputArchive.getArchive(
+                            new ByteArrayInputStream(frame, BODY_OFFSET, frame.length - BODY_OFFSET)),
+                    "");
+        } catch (IOException malformed) {
             // The server cannot parse this request either, so it affects no path.
             return Stream.empty();
         }

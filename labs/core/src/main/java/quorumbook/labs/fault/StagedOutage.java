@@ -7,7 +7,7 @@ import quorumbook.labs.cluster.Cluster;
 /** Makes ZooKeeper unreachable for the clients behind some links, while the servers keep running for all other clients. */
 public final class StagedOutage {
     private final List<ClientLink> links;
-    private volatile boolean lasts;
+    private volatile boolean active;
 
     /** @param links one to each server of the ensemble */
     public StagedOutage(List<ClientLink> links) {
@@ -16,18 +16,18 @@ public final class StagedOutage {
 
     /** Closes all connections, and refuses new ones. */
     public void begin() {
-        lasts = true;
+        active = true;
         links.forEach(link -> link.rules().setUnreachable(true));
-        links.forEach(ClientLink::hangUpAll);
+        links.forEach(ClientLink::closeConnections);
     }
 
     public void end() {
         links.forEach(link -> link.rules().setUnreachable(false));
-        lasts = false;
+        active = false;
     }
 
-    public boolean lasts() {
-        return lasts;
+    public boolean isActive() {
+        return active;
     }
 
     /** Each client gets {@code Expired} at its next attempt to connect, as if it had timed out. Its session stays alive on the servers. */

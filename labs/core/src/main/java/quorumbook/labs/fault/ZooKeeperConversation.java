@@ -19,10 +19,10 @@ final class ZooKeeperConversation implements Conversation {
     private static final int SHORTEST_REQUEST = 12;
     private static final int SHORTEST_REPLY = 20;
     /** The requests that the client library sends by itself: ping, auth, setWatches, setWatches2, closeSession (ZooDefs.OpCode). */
-    private static final Set<Integer> OF_ITSELF = Set.of(11, 100, 101, 105, -11);
+    private static final Set<Integer> HOUSEKEEPING_OPCODES = Set.of(11, 100, 101, 105, -11);
 
     private static final int NOTIFICATION = -1;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
 
     // Byte offsets in the connect request and its reply, counting the length prefix (org.apache.zookeeper.proto).
     private static final int ASKED_SESSION = 20;
@@ -31,14 +31,14 @@ final class ZooKeeperConversation implements Conversation {
     private static final int PASSWORD = 20;
 
     private final FrameRules rules;
-    private boolean requested;
-    private boolean replied;
-    private long asked;
-    private volatile long granted;
-    private OptionalInt wanted = OptionalInt.empty();
-    private int wantedType;
+    private boolean connectSent;
+    private boolean connectAnswered;
+    private long requestedSession;
+    private volatile long grantedSession;
+    private OptionalInt targetedXid = OptionalInt.empty();
+    private int targetedType;
     /** The action to run once a request has been answered or dropped, by the request's xid. */
-    private final Map<Integer, Runnable> meanwhile = new HashMap<>();
+    private final Map<Integer, Runnable> callbacks = new HashMap<>();
 
     ZooKeeperConversation(FrameRules rules) {
         this.rules = rules;
@@ -46,20 +46,20 @@ final class ZooKeeperConversation implements Conversation {
 
     @Override
     public synchronized Optional<byte[]> request(byte[] frame) throws IOException {
-        rules.saw(frame);
+        rules.recordPacketSize(frame);
         awaitHeldReply();
-        boolean first = !requested;
-        requested = true;
+        boolean first = !connectSent;
+        connectSent = true;
         if (first && frame.length >= ASKED_SESSION + Long.BYTES) {
-            asked = ByteBuffer.wrap(frame).getLong(ASKED_SESSION);
-            if (rules.keepsOff(asked)) {
+            requestedSession = ByteBuffer.wrap(frame).getLong(ASKED_SESSION);
+            if (rules.refusesSession(requestedSession)) {
                 return Optional.empty();
             }
-            if (rules.isAbandoned(asked)) {
+            if (rules.isAbandoned(requestedSession)) {
                 // Change the session id. The server answers Expired for an id that it does not know, and leaves the
                 // real session alone.
                 return Optional.of(ByteBuffer.wrap(frame.clone())
-                        .putLong(ASKED_SESSION, ~asked)
+                        .putLong(ASKED_SESSION, ~requestedSession)
                         .array());
             }
         }
@@ -69,51 +69,54 @@ final class ZooKeeperConversation implements Conversation {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         int code = buffer.getInt(8);
         if (ZooKeeperDecoder.closesSession(frame)) {
-            rules.ended(granted);
+            rules.ended(grantedSession);
         }
-        if (!OF_ITSELF.contains(code)) {
-            rules.asked(code);
+        if (!HOUSEKEEPING_OPCODES.contains(code)) {
+            rules.countRequest(code);
         }
-        Predicate<String> isAbout = below -> RequestedPaths.of(frame).anyMatch(path -> path.startsWith(below));
-        rules.meanwhile(code, isAbout).ifPresent(act -> meanwhile.put(buffer.getInt(4), act));
-        if (rules.claims(code, isAbout)) {
-            if (rules.losesRequest(Texts.of("request {0} never reached the server", buffer.getInt(4)))) {
-                doMeanwhile(buffer.getInt(4));
+        Predicate<String> hasPathPrefix = prefix -> RequestedPaths.of(frame).anyMatch(path -> path.startsWith(prefix));
+        rules.callbackFor(code, hasPathPrefix).ifPresent(action -> callbacks.put(buffer.getInt(4), action));
+        if (rules.matchesTarget(code, hasPathPrefix)) {
+            if (rules.dropsRequest(Texts.of("request {0} never reached the server", buffer.getInt(4)))) {
+                runCallback(buffer.getInt(4));
                 return Optional.empty();
             }
-            wanted = OptionalInt.of(buffer.getInt(4));
-            wantedType = code;
+            targetedXid = OptionalInt.of(buffer.getInt(4));
+            targetedType = code;
         }
         return Optional.of(frame);
     }
 
     @Override
     public synchronized Optional<byte[]> reply(byte[] frame) {
-        rules.saw(frame);
-        boolean first = !replied;
-        replied = true;
+        rules.recordPacketSize(frame);
+        boolean first = !connectAnswered;
+        connectAnswered = true;
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         if (first && frame.length >= PASSWORD + Integer.BYTES) {
             Handshake handshake = handshake(buffer);
-            granted = handshake.granted();
-            rules.shaken(handshake);
+            grantedSession = handshake.granted();
+            rules.recordHandshake(handshake);
         }
         if (!first && frame.length >= SHORTEST_REPLY && buffer.getInt(4) == NOTIFICATION) {
-            rules.told();
+            rules.countNotification();
         }
         if (!first && frame.length >= SHORTEST_REPLY) {
-            doMeanwhile(buffer.getInt(4));
+            runCallback(buffer.getInt(4));
         }
-        if (first || frame.length < SHORTEST_REPLY || wanted.isEmpty() || buffer.getInt(4) != wanted.getAsInt()) {
+        if (first
+                || frame.length < SHORTEST_REPLY
+                || targetedXid.isEmpty()
+                || buffer.getInt(4) != targetedXid.getAsInt()) {
             return Optional.of(frame);
         }
-        wanted = OptionalInt.empty();
+        targetedXid = OptionalInt.empty();
         notifyAll();
-        if (ZooKeeperDecoder.isRefusal(wantedType, frame)) {
-            rules.refused();
+        if (ZooKeeperDecoder.isRefusal(targetedType, frame)) {
+            rules.retarget();
             return Optional.of(frame);
         }
-        boolean lost = rules.loses(Texts.of(
+        boolean lost = rules.dropsReply(Texts.of(
                 "the server answered request {0} with zxid 0x{1} and error {2}",
                 buffer.getInt(4), Long.toHexString(buffer.getLong(8)), buffer.getInt(16)));
         return lost ? Optional.empty() : Optional.of(frame);
@@ -121,14 +124,14 @@ final class ZooKeeperConversation implements Conversation {
 
     @Override
     public long session() {
-        return granted;
+        return grantedSession;
     }
 
     /** An asynchronous client sends its next request at once. That request must not reach the server before the targeted reply is held. */
     private void awaitHeldReply() throws IOException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + REPLY_TIMEOUT.toNanos();
         try {
-            while (wanted.isPresent() && rules.holdsWanted() && System.nanoTime() < end) {
+            while (targetedXid.isPresent() && rules.holdsTargetedReply() && System.nanoTime() < end) {
                 wait(Math.max(1, (end - System.nanoTime()) / 1_000_000));
             }
         } catch (InterruptedException e) {
@@ -137,8 +140,8 @@ final class ZooKeeperConversation implements Conversation {
         }
     }
 
-    private void doMeanwhile(int xid) {
-        Optional.ofNullable(meanwhile.remove(xid)).ifPresent(Runnable::run);
+    private void runCallback(int xid) {
+        Optional.ofNullable(callbacks.remove(xid)).ifPresent(Runnable::run);
     }
 
     synchronized Handshake handshake(ByteBuffer reply) {
@@ -146,6 +149,9 @@ final class ZooKeeperConversation implements Conversation {
                 new byte[Math.max(0, Math.min(reply.getInt(PASSWORD), reply.limit() - PASSWORD - Integer.BYTES))];
         reply.position(PASSWORD + Integer.BYTES).get(password);
         return new Handshake(
-                asked, reply.getLong(GRANTED_SESSION), Duration.ofMillis(reply.getInt(GRANTED_TIMEOUT)), password);
+                requestedSession,
+                reply.getLong(GRANTED_SESSION),
+                Duration.ofMillis(reply.getInt(GRANTED_TIMEOUT)),
+                password);
     }
 }

@@ -32,7 +32,7 @@ class ClientConnectionTest {
             assertThat(Eventually.holds(TIMEOUT, () -> rules.delayedFrames() > 0))
                     .isTrue();
 
-            connection.hangUp();
+            connection.close();
             boolean arrived = Eventually.holds(
                     Duration.ofMillis(500), () -> server.getInputStream().available() > 0);
             toServer.mayClose = true;

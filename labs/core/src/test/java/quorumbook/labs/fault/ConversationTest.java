@@ -46,7 +46,7 @@ class ConversationTest {
     void connect() throws IOException {
         conversation.request(CONNECT);
         conversation.reply(CONNECT);
-        rules.want(RequestKind.CREATE, "", FrameRules.Fate.LOST);
+        rules.target(RequestKind.CREATE, "", FrameRules.Effect.DROP_REPLY);
     }
 
     @Test
@@ -104,7 +104,7 @@ class ConversationTest {
 
     @Test
     void losesNoReplyThatIsAboutAnotherPath() throws IOException {
-        rules.want(RequestKind.SET_DATA, "/counter", FrameRules.Fate.LOST);
+        rules.target(RequestKind.SET_DATA, "/counter", FrameRules.Effect.DROP_REPLY);
         conversation.request(record(1, SET_DATA, new SetDataRequest("/visits", "/counter".getBytes(US_ASCII), -1)));
         conversation.request(record(2, SET_DATA, new SetDataRequest("/counter", new byte[0], -1)));
 
@@ -114,7 +114,7 @@ class ConversationTest {
 
     @Test
     void knowsWhatATransactionChanges() throws IOException {
-        rules.want(RequestKind.MULTI, "/counter", FrameRules.Fate.LOST);
+        rules.target(RequestKind.MULTI, "/counter", FrameRules.Effect.DROP_REPLY);
         conversation.request(record(
                 1,
                 MULTI,
@@ -131,7 +131,7 @@ class ConversationTest {
 
     @Test
     void losesARequestBeforeTheServerGetsIt() throws IOException {
-        rules.want(RequestKind.CREATE, "", FrameRules.Fate.NEVER_ARRIVES);
+        rules.target(RequestKind.CREATE, "", FrameRules.Effect.DROP_REQUEST);
 
         assertThat(conversation.request(request(1, SET_DATA))).isPresent();
         assertThat(conversation.request(request(2, CREATE_2))).isEmpty();
@@ -149,7 +149,7 @@ class ConversationTest {
 
     @Test
     void losesNothingOnceTheLinkPassesAgain() throws IOException {
-        rules.open();
+        rules.clearFault();
         conversation.request(request(1, CREATE_2));
 
         assertThat(conversation.reply(reply(1))).isPresent();
@@ -157,8 +157,8 @@ class ConversationTest {
 
     @Test
     void holdsFromTheReplyThatIsWantedOn() throws IOException {
-        rules.open();
-        rules.want(RequestKind.GET_DATA, "", FrameRules.Fate.HELD);
+        rules.clearFault();
+        rules.target(RequestKind.GET_DATA, "", FrameRules.Effect.HOLD_REPLY);
         conversation.request(request(1, SET_DATA));
         conversation.request(request(2, GET_DATA));
 
@@ -170,8 +170,8 @@ class ConversationTest {
 
     @Test
     void letsNothingPassBehindARequestUntilItsReplyIsHeld() throws Exception {
-        rules.open();
-        rules.want(RequestKind.GET_DATA, "", FrameRules.Fate.HELD);
+        rules.clearFault();
+        rules.target(RequestKind.GET_DATA, "", FrameRules.Effect.HOLD_REPLY);
         conversation.request(request(1, GET_DATA));
         AtomicBoolean heldBefore = new AtomicBoolean();
         Thread next = new Thread(() -> {
@@ -200,7 +200,7 @@ class ConversationTest {
     @Test
     void doesSomethingBetweenAnAnswerAndWhoeverAsked() throws IOException {
         List<String> done = new ArrayList<>();
-        rules.meanwhile(RequestKind.GET_DATA, "/counter", () -> done.add("done"));
+        rules.setCallback(RequestKind.GET_DATA, "/counter", () -> done.add("done"));
         conversation.request(record(1, GET_DATA, new GetDataRequest("/visits", false)));
         conversation.request(record(2, GET_DATA, new GetDataRequest("/counter", false)));
         conversation.request(record(3, MULTI_READ, new MultiOperationRecord(List.of(Op.getData("/counter")))));
@@ -216,8 +216,8 @@ class ConversationTest {
     @Test
     void doesSomethingBetweenALossAndWhoeverAsked() throws IOException {
         List<String> done = new ArrayList<>();
-        rules.meanwhile(RequestKind.SET_DATA, "/counter", () -> done.add("done"));
-        rules.want(RequestKind.SET_DATA, "/counter", FrameRules.Fate.NEVER_ARRIVES);
+        rules.setCallback(RequestKind.SET_DATA, "/counter", () -> done.add("done"));
+        rules.target(RequestKind.SET_DATA, "/counter", FrameRules.Effect.DROP_REQUEST);
 
         assertThat(conversation.request(record(1, SET_DATA, new SetDataRequest("/counter", new byte[0], -1))))
                 .isEmpty();
@@ -258,13 +258,13 @@ class ConversationTest {
     @Test
     void keepsWhoHasASessionOffAndLetsWhoBeginsOneIn() throws IOException {
         byte[] back = ByteBuffer.allocate(49).putLong(20, 7L).array();
-        rules.keepOff(7);
+        rules.blockSession(7);
 
         assertThat(new ZooKeeperConversation(rules).request(back)).isEmpty();
         assertThat(new ZooKeeperConversation(rules).request(CONNECT)).isPresent();
-        assertThat(rules.callsInVain()).isEqualTo(1);
+        assertThat(rules.refusedAttempts()).isEqualTo(1);
 
-        rules.open();
+        rules.clearFault();
         assertThat(new ZooKeeperConversation(rules).request(back)).isPresent();
     }
 
@@ -273,7 +273,7 @@ class ConversationTest {
         byte[] abandoned = ByteBuffer.allocate(49).putLong(20, 7L).array();
         byte[] other = ByteBuffer.allocate(49).putLong(20, 8L).array();
         rules.abandon(7);
-        rules.open();
+        rules.clearFault();
 
         Conversation reconnect = new ZooKeeperConversation(rules);
         byte[] relayed = reconnect.request(abandoned).orElseThrow();
@@ -286,7 +286,7 @@ class ConversationTest {
 
     @Test
     void framesAreCutByTheirLength() throws IOException {
-        Frames frames = new Frames(new ByteArrayInputStream(new byte[] {0, 0, 0, 1, 7, 0, 0, 0, 0}));
+        FrameReader frames = new FrameReader(new ByteArrayInputStream(new byte[] {0, 0, 0, 1, 7, 0, 0, 0, 0}));
 
         assertThat(frames.isText()).isFalse();
         assertThat(frames.next()).contains(new byte[] {0, 0, 0, 1, 7});
@@ -296,16 +296,16 @@ class ConversationTest {
 
     @Test
     void fourLettersAreText() throws IOException {
-        Frames frames = new Frames(new ByteArrayInputStream("srvr".getBytes(US_ASCII)));
+        FrameReader frames = new FrameReader(new ByteArrayInputStream("srvr".getBytes(US_ASCII)));
 
         assertThat(frames.isText()).isTrue();
-        assertThat(frames.some()).contains("srvr".getBytes(US_ASCII));
-        assertThat(frames.some()).isEmpty();
+        assertThat(frames.nextBytes()).contains("srvr".getBytes(US_ASCII));
+        assertThat(frames.nextBytes()).isEmpty();
     }
 
     @Test
     void aFrameThatEndsTooSoonIsAnError() {
-        Frames frames = new Frames(new ByteArrayInputStream(new byte[] {0, 0, 0, 9, 1}));
+        FrameReader frames = new FrameReader(new ByteArrayInputStream(new byte[] {0, 0, 0, 9, 1}));
 
         assertThatThrownBy(frames::next).isInstanceOf(EOFException.class);
     }

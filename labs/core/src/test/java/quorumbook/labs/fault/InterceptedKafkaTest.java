@@ -46,7 +46,7 @@ class InterceptedKafkaTest {
     private final List<String> seen = new ArrayList<>();
     private final FrameRules rules = new FrameRules();
     private final Conversation conversation = new InterceptedKafka(
-            new KafkaConversation(rules, new BrokerNames(Map.of(BROKER_PORT, PROXY_PORT))), new Recorder());
+            new KafkaConversation(rules, new BrokerAddressRewriter(Map.of(BROKER_PORT, PROXY_PORT))), new Recorder());
 
     private final class Recorder implements Interceptor {
         @Override
@@ -88,7 +88,7 @@ class InterceptedKafkaTest {
 
     @Test
     void anActionRunsBeforeTheReplyToAJoinWhichIsNoRequestOfASearch() throws IOException {
-        rules.meanwhile(RequestKind.JOIN_GROUP, "", () -> seen.add("action"));
+        rules.setCallback(RequestKind.JOIN_GROUP, "", () -> seen.add("action"));
         var join = send(new JoinGroupRequestData());
         assertThat(seen).isEmpty();
 

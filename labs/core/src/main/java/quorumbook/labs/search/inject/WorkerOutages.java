@@ -83,7 +83,7 @@ public final class WorkerOutages implements AutoCloseable {
 
     /** Whether no outage is in progress, and each session has a connection or has ended. */
     public boolean isReconnected() {
-        return !outage.lasts() && outage.unconnectedSessions().isEmpty();
+        return !outage.isActive() && outage.unconnectedSessions().isEmpty();
     }
 
     public boolean hasLostSession() {
@@ -123,7 +123,7 @@ public final class WorkerOutages implements AutoCloseable {
     }
 
     private List<Handshake> unused() {
-        return outage.lasts() ? List.of() : outage.unconnectedSessions();
+        return outage.isActive() ? List.of() : outage.unconnectedSessions();
     }
 
     private void step(Sentence description) {

@@ -22,14 +22,14 @@ import org.apache.kafka.common.requests.RequestUtils;
  *
  * @param links the link's port for each broker's port
  */
-record BrokerNames(Map<Integer, Integer> links) {
-    private static final int LENGTH = 4;
+record BrokerAddressRewriter(Map<Integer, Integer> links) {
+    private static final int LENGTH_PREFIX_BYTES = 4;
 
     /**
      * Whether this kind of reply can contain broker addresses. A constant set would make ZooKeeper's proxies load all of Kafka's protocol
      * classes too.
      */
-    static boolean areIn(ApiKeys reply) {
+    static boolean hasBrokerAddresses(ApiKeys reply) {
         return switch (reply) {
             case METADATA, FIND_COORDINATOR, DESCRIBE_CLUSTER, PRODUCE, FETCH, SHARE_FETCH, SHARE_ACKNOWLEDGE -> true;
             default -> false;
@@ -38,26 +38,26 @@ record BrokerNames(Map<Integer, Integer> links) {
 
     /** @param frame the whole reply to the request with this header, including its length prefix */
     byte[] rewritten(byte[] frame, RequestHeader header) {
-        ByteBuffer body = ByteBuffer.wrap(frame).position(LENGTH);
+        ByteBuffer body = ByteBuffer.wrap(frame).position(LENGTH_PREFIX_BYTES);
         AbstractResponse response = AbstractResponse.parseResponse(body, header);
-        return rename(response.data()) ? frameOf(response, header) : frame;
+        return replacePorts(response.data()) ? frameOf(response, header) : frame;
     }
 
     static byte[] frameOf(AbstractResponse response, RequestHeader header) {
         short version = header.apiVersion();
-        ByteBuffer text = RequestUtils.serialize(
+        ByteBuffer serialized = RequestUtils.serialize(
                 new ResponseHeaderData().setCorrelationId(header.correlationId()),
                 header.apiKey().responseHeaderVersion(version),
                 response.data(),
                 version);
-        return ByteBuffer.allocate(LENGTH + text.remaining())
-                .putInt(text.remaining())
-                .put(text)
+        return ByteBuffer.allocate(LENGTH_PREFIX_BYTES + serialized.remaining())
+                .putInt(serialized.remaining())
+                .put(serialized)
                 .array();
     }
 
     /** Replaces the ports in the reply, and returns whether it has any broker addresses. */
-    private boolean rename(ApiMessage data) {
+    private boolean replacePorts(ApiMessage data) {
         if (data instanceof MetadataResponseData metadata) {
             metadata.brokers().forEach(broker -> broker.setPort(port(broker.port())));
             return true;

@@ -9,9 +9,9 @@ import java.util.Optional;
 import quorumbook.labs.io.FrameScanner;
 
 /** Splits a stream into frames. A frame is a four-byte length, followed by that many bytes. */
-final class Frames {
+final class FrameReader {
     /** The limit on a frame's length. A four-letter word such as srvr or ruok, read as a length, exceeds it, and no real frame does. */
-    private static final int LONGEST = 0x20000000;
+    private static final int MAX_FRAME_LENGTH = 0x20000000;
 
     private static final int CHUNK = 8 * 1024;
 
@@ -21,7 +21,7 @@ final class Frames {
     private int position;
     private int end;
 
-    Frames(InputStream in) {
+    FrameReader(InputStream in) {
         this.in = in;
     }
 
@@ -32,7 +32,7 @@ final class Frames {
             int piece = scanner.take(chunk, position, end);
             frame.write(chunk, position, piece);
             position += piece;
-            if (frame.size() == Integer.BYTES && (scanner.length() < 0 || scanner.length() >= LONGEST)) {
+            if (frame.size() == Integer.BYTES && (scanner.length() < 0 || scanner.length() >= MAX_FRAME_LENGTH)) {
                 throw new IOException("a frame of " + scanner.length() + " bytes");
             }
             if (scanner.isAtBoundary()) {
@@ -46,7 +46,7 @@ final class Frames {
     }
 
     /** The bytes that have arrived, without regard to frames. Empty at the end of the stream. */
-    Optional<byte[]> some() throws IOException {
+    Optional<byte[]> nextBytes() throws IOException {
         if (!fill()) {
             return Optional.empty();
         }
@@ -57,7 +57,7 @@ final class Frames {
 
     /** Whether the stream has a four-letter word as text instead of frames. Waits for the first bytes. */
     boolean isText() throws IOException {
-        return fill() && Byte.toUnsignedInt(chunk[position]) >= LONGEST >>> 24;
+        return fill() && Byte.toUnsignedInt(chunk[position]) >= MAX_FRAME_LENGTH >>> 24;
     }
 
     /** Waits until there is an unread byte, and returns false at the end of the stream. */
