@@ -86,9 +86,9 @@ public record Given(long seed, Map<String, String> values) {
             return this;
         }
 
-        /** Replaces a value that was drawn before with the result of applying {@code made} to it. */
-        public Drawing with(String name, UnaryOperator<String> made) {
-            return put(name, made.apply(soFar().value(name)));
+        /** Replaces a value that was drawn before with the result of applying {@code transform} to it. */
+        public Drawing with(String name, UnaryOperator<String> transform) {
+            return put(name, transform.apply(soFar().value(name)));
         }
 
         /** Returns the values drawn so far, for a next value that depends on them. */

@@ -109,11 +109,12 @@ public final class HistoryFile {
                 continue;
             }
             int number = index + 1;
-            boolean torn = index == lines.length - 1;
-            HistoryJson.Read read = HistoryJson.event(line, last);
+            boolean truncated = index == lines.length - 1;
+            HistoryJson.ParsedLine read = HistoryJson.event(line, last);
             read.complaints()
-                    .forEach(what -> complaints.add(file + ":" + number + ": " + (torn ? "torn off; " : "") + what));
-            if (!(torn && read.event() instanceof Event.Unread)) {
+                    .forEach(what ->
+                            complaints.add(file + ":" + number + ": " + (truncated ? "torn off; " : "") + what));
+            if (!(truncated && read.event() instanceof Event.Unread)) {
                 events.add(read.event());
                 last = read.event().at();
             }

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts events to JSON and back. The stored name of an event kind never changes, but its record may gain optional components. */
 final class HistoryJson {
     private static final String KIND = "kind";
-    private static final String MARK = "quorumbook-history";
+    private static final String VERSION_FIELD = "quorumbook-history";
 
     static final Map<String, Class<? extends Event>> KINDS = Map.ofEntries(
             Map.entry("session-opened", Event.SessionOpened.class),
@@ -72,18 +72,18 @@ final class HistoryJson {
             Map.entry("gone", Event.Gone.class),
             Map.entry("offset-seen", Event.OffsetSeen.class),
             Map.entry("partition-seen", Event.PartitionSeen.class));
-    private static final Map<Class<? extends Event>, String> WORDS = words();
+    private static final Map<Class<? extends Event>, String> KIND_NAMES = kindNames();
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .addModule(new SimpleModule()
-                    .addSerializer(NodeId.class, new Written<>(NodeId::toString))
-                    .addDeserializer(NodeId.class, new ReadFrom<>(HistoryJson::nodeId))
-                    .addSerializer(Zxid.class, new Written<>(Zxid::toString))
-                    .addDeserializer(Zxid.class, new ReadFrom<>(Zxid::parse)))
-            .addMixIn(Outcome.class, OutcomeWords.class)
-            .addMixIn(Event.Noted.class, WithoutWhatIsAbsent.class)
-            .addMixIn(Event.Requested.class, WithoutWhatIsAbsent.class)
-            .addMixIn(ClientCall.class, WithoutWhatIsAbsent.class)
+                    .addSerializer(NodeId.class, new StringSerializer<>(NodeId::toString))
+                    .addDeserializer(NodeId.class, new StringDeserializer<>(HistoryJson::nodeId))
+                    .addSerializer(Zxid.class, new StringSerializer<>(Zxid::toString))
+                    .addDeserializer(Zxid.class, new StringDeserializer<>(Zxid::parse)))
+            .addMixIn(Outcome.class, OutcomeMixIn.class)
+            .addMixIn(Event.Noted.class, OmitAbsentMixIn.class)
+            .addMixIn(Event.Requested.class, OmitAbsentMixIn.class)
+            .addMixIn(ClientCall.class, OmitAbsentMixIn.class)
             // An event with a missing component becomes an Event.Unread, unless the component is an Optional.
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
@@ -93,7 +93,7 @@ final class HistoryJson {
     record Header(int version, String about, Given given) {}
 
     /** A parsed event, and the problems found in its line. */
-    record Read(Event event, List<String> complaints) {}
+    record ParsedLine(Event event, List<String> complaints) {}
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
     @JsonSubTypes({
@@ -101,14 +101,14 @@ final class HistoryJson {
         @JsonSubTypes.Type(name = "failed", value = Outcome.Failed.class),
         @JsonSubTypes.Type(name = "unknown", value = Outcome.Unknown.class)
     })
-    private interface OutcomeWords {}
+    private interface OutcomeMixIn {}
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
-    private interface WithoutWhatIsAbsent {}
+    private interface OmitAbsentMixIn {}
 
     static String header(String about, Given given) {
         ObjectNode node = MAPPER.createObjectNode();
-        node.put(MARK, HistoryFile.VERSION);
+        node.put(VERSION_FIELD, HistoryFile.VERSION);
         node.put("about", about);
         node.set("given", MAPPER.valueToTree(given));
         return node.toString();
@@ -116,30 +116,31 @@ final class HistoryJson {
 
     static Header header(String line) {
         JsonNode node = MAPPER.readTree(line);
-        if (!node.path(MARK).isInt()) {
-            throw new IllegalArgumentException("its first line has no '" + MARK + "'");
+        if (!node.path(VERSION_FIELD).isInt()) {
+            throw new IllegalArgumentException("its first line has no '" + VERSION_FIELD + "'");
         }
         Given given = MAPPER.treeToValue(node.path("given"), Given.class);
-        return new Header(node.path(MARK).intValue(), node.path("about").asString(""), given);
+        return new Header(
+                node.path(VERSION_FIELD).intValue(), node.path("about").asString(""), given);
     }
 
     static String line(Event event) {
         if (event instanceof Event.Unread unread) {
             return unread.line();
         }
-        String word = WORDS.get(event.getClass());
-        if (word == null) {
+        String kindName = KIND_NAMES.get(event.getClass());
+        if (kindName == null) {
             throw new IllegalStateException(event.getClass() + " has no word in a kept history");
         }
         ObjectNode node = MAPPER.createObjectNode();
-        node.put(KIND, word);
+        node.put(KIND, kindName);
         node.setAll((ObjectNode) MAPPER.valueToTree(event));
         StoredTemplates.addTo(node);
         return node.toString();
     }
 
     /** Parses a line. An unreadable line becomes an {@link Event.Unread} with the line's own time, or with {@code last} if it has none. */
-    static Read event(String line, Instant last) {
+    static ParsedLine event(String line, Instant last) {
         try {
             if (!(MAPPER.readTree(line) instanceof ObjectNode node)) {
                 return unread(last, "", line, "this is no event");
@@ -147,7 +148,7 @@ final class HistoryJson {
             String kind = node.path(KIND).asString("");
             Class<? extends Event> type = KINDS.get(kind);
             if (type == null) {
-                return unread(moment(node).orElse(last), kind, line, "events of kind '" + kind + "' are not known");
+                return unread(timestamp(node).orElse(last), kind, line, "events of kind '" + kind + "' are not known");
             }
             node.remove(KIND);
             StoredTemplates.restore(node);
@@ -157,19 +158,24 @@ final class HistoryJson {
         }
     }
 
-    private static Read event(ObjectNode node, Class<? extends Event> type, String kind, String line, Instant last) {
+    private static ParsedLine event(
+            ObjectNode node, Class<? extends Event> type, String kind, String line, Instant last) {
         List<String> complaints = new ArrayList<>();
         try {
             Event event = MAPPER.readerFor(type)
-                    .withHandler(new StrangeFields(complaints))
+                    .withHandler(new UnknownFieldHandler(complaints))
                     .readValue(node);
-            Optional<String> lacking = lacking(node, MAPPER.valueToTree(event));
-            return lacking.isPresent()
-                    ? unread(moment(node).orElse(last), kind, line, "this '" + kind + "' lacks '" + lacking.get() + "'")
-                    : new Read(event, complaints);
+            Optional<String> missingField = findMissingField(node, MAPPER.valueToTree(event));
+            return missingField.isPresent()
+                    ? unread(
+                            timestamp(node).orElse(last),
+                            kind,
+                            line,
+                            "this '" + kind + "' lacks '" + missingField.get() + "'")
+                    : new ParsedLine(event, complaints);
         } catch (JacksonException e) {
             return unread(
-                    moment(node).orElse(last),
+                    timestamp(node).orElse(last),
                     kind,
                     line,
                     "this '" + kind + "' cannot be read: " + e.getOriginalMessage());
@@ -177,20 +183,20 @@ final class HistoryJson {
     }
 
     /** Finds a number or boolean field that is missing in the stored JSON. Jackson would silently read it as 0 or false. */
-    private static Optional<String> lacking(JsonNode written, JsonNode understood) {
-        for (Map.Entry<String, JsonNode> field : understood.properties()) {
-            JsonNode there = written.path(field.getKey());
-            if (there.isMissingNode()
+    private static Optional<String> findMissingField(JsonNode written, JsonNode parsed) {
+        for (Map.Entry<String, JsonNode> field : parsed.properties()) {
+            JsonNode storedValue = written.path(field.getKey());
+            if (storedValue.isMissingNode()
                     && (field.getValue().isNumber() || field.getValue().isBoolean())) {
                 return Optional.of(field.getKey());
             }
-            Optional<String> within = lacking(there, field.getValue());
+            Optional<String> within = findMissingField(storedValue, field.getValue());
             if (within.isPresent()) {
                 return within;
             }
         }
-        for (int index = 0; understood.isArray() && index < understood.size(); index++) {
-            Optional<String> within = lacking(written.path(index), understood.path(index));
+        for (int index = 0; parsed.isArray() && index < parsed.size(); index++) {
+            Optional<String> within = findMissingField(written.path(index), parsed.path(index));
             if (within.isPresent()) {
                 return within;
             }
@@ -198,11 +204,11 @@ final class HistoryJson {
         return Optional.empty();
     }
 
-    private static Read unread(Instant at, String kind, String line, String complaint) {
-        return new Read(new Event.Unread(at, kind, line), List.of(complaint));
+    private static ParsedLine unread(Instant at, String kind, String line, String complaint) {
+        return new ParsedLine(new Event.Unread(at, kind, line), List.of(complaint));
     }
 
-    private static Optional<Instant> moment(ObjectNode node) {
+    private static Optional<Instant> timestamp(ObjectNode node) {
         try {
             return Optional.of(Instant.parse(node.path("at").asString("")));
         } catch (java.time.format.DateTimeParseException e) {
@@ -215,17 +221,17 @@ final class HistoryJson {
                 .orElseThrow(() -> new IllegalArgumentException("'" + written + "' names no server"));
     }
 
-    private static Map<Class<? extends Event>, String> words() {
-        Map<Class<? extends Event>, String> words = new LinkedHashMap<>();
-        KINDS.forEach((word, type) -> words.put(type, word));
-        return words;
+    private static Map<Class<? extends Event>, String> kindNames() {
+        Map<Class<? extends Event>, String> textOf = new LinkedHashMap<>();
+        KINDS.forEach((kindName, type) -> textOf.put(type, kindName));
+        return textOf;
     }
 
     /** Reports and skips unknown fields. A later version may add fields to an event kind, and the known fields are still valid. */
-    private static final class StrangeFields extends DeserializationProblemHandler {
+    private static final class UnknownFieldHandler extends DeserializationProblemHandler {
         private final List<String> complaints;
 
-        StrangeFields(List<String> complaints) {
+        UnknownFieldHandler(List<String> complaints) {
             this.complaints = complaints;
         }
 
@@ -242,23 +248,23 @@ final class HistoryJson {
         }
     }
 
-    private static final class Written<T> extends ValueSerializer<T> {
-        private final java.util.function.Function<T, String> words;
+    private static final class StringSerializer<T> extends ValueSerializer<T> {
+        private final java.util.function.Function<T, String> textOf;
 
-        Written(java.util.function.Function<T, String> words) {
-            this.words = words;
+        StringSerializer(java.util.function.Function<T, String> textOf) {
+            this.textOf = textOf;
         }
 
         @Override
         public void serialize(T value, JsonGenerator generator, SerializationContext context) {
-            generator.writeString(words.apply(value));
+            generator.writeString(textOf.apply(value));
         }
     }
 
-    private static final class ReadFrom<T> extends ValueDeserializer<T> {
+    private static final class StringDeserializer<T> extends ValueDeserializer<T> {
         private final java.util.function.Function<String, T> value;
 
-        ReadFrom(java.util.function.Function<String, T> value) {
+        StringDeserializer(java.util.function.Function<String, T> value) {
             this.value = value;
         }
 

@@ -17,9 +17,9 @@ public interface Invariant {
      * Calls {@link #look}, but returns {@link Judgement.CannotTell} if the history is incomplete or contradictory, or if that call throws.
      */
     default Judgement judge(History history) {
-        Optional<String> doubt = Doubts.of(history);
-        if (doubt.isPresent()) {
-            return new Judgement.CannotTell(doubt.get());
+        Optional<String> defect = HistoryDefects.find(history);
+        if (defect.isPresent()) {
+            return new Judgement.CannotTell(defect.get());
         }
         try {
             return look(history);

@@ -5,13 +5,13 @@ public final class Room {
     public static final int MEGABYTES = 4;
 
     /** The overhead in bytes that is charged for each record or znode, in addition to its content. */
-    private static final int COST_OF_EACH = 100;
+    private static final int OVERHEAD_BYTES = 100;
 
-    private long left = (long) MEGABYTES << 20;
+    private long remainingBytes = (long) MEGABYTES << 20;
 
     /** Charges one more record or znode of {@code length} bytes to the budget, and returns whether it still fits. */
     public boolean holds(long length) {
-        left -= COST_OF_EACH + length;
-        return left >= 0;
+        remainingBytes -= OVERHEAD_BYTES + length;
+        return remainingBytes >= 0;
     }
 }

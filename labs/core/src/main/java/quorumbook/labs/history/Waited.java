@@ -16,10 +16,10 @@ import quorumbook.labs.text.Texts;
  */
 public record Waited(long millis, long sparedMillis, long ownMillis, int processors) {
     /** Timeouts are generous: a program that runs at an eighth of its normal speed still finishes in time. */
-    private static final int LEAST_PART = 8;
+    private static final int MAX_SLOWDOWN = 8;
 
     /** Programs that used half of the machine's CPU time themselves were not starved by other processes. */
-    private static final int OWN_PART = 2;
+    private static final int OWN_SHARE_DIVISOR = 2;
 
     /** The wait of a call or an expectation that timed out, or empty for any other event. */
     public static Optional<Waited> timeoutOf(Event event) {
@@ -42,9 +42,9 @@ public record Waited(long millis, long sparedMillis, long ownMillis, int process
      * starved once it was offered as much CPU time as would have been enough within the limit.
      */
     public Optional<String> doubt(Duration limit) {
-        boolean starved = sparedMillis < Math.min(millis, limit.toMillis()) / LEAST_PART;
-        boolean byThemselves = ownMillis >= millis * processors / OWN_PART;
-        return starved && !byThemselves
+        boolean starved = sparedMillis < Math.min(millis, limit.toMillis()) / MAX_SLOWDOWN;
+        boolean causedByOwnLoad = ownMillis >= millis * processors / OWN_SHARE_DIVISOR;
+        return starved && !causedByOwnLoad
                 ? Optional.of(Texts.of(
                         "the machine is too busy: in the {0} s that were waited, a program could run for {1} s",
                         seconds(millis), seconds(sparedMillis)))

@@ -18,7 +18,7 @@ class StoredTemplatesTest {
     @Test
     void aStoredEventKeepsItsEnglishAndItsTemplates() {
         String line = HistoryJson.line(event);
-        HistoryJson.Read read = HistoryJson.event(line, Instant.EPOCH);
+        HistoryJson.ParsedLine read = HistoryJson.event(line, Instant.EPOCH);
         Event.Violated again = (Event.Violated) read.event();
 
         assertThat(read.complaints()).isEmpty();

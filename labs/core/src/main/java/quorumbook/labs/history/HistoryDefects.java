@@ -4,10 +4,10 @@ import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
 /** Finds the reason why no invariant can judge a history: an unproved fault, an unreadable event, or contradictory operations. */
-final class Doubts {
-    private Doubts() {}
+final class HistoryDefects {
+    private HistoryDefects() {}
 
-    static Optional<String> of(History history) {
+    static Optional<String> find(History history) {
         Optional<Event.Unproved> unproved = history.last(Event.Unproved.class);
         if (unproved.isPresent()) {
             return Optional.of(Texts.of(
