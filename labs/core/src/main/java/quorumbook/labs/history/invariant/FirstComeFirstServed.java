@@ -18,11 +18,11 @@ import quorumbook.labs.text.Texts;
  */
 public record FirstComeFirstServed(String resource, int least) implements Invariant {
     public FirstComeFirstServed {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "times that one acquired while another waited");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "times that one acquired while another waited");
     }
 
     /** A waiting client, its place in the queue, and the index of its {@link Event.Queued}. */
@@ -32,7 +32,7 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
     public Judgement look(History history) {
         List<Event> events = history.events();
         Map<String, Waiting> queue = new HashMap<>();
-        Optional<Judgement> doubt = Optional.empty();
+        Optional<Judgement> undecided = Optional.empty();
         int contested = 0;
         for (int index = 0; index < events.size(); index++) {
             Event event = events.get(index);
@@ -42,22 +42,23 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
                 queue.remove(gone.client());
             } else if (event instanceof Event.Acquired acquired
                     && acquired.resource().equals(resource)) {
-                Optional<Judgement> wrong = served(acquired.client(), queue, events, index);
+                Optional<Judgement> wrong = checkOrder(acquired.client(), queue, events, index);
                 if (wrong.isPresent() && wrong.get() instanceof Judgement.Broken) {
                     return wrong.get();
                 }
-                doubt = doubt.or(() -> wrong);
+                undecided = undecided.or(() -> wrong);
                 queue.remove(acquired.client());
                 contested += queue.isEmpty() ? 0 : 1;
             }
         }
         int seen = contested;
-        return doubt.or(() -> enough(least).doubt(seen))
+        return undecided
+                .or(() -> minimum(least).cannotTellIfBelow(seen))
                 .orElseGet(() -> new Judgement.Holds(
                         Texts.of("{0} times the one with the smallest place acquired while others waited", seen)));
     }
 
-    private Optional<Judgement> served(String client, Map<String, Waiting> queue, List<Event> events, int index) {
+    private Optional<Judgement> checkOrder(String client, Map<String, Waiting> queue, List<Event> events, int index) {
         Waiting served = queue.get(client);
         if (served == null) {
             return Optional.of(
@@ -67,7 +68,7 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
                 .filter(other -> other.place() < served.place())
                 .toList();
         Optional<Waiting> certain = passedOver.stream()
-                .filter(other -> !vanishes(other.client(), events, index))
+                .filter(other -> !isGoneBeforeAcquiring(other.client(), events, index))
                 .findFirst();
         if (certain.isPresent()) {
             return Optional.of(new Judgement.Broken(
@@ -84,7 +85,7 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
     }
 
     /** Whether the client is reported as gone after this index, before it acquires anything. */
-    private boolean vanishes(String client, List<Event> events, int after) {
+    private boolean isGoneBeforeAcquiring(String client, List<Event> events, int after) {
         for (Event event : events.subList(after + 1, events.size())) {
             if (event instanceof Event.Gone gone && gone.client().equals(client)) {
                 return true;

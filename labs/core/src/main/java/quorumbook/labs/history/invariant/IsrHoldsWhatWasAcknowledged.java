@@ -17,11 +17,11 @@ import quorumbook.labs.text.Texts;
  */
 public record IsrHoldsWhatWasAcknowledged(String topic, int least) implements Invariant {
     public IsrHoldsWhatWasAcknowledged {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "log ends of in-sync replicas to compare with");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "log ends of in-sync replicas to compare with");
     }
 
     @Override
@@ -55,11 +55,11 @@ public record IsrHoldsWhatWasAcknowledged(String topic, int least) implements In
                 }
             }
         }
-        int enough = compared;
-        return enough(least)
-                .doubt(enough)
-                .orElseGet(() -> new Judgement.Holds(
-                        Texts.of("{0} log ends of in-sync replicas, each beyond what had been acknowledged", enough)));
+        int comparisons = compared;
+        return minimum(least)
+                .cannotTellIfBelow(comparisons)
+                .orElseGet(() -> new Judgement.Holds(Texts.of(
+                        "{0} log ends of in-sync replicas, each beyond what had been acknowledged", comparisons)));
     }
 
     /** The send with the highest offset among those that were acknowledged before the observation began. */

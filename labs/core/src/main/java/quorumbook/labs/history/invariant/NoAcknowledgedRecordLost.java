@@ -17,20 +17,20 @@ import quorumbook.labs.text.Texts;
  */
 public record NoAcknowledgedRecordLost(String topic, int least) implements Invariant {
     public NoAcknowledgedRecordLost {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "acknowledged records");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "acknowledged records");
     }
 
     @Override
     public Judgement look(History history) {
-        Optional<SentRecords> looked = SentRecords.of(history, topic);
-        if (looked.isEmpty()) {
+        Optional<SentRecords> lastRead = SentRecords.of(history, topic);
+        if (lastRead.isEmpty()) {
             return new Judgement.CannotTell(Texts.of("nobody read {0} afterwards", topic));
         }
-        SentRecords records = looked.get();
+        SentRecords records = lastRead.get();
         List<Operation> acknowledged = records.acknowledged();
         List<Operation> lost = records.lost();
         if (!lost.isEmpty()) {
@@ -41,19 +41,19 @@ public record NoAcknowledgedRecordLost(String topic, int least) implements Invar
                     Texts.of(
                             "{0} lost: {1}",
                             lost.size(),
-                            Enough.some(lost.stream()
+                            MinimumEvidence.summarize(lost.stream()
                                     .map(send -> send.request().toString())
                                     .toList())),
                     where);
         }
-        Optional<Operation> doubtful = records.doubtful();
-        if (doubtful.isPresent()) {
+        Optional<Operation> ambiguous = records.ambiguousSend();
+        if (ambiguous.isPresent()) {
             return new Judgement.CannotTell(Texts.of(
                     "{0} was sent twice, once with an unknown end",
-                    doubtful.get().request()));
+                    ambiguous.get().request()));
         }
-        return enough(least)
-                .doubt(acknowledged.size())
+        return minimum(least)
+                .cannotTellIfBelow(acknowledged.size())
                 .orElseGet(() -> new Judgement.Holds(
                         Texts.of("all {0} acknowledged records are in {1}", acknowledged.size(), topic)));
     }

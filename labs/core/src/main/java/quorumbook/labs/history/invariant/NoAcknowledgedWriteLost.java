@@ -22,62 +22,63 @@ import quorumbook.labs.text.Texts;
  */
 public record NoAcknowledgedWriteLost(String root, int least) implements Invariant {
     public NoAcknowledgedWriteLost {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "acknowledged writes");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "acknowledged writes");
     }
 
     @Override
     public Judgement look(History history) {
-        Optional<Sight> sight = Sight.last(history, root);
-        if (sight.isEmpty()) {
+        Optional<TreeRead> treeRead = TreeRead.last(history, root);
+        if (treeRead.isEmpty()) {
             return new Judgement.CannotTell(Texts.of("nobody looked at {0} afterwards", root));
         }
         Map<String, List<Operation>> writes = new TreeMap<>();
         Operations.of(history).all().stream()
                 .filter(write -> write.request().writesTree() && isWithin(path(write), root))
-                .filter(write ->
-                        write.mayHaveHappened() && write.invoked() < sight.get().index())
+                .filter(write -> write.mayHaveHappened()
+                        && write.invoked() < treeRead.get().index())
                 .forEach(write -> writes.computeIfAbsent(path(write), path -> new ArrayList<>())
                         .add(write));
-        return judge(sight.get(), writes);
+        return judge(treeRead.get(), writes);
     }
 
-    private Judgement judge(Sight sight, Map<String, List<Operation>> writes) {
+    private Judgement judge(TreeRead treeRead, Map<String, List<Operation>> writes) {
         int acknowledged = 0;
         List<String> lost = new ArrayList<>();
         List<Integer> where = new ArrayList<>();
         for (Map.Entry<String, List<Operation>> each : writes.entrySet()) {
-            List<Operation> settled =
-                    each.getValue().stream().filter(sight::follows).toList();
-            acknowledged += settled.size();
-            Optional<String> found = sight.data(each.getKey());
-            boolean explained = settled.isEmpty()
+            List<Operation> acknowledgedBeforeRead =
+                    each.getValue().stream().filter(treeRead::follows).toList();
+            acknowledged += acknowledgedBeforeRead.size();
+            Optional<String> found = treeRead.data(each.getKey());
+            boolean explained = acknowledgedBeforeRead.isEmpty()
                     || each.getValue().stream()
-                            .filter(write -> settled.stream().noneMatch(write::precedes))
-                            .anyMatch(write -> left(write).equals(found));
+                            .filter(write -> acknowledgedBeforeRead.stream().noneMatch(write::precedes))
+                            .anyMatch(write -> dataAfter(write).equals(found));
             if (!explained) {
-                Operation last = settled.get(settled.size() - 1);
+                Operation last = acknowledgedBeforeRead.get(acknowledgedBeforeRead.size() - 1);
                 lost.add(Texts.of(
                         "{0} was acknowledged, found: {1}",
                         last.request(), found.map(data -> "'" + data + "'").orElse("no such znode")));
-                where.addAll(List.of(last.ended(), sight.index()));
+                where.addAll(List.of(last.ended(), treeRead.index()));
             }
         }
         if (!lost.isEmpty()) {
-            return new Judgement.Broken(Texts.of("every acknowledged write below {0}", root), Enough.some(lost), where);
+            return new Judgement.Broken(
+                    Texts.of("every acknowledged write below {0}", root), MinimumEvidence.summarize(lost), where);
         }
         int seen = acknowledged;
-        return enough(least)
-                .doubt(seen)
+        return minimum(least)
+                .cannotTellIfBelow(seen)
                 .orElseGet(() ->
                         new Judgement.Holds(Texts.of("all {0} acknowledged writes below {1} are there", seen, root)));
     }
 
     /** The znode's data after the write, or empty if the write deleted the znode. */
-    private static Optional<String> left(Operation write) {
+    private static Optional<String> dataAfter(Operation write) {
         return write.request().what() == Request.What.DELETE
                 ? Optional.empty()
                 : Optional.of(write.request().value().orElse(""));
@@ -95,11 +96,11 @@ public record NoAcknowledgedWriteLost(String root, int least) implements Invaria
     }
 
     /** The last read of the tree, with the index of its event. */
-    private record Sight(Event.TreeSeen tree, int index, History history) {
-        static Optional<Sight> last(History history, String root) {
+    private record TreeRead(Event.TreeSeen tree, int index, History history) {
+        static Optional<TreeRead> last(History history, String root) {
             for (int index = history.events().size() - 1; index >= 0; index--) {
                 if (history.events().get(index) instanceof Event.TreeSeen tree && isWithin(root, tree.root())) {
-                    return Optional.of(new Sight(tree, index, history));
+                    return Optional.of(new TreeRead(tree, index, history));
                 }
             }
             return Optional.empty();

@@ -19,25 +19,25 @@ import quorumbook.labs.text.Texts;
  */
 public record NoRecordTwice(String topic, int least) implements Invariant {
     public NoRecordTwice {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "records that were acknowledged and found");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "records that were acknowledged and found");
     }
 
     @Override
     public Judgement look(History history) {
-        Optional<SentRecords> looked = SentRecords.of(history, topic);
-        if (looked.isEmpty()) {
+        Optional<SentRecords> lastRead = SentRecords.of(history, topic);
+        if (lastRead.isEmpty()) {
             return new Judgement.CannotTell(Texts.of("nobody read {0} afterwards", topic));
         }
         Map<Content, List<Operation>> sent = new LinkedHashMap<>();
-        looked.get()
+        lastRead.get()
                 .sends()
                 .forEach(send -> sent.computeIfAbsent(Content.of(send), content -> new ArrayList<>())
                         .add(send));
-        return judge(looked.get(), sent);
+        return judge(lastRead.get(), sent);
     }
 
     private Judgement judge(SentRecords records, Map<Content, List<Operation>> sent) {
@@ -61,12 +61,12 @@ public record NoRecordTwice(String topic, int least) implements Invariant {
             where.add(records.index());
             return new Judgement.Broken(
                     "no record more often than it was sent",
-                    Texts.of("{0} are: {1}", tooOften.size(), Enough.some(tooOften)),
+                    Texts.of("{0} are: {1}", tooOften.size(), MinimumEvidence.summarize(tooOften)),
                     where);
         }
         int seen = checked;
-        return enough(least)
-                .doubt(seen)
+        return minimum(least)
+                .cannotTellIfBelow(seen)
                 .orElseGet(() -> new Judgement.Holds(
                         Texts.of("none of {0} records is in {1} more often than sent", seen, topic)));
     }

@@ -16,25 +16,25 @@ import quorumbook.labs.text.Texts;
  */
 public record OffsetsOnlyGrow(String topic, int least) implements Invariant {
     public OffsetsOnlyGrow {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "offsets with an earlier one to compare with");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "offsets with an earlier one to compare with");
     }
 
-    private record Pointer(String whose, String partition) {}
+    private record OffsetKey(String whose, String partition) {}
 
     @Override
     public Judgement look(History history) {
         List<Event> events = history.events();
-        Map<Pointer, Integer> last = new HashMap<>();
+        Map<OffsetKey, Integer> last = new HashMap<>();
         int compared = 0;
         for (int index = 0; index < events.size(); index++) {
             if (!(events.get(index) instanceof Event.OffsetSeen now) || !isOfTopic(now.partition())) {
                 continue;
             }
-            Integer earlier = last.put(new Pointer(now.whose(), now.partition()), index);
+            Integer earlier = last.put(new OffsetKey(now.whose(), now.partition()), index);
             if (earlier == null) {
                 continue;
             }
@@ -48,8 +48,8 @@ public record OffsetsOnlyGrow(String topic, int least) implements Invariant {
             }
         }
         int seen = compared;
-        return enough(least)
-                .doubt(seen)
+        return minimum(least)
+                .cannotTellIfBelow(seen)
                 .orElseGet(() -> new Judgement.Holds(Texts.of("{0} offsets, none went back", seen)));
     }
 

@@ -20,39 +20,39 @@ import quorumbook.labs.text.Texts;
  */
 public record OneHolderAtATime(String resource, int least) implements Invariant {
     public OneHolderAtATime {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "clients that held the resource");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "clients that held the resource");
     }
 
     @Override
     public Judgement look(History history) {
         List<Event> events = history.events();
-        Holding holding = new Holding(resource);
+        HolderTracker tracker = new HolderTracker(resource);
         for (int index = 0; index < events.size(); index++) {
-            Optional<Judgement> broken = holding.next(events.get(index), index);
+            Optional<Judgement> broken = tracker.next(events.get(index), index);
             if (broken.isPresent()) {
                 return broken.get();
             }
         }
-        return holding.doubleHolding()
-                .or(() -> enough(least).doubt(holding.ever.size()))
+        return tracker.doubleHolding()
+                .or(() -> minimum(least).cannotTellIfBelow(tracker.everHeld.size()))
                 .orElseGet(() -> new Judgement.Holds(
-                        Texts.of("{0} clients held {1}, one at a time", holding.ever.size(), resource)));
+                        Texts.of("{0} clients held {1}, one at a time", tracker.everHeld.size(), resource)));
     }
 
     /** Tracks which clients hold the resource, including those that may not know yet that they have lost it. */
-    private static final class Holding {
+    private static final class HolderTracker {
         private final String resource;
-        private final Set<String> ever = new HashSet<>();
+        private final Set<String> everHeld = new HashSet<>();
         /** For each holder, the index of its {@link Event.Acquired}. */
         private final Map<String, Integer> holders = new HashMap<>();
         /** For each holder, the index of the event in which another client acquired too. The holder is gone, or two clients held it. */
         private final Map<String, Integer> overtaken = new HashMap<>();
 
-        Holding(String resource) {
+        HolderTracker(String resource) {
             this.resource = resource;
         }
 
@@ -76,7 +76,7 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
         }
 
         private Optional<Judgement> acquire(String client, int index) {
-            ever.add(client);
+            everHeld.add(client);
             holders.keySet().stream()
                     .filter(holder -> !holder.equals(client))
                     .forEach(holder -> overtaken.putIfAbsent(holder, index));
@@ -91,8 +91,8 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
                         Texts.of("{0} {1} it after another had acquired it", client, Texts.of(what)),
                         List.of(overtaken.get(client), index)));
             }
-            boolean foreign = what.equals("used") && !holders.containsKey(client) && other.isPresent();
-            return foreign
+            boolean usedByNonHolder = what.equals("used") && !holders.containsKey(client) && other.isPresent();
+            return usedByNonHolder
                     ? Optional.of(broken(
                             Texts.of("{0} used it while {1} held it", client, other.get()),
                             List.of(holders.get(other.get()), index)))

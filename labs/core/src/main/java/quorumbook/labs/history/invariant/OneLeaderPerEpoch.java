@@ -18,11 +18,11 @@ import quorumbook.labs.text.Texts;
  */
 public record OneLeaderPerEpoch(String office, int least) implements Invariant {
     public OneLeaderPerEpoch {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "epochs with a leader");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "epochs with a leader");
     }
 
     @Override
@@ -44,8 +44,8 @@ public record OneLeaderPerEpoch(String office, int least) implements Invariant {
                         List.of(earlier, index));
             }
         }
-        return enough(least)
-                .doubt(firstOf.size())
+        return minimum(least)
+                .cannotTellIfBelow(firstOf.size())
                 .orElseGet(() -> new Judgement.Holds(
                         Texts.of("one leader in each of the epochs {0}", String.valueOf(firstOf.keySet()))));
     }

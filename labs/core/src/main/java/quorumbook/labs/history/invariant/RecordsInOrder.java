@@ -23,60 +23,60 @@ import quorumbook.labs.text.Texts;
  */
 public record RecordsInOrder(String topic, int least) implements Invariant {
     public RecordsInOrder {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "acknowledged records behind another in their partition");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "acknowledged records behind another in their partition");
     }
 
     /** Identifies the records of one producer in one partition. */
-    private record Lane(String client, int partition) {}
+    private record ProducerPartition(String client, int partition) {}
 
-    private record Placed(Operation send, long offset) {}
+    private record StoredSend(Operation send, long offset) {}
 
     @Override
     public Judgement look(History history) {
-        Optional<SentRecords> looked = SentRecords.of(history, topic);
-        if (looked.isEmpty()) {
+        Optional<SentRecords> lastRead = SentRecords.of(history, topic);
+        if (lastRead.isEmpty()) {
             return new Judgement.CannotTell(Texts.of("nobody read {0} afterwards", topic));
         }
         Map<Content, Event.LogEntry> first = new HashMap<>();
-        looked.get().log().entries().forEach(entry -> first.putIfAbsent(Content.of(entry), entry));
-        Set<Content> ambiguous = ambiguous(looked.get().sends());
-        Map<Lane, Placed> last = new HashMap<>();
+        lastRead.get().log().entries().forEach(entry -> first.putIfAbsent(Content.of(entry), entry));
+        Set<Content> ambiguous = ambiguous(lastRead.get().sends());
+        Map<ProducerPartition, StoredSend> last = new HashMap<>();
         // Sends that were not acknowledged are compared too, but they do not count towards the minimum.
-        Set<Lane> acknowledged = new HashSet<>();
+        Set<ProducerPartition> acknowledged = new HashSet<>();
         List<String> swapped = new ArrayList<>();
         List<Integer> where = new ArrayList<>();
         int compared = 0;
-        for (Operation send : looked.get().sends()) {
+        for (Operation send : lastRead.get().sends()) {
             Event.LogEntry entry = first.get(Content.of(send));
             if (entry == null || ambiguous.contains(Content.of(send))) {
                 continue;
             }
-            Placed placed = new Placed(send, entry.offset());
-            Lane lane = new Lane(send.client(), entry.partition());
-            Placed before = last.put(lane, placed);
-            boolean isFirst = !send.isOk() || acknowledged.add(lane);
+            StoredSend stored = new StoredSend(send, entry.offset());
+            ProducerPartition producerPartition = new ProducerPartition(send.client(), entry.partition());
+            StoredSend before = last.put(producerPartition, stored);
+            boolean isFirst = !send.isOk() || acknowledged.add(producerPartition);
             compared += isFirst ? 0 : 1;
-            if (before != null && before.offset() > placed.offset()) {
+            if (before != null && before.offset() > stored.offset()) {
                 swapped.add(Texts.of(
                         "{0} at {1}, then {2} at {3}",
-                        before.send().request(), before.offset(), send.request(), placed.offset()));
+                        before.send().request(), before.offset(), send.request(), stored.offset()));
                 where.addAll(List.of(before.send().invoked(), send.invoked()));
             }
         }
         if (!swapped.isEmpty()) {
-            where.add(looked.get().index());
+            where.add(lastRead.get().index());
             return new Judgement.Broken(
                     "the order in which each producer sent",
-                    Texts.of("sent in this order: {0}", Enough.some(swapped)),
+                    Texts.of("sent in this order: {0}", MinimumEvidence.summarize(swapped)),
                     where);
         }
         int seen = compared;
-        return enough(least)
-                .doubt(seen)
+        return minimum(least)
+                .cannotTellIfBelow(seen)
                 .orElseGet(() -> new Judgement.Holds(
                         Texts.of("{0} records lie in {1} behind those that were sent before them", seen, topic)));
     }

@@ -65,31 +65,31 @@ public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log
     /** The acknowledged sends whose record is missing from the topic, or is not at the offset that the broker reported. */
     public List<Operation> lost() {
         Map<Content, Integer> found = counts();
-        Map<Position, Content> places = places();
+        Map<Position, Content> contentByPosition = contentByPosition();
         Map<Content, Integer> claimed = new LinkedHashMap<>();
         List<Operation> lost = new ArrayList<>();
         for (Operation send : acknowledged()) {
             Content content = Content.of(send);
             int before = claimed.merge(content, 1, Integer::sum);
-            if (before > found.getOrDefault(content, 0) || isDisplaced(send, places)) {
+            if (before > found.getOrDefault(content, 0) || isDisplaced(send, contentByPosition)) {
                 lost.add(send);
             }
         }
         return List.copyOf(lost);
     }
 
-    private static boolean isDisplaced(Operation send, Map<Position, Content> places) {
+    private static boolean isDisplaced(Operation send, Map<Position, Content> contentByPosition) {
         return send.position()
-                .filter(position -> !Content.of(send).equals(places.get(position)))
+                .filter(position -> !Content.of(send).equals(contentByPosition.get(position)))
                 .isPresent();
     }
 
-    private Map<Position, Content> places() {
-        Map<Position, Content> places = new HashMap<>();
+    private Map<Position, Content> contentByPosition() {
+        Map<Position, Content> contentByPosition = new HashMap<>();
         log.entries()
-                .forEach(entry ->
-                        places.put(Position.offset(topic, entry.partition(), entry.offset()), Content.of(entry)));
-        return places;
+                .forEach(entry -> contentByPosition.put(
+                        Position.offset(topic, entry.partition(), entry.offset()), Content.of(entry)));
+        return contentByPosition;
     }
 
     /** How often each content occurs in the topic. */
@@ -103,13 +103,13 @@ public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log
      * Finds an acknowledged send without an offset that has the same content as a send with an unknown outcome. A record with that content
      * could come from either send.
      */
-    Optional<Operation> doubtful() {
-        Set<Content> ofUnknownFate = sends.stream()
+    Optional<Operation> ambiguousSend() {
+        Set<Content> withUnknownOutcome = sends.stream()
                 .filter(send -> send.mayHaveHappened() && !isAcknowledged(send))
                 .map(Content::of)
                 .collect(Collectors.toSet());
         return acknowledged().stream()
-                .filter(send -> send.position().isEmpty() && ofUnknownFate.contains(Content.of(send)))
+                .filter(send -> send.position().isEmpty() && withUnknownOutcome.contains(Content.of(send)))
                 .findFirst();
     }
 }

@@ -19,11 +19,11 @@ import quorumbook.labs.text.Texts;
  */
 public record UnderFault(String fault, int least, Invariant invariant) implements Invariant {
     public UnderFault {
-        enough(fault, least);
+        minimum(fault, least);
     }
 
-    private static Enough enough(String fault, int least) {
-        return new Enough(least, Texts.of("operations acknowledged under the fault '{0}'", fault));
+    private static MinimumEvidence minimum(String fault, int least) {
+        return new MinimumEvidence(least, Texts.of("operations acknowledged under the fault '{0}'", fault));
     }
 
     @Override
@@ -40,7 +40,7 @@ public record UnderFault(String fault, int least, Invariant invariant) implement
         }
         List<Operation> acknowledged = Operations.of(history)
                 .where(operation -> operation.isOk() && spans.stream().anyMatch(span -> span.covers(operation)));
-        Optional<Judgement> doubt = enough(fault, least).doubt(acknowledged.size());
-        return doubt.orElse(judgement);
+        Optional<Judgement> tooFew = minimum(fault, least).cannotTellIfBelow(acknowledged.size());
+        return tooFew.orElse(judgement);
     }
 }

@@ -18,11 +18,11 @@ import quorumbook.labs.text.Texts;
  */
 public record ZxidOnlyGrows(int least) implements Invariant {
     public ZxidOnlyGrows {
-        enough(least);
+        minimum(least);
     }
 
-    private static Enough enough(int least) {
-        return new Enough(least, "zxids with an earlier one to compare with");
+    private static MinimumEvidence minimum(int least) {
+        return new MinimumEvidence(least, "zxids with an earlier one to compare with");
     }
 
     @Override
@@ -46,8 +46,8 @@ public record ZxidOnlyGrows(int least) implements Invariant {
             }
         }
         int seen = compared;
-        return enough(least)
-                .doubt(seen)
+        return minimum(least)
+                .cannotTellIfBelow(seen)
                 .orElseGet(() -> new Judgement.Holds(Texts.of("{0} zxids, each as great as it must be", seen)));
     }
 

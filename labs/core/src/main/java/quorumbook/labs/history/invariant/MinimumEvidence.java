@@ -10,15 +10,15 @@ import quorumbook.labs.text.Texts;
  *
  * @param what names the things that are counted, in the plural
  */
-record Enough(int least, String what) {
-    Enough {
+record MinimumEvidence(int least, String what) {
+    MinimumEvidence {
         if (least < 1) {
             throw new IllegalArgumentException(Texts.of("at least {0} {1} would prove nothing", least, what));
         }
     }
 
     /** Returns {@link Judgement.CannotTell} if the count is below the minimum. */
-    Optional<Judgement> doubt(int seen) {
+    Optional<Judgement> cannotTellIfBelow(int seen) {
         return seen >= least
                 ? Optional.empty()
                 : Optional.of(new Judgement.CannotTell(
@@ -26,7 +26,7 @@ record Enough(int least, String what) {
     }
 
     /** Joins the first three texts, and adds the number of the others. */
-    static String some(List<String> all) {
+    static String summarize(List<String> all) {
         int shown = Math.min(all.size(), 3);
         String words = Texts.join(", ", all.subList(0, shown));
         return shown < all.size() ? Texts.of("{0} and {1} more", words, all.size() - shown) : words;
