@@ -7,18 +7,18 @@ package quorumbook.labs.io;
 public final class FrameScanner {
     private int length;
     /** How many bytes of the length have been read. */
-    private int known;
+    private int lengthBytesRead;
     /** How many bytes of the payload are still to come. */
-    private int left;
+    private int payloadRemaining;
 
     /** Whether the next byte begins a frame. */
     public boolean isAtBoundary() {
-        return known == 0 && left == 0;
+        return lengthBytesRead == 0 && payloadRemaining == 0;
     }
 
     /** Whether the next byte belongs to a payload. */
     public boolean isInPayload() {
-        return left > 0;
+        return payloadRemaining > 0;
     }
 
     /** The length of the current payload, once it has been read. A negative one counts as 0 bytes. */
@@ -28,16 +28,16 @@ public final class FrameScanner {
 
     /** Consumes one byte of a length, or the available part of one payload. Returns the number of bytes. */
     public int take(byte[] bytes, int from, int to) {
-        if (left > 0) {
-            int piece = Math.min(left, to - from);
-            left -= piece;
+        if (payloadRemaining > 0) {
+            int piece = Math.min(payloadRemaining, to - from);
+            payloadRemaining -= piece;
             return piece;
         }
-        length = (known == 0 ? 0 : length << Byte.SIZE) | Byte.toUnsignedInt(bytes[from]);
-        known++;
-        if (known == Integer.BYTES) {
-            left = Math.max(0, length);
-            known = 0;
+        length = (lengthBytesRead == 0 ? 0 : length << Byte.SIZE) | Byte.toUnsignedInt(bytes[from]);
+        lengthBytesRead++;
+        if (lengthBytesRead == Integer.BYTES) {
+            payloadRemaining = Math.max(0, length);
+            lengthBytesRead = 0;
         }
         return 1;
     }
