@@ -36,7 +36,7 @@ public record AnswerType<T>(
             Pattern.compile("([0-9]{1,7}(?:\\.[0-9]{1,3})?)\\s*(?:ms|millis|milliseconds|(s|sec|seconds?))?");
     private static final Pattern SERVER = Pattern.compile("(?:zk|server)?\\s*([1-9])");
     private static final Pattern BROKER = Pattern.compile("(?:kafka|broker)?\\s*(\\d)");
-    private static final Set<String> NOBODY = Set.of("none", "nobody", "no", "no one", "nothing", "0", "-");
+    private static final Set<String> WORDS_FOR_NONE = Set.of("none", "nobody", "no", "no one", "nothing", "0", "-");
 
     public AnswerType {
         choices = List.copyOf(choices);
@@ -142,7 +142,7 @@ public record AnswerType<T>(
         return AnswerType.<Optional<NodeId>>of(
                         "a server such as zk1, or none",
                         "zk1",
-                        answer -> NOBODY.contains(answer)
+                        answer -> WORDS_FOR_NONE.contains(answer)
                                 ? Optional.of(Optional.empty())
                                 : match(SERVER, answer)
                                         .flatMap(server ->

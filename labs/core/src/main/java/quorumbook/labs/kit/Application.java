@@ -78,7 +78,7 @@ public final class Application implements AutoCloseable {
     }
 
     public void start() throws InterruptedException {
-        onItsThread(() -> {
+        onApplicationThread(() -> {
             running = true;
             log.info("Started");
             return round();
@@ -86,7 +86,7 @@ public final class Application implements AutoCloseable {
     }
 
     public void stop() throws InterruptedException {
-        onItsThread(() -> {
+        onApplicationThread(() -> {
             round();
             running = false;
             client.disconnect();
@@ -101,7 +101,7 @@ public final class Application implements AutoCloseable {
      * @throws Trouble if the servers do not answer, which makes a check unknown
      */
     public void awaitRound() throws InterruptedException {
-        if (!Eventually.look(TIMEOUT, RETRY, () -> onItsThread(this::round), Boolean::booleanValue)
+        if (!Eventually.look(TIMEOUT, RETRY, () -> onApplicationThread(this::round), Boolean::booleanValue)
                 .satisfied()) {
             throw new Trouble("The servers do not answer the application. /logs app shows its errors.");
         }
@@ -114,7 +114,7 @@ public final class Application implements AutoCloseable {
 
     /** Reads the client's state between two rounds. */
     public <C extends Client, T> T read(Class<C> type, Function<C, T> state) throws InterruptedException {
-        return onItsThread(() -> state.apply(type.cast(client)));
+        return onApplicationThread(() -> state.apply(type.cast(client)));
     }
 
     private boolean round() {
@@ -131,7 +131,7 @@ public final class Application implements AutoCloseable {
         return false;
     }
 
-    private <T> T onItsThread(Callable<T> task) throws InterruptedException {
+    private <T> T onApplicationThread(Callable<T> task) throws InterruptedException {
         try {
             return thread.submit(task).get();
         } catch (ExecutionException e) {

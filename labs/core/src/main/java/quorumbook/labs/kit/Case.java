@@ -169,7 +169,7 @@ public final class Case extends Trial {
             Object... arguments)
             throws Exception {
         Patience patience = bench().patience();
-        Eventually.Sight<T> seen = look(patience, timeout, value, condition);
+        Eventually.Sight<T> seen = poll(patience, timeout, value, condition);
         if (seen.failure().isPresent()) {
             throw seen.failure().get();
         }

@@ -39,7 +39,7 @@ public final class EarlyExpiry {
      * server ends them once the program is idle, and the search also tries it at each request of the recovery. All other disturbances end.
      */
     public static void inflict(Case run, Worker worker, String folder) throws Exception {
-        new EarlyExpiry(run, worker, owners(run, worker, folder)).play();
+        new EarlyExpiry(run, worker, owners(run, worker, folder)).inject();
     }
 
     /** Whether a session of the worker owns a znode below the folder. */
@@ -56,7 +56,7 @@ public final class EarlyExpiry {
                 .toList();
     }
 
-    private void play() throws Exception {
+    private void inject() throws Exception {
         run.disturb(worker, Disturbance.change(END, this::end).where(request -> hasGivenUp()));
         run.faultStep(
                 "{0} gives up reconnecting; the server keeps its session",

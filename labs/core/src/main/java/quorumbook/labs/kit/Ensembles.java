@@ -45,9 +45,9 @@ public final class Ensembles {
 
     /** Waits until the servers have settled, and returns their leader. */
     public static NodeId awaitLeader(Cluster cluster) throws InterruptedException {
-        Eventually.Sight<Observation> sight = Settling.await(cluster, TIMEOUT);
-        return sight.last()
-                .filter(any -> sight.satisfied())
+        Eventually.Sight<Observation> settling = Settling.await(cluster, TIMEOUT);
+        return settling.last()
+                .filter(any -> settling.satisfied())
                 .flatMap(Observation::leader)
                 .orElseThrow(() ->
                         new ClusterException("The servers have not elected a leader. /cluster shows their roles."));
@@ -67,8 +67,8 @@ public final class Ensembles {
      */
     public static void start(Cluster cluster, NodeId leader, NodeId... servers) throws InterruptedException {
         Stream.of(servers).forEach(cluster::start);
-        Eventually.Sight<Observation> sight = Settling.await(cluster, TIMEOUT);
-        if (!sight.satisfied() || !EnsembleProbe.hasRole(sight.value(), leader, Role.LEADER)) {
+        Eventually.Sight<Observation> settling = Settling.await(cluster, TIMEOUT);
+        if (!settling.satisfied() || !EnsembleProbe.hasRole(settling.value(), leader, Role.LEADER)) {
             throw new Trouble(Message.of(
                     "{0} did not become the leader while the exercise was set up. /reset tries again.", leader));
         }

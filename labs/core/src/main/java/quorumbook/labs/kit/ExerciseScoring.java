@@ -60,7 +60,7 @@ record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) impl
         List<String> ids = script.claims().stream().map(Claim::id).toList();
         if (ids.stream().allMatch(claims::isOpen)) {
             trial.note(ScoringVerdicts.SECTION, ids);
-            trial.note(Trial.END, trial.play(script.steps()));
+            trial.note(Trial.END, trial.runScenario(script.steps()));
             trial.closeWorkers();
         }
     }

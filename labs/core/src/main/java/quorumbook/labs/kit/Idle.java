@@ -19,14 +19,14 @@ public final class Idle {
     /** A program that has work left sends its next request within this time. */
     public static final Duration MOMENT = Timeouts.MOMENT;
 
-    private static final int MAX_MOMENTS = 5;
+    private static final int MAX_PERIODS = 5;
 
     private Idle() {}
 
     /** Returns when no request has arrived for one {@link #MOMENT}, or after five such periods if requests keep arriving. */
     public static void await(ClientLink link) throws InterruptedException {
         boolean active = true;
-        for (int moment = 0; moment < MAX_MOMENTS && active; moment++) {
+        for (int period = 0; period < MAX_PERIODS && active; period++) {
             long before = link.requests();
             active = Eventually.holds(MOMENT, () -> link.requests() != before);
         }
@@ -36,17 +36,17 @@ public final class Idle {
      * Repeats an inspection that does not pass while the tree is still changing. This waits only for a submission: at the prompt, the
      * learner sees that callbacks are still running and checks again.
      */
-    static History inspect(Bench bench, Lab lab, Callable<History> look) throws Exception {
-        History seen = look.call();
+    static History inspect(Bench bench, Lab lab, Callable<History> inspection) throws Exception {
+        History seen = inspection.call();
         boolean changing = RunnerContext.of(bench).hasLateWork();
-        for (int moment = 0;
-                moment < MAX_MOMENTS
+        for (int period = 0;
+                period < MAX_PERIODS
                         && changing
                         && quorumbook.labs.Report.of(lab, seen).outcome() != Verdict.Outcome.PASS;
-                moment++) {
+                period++) {
             List<Znode> before = tree(seen);
-            changing = Eventually.holds(MOMENT, () -> !tree(look.call()).equals(before));
-            seen = look.call();
+            changing = Eventually.holds(MOMENT, () -> !tree(inspection.call()).equals(before));
+            seen = inspection.call();
         }
         return seen;
     }

@@ -18,8 +18,8 @@ import quorumbook.labs.text.Texts;
  * @param p50Micros the median time from a request to its answer
  */
 public record Measurement(long perSecond, long p50Micros, long p99Micros) {
-    private static final int BAR = 22;
-    private static final int LABEL = 22;
+    private static final int BAR_WIDTH = 22;
+    private static final int LABEL_WIDTH = 22;
 
     /** @param latencies in nanoseconds, of all requests or of a sample */
     public static Measurement of(long records, Duration took, Collection<Long> latencies) {
@@ -69,13 +69,13 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
         runs.forEach((name, run) -> lines.add(row(
                 Texts.of("  {0}", Texts.of(name)),
                 figures.formatted(grouped(run.perSecond), millis(run.p50Micros), millis(run.p99Micros), "#".repeat((int)
-                                Math.max(1, bar.applyAsLong(run) * BAR / longest))))));
+                                Math.max(1, bar.applyAsLong(run) * BAR_WIDTH / longest))))));
         return lines;
     }
 
     /** The label remains a separate template argument, so that it can be translated and padded again. */
     private static String row(String label, String figures) {
-        String padding = " ".repeat(Math.max(0, LABEL - label.length()));
+        String padding = " ".repeat(Math.max(0, LABEL_WIDTH - label.length()));
         return Texts.join("", List.of(Texts.of("{0}{1}", label, padding), figures));
     }
 }

@@ -18,7 +18,7 @@ import quorumbook.labs.io.Unexpected;
 /** Computes the partial share that each failed or skipped check earns for the parts of the work that are right. */
 final class PartialShares {
     private static final PartialShare NOTHING = new PartialShare(0, 1, false);
-    private static final PartialShare OPEN = new PartialShare(0, 1, true);
+    private static final PartialShare UNDECIDED = new PartialShare(0, 1, true);
     private static final PartialShare WHOLE = new PartialShare(1, 1, false);
     private static final PartialShare ALL_BUT_THE_LAST_STEP = new PartialShare(3, 4, false);
 
@@ -57,7 +57,7 @@ final class PartialShares {
             return credit.missingWork(check.id(), Evidence.of(history)).isPresent() ? NOTHING : of(check);
         } catch (RuntimeException e) {
             Unexpected.log("The partial credit of " + check.id() + " in " + lab.id() + " could not be decided.", e);
-            return OPEN;
+            return UNDECIDED;
         }
     }
 
@@ -74,7 +74,8 @@ final class PartialShares {
         List<Judge> parts = new ArrayList<>(credit.parts.getOrDefault(check.id(), List.of()));
         credit.predictions.getOrDefault(check.id(), List.of()).forEach(result -> parts.add(result.judge(lab)));
         int right = (int) parts.stream().filter(part -> passes(check, part)).count();
-        return new PartialShare(right, Math.max(parts.size(), right + 1), dependsOnLastStep && hadTrouble());
+        return new PartialShare(
+                right, Math.max(parts.size(), right + 1), dependsOnLastStep && hadInfrastructureFailure());
     }
 
     private boolean passes(Check check, Judge judge) {
@@ -89,7 +90,7 @@ final class PartialShares {
                 .allMatch(each -> each.verdict() instanceof Verdict.Pass);
     }
 
-    private boolean hadTrouble() {
+    private boolean hadInfrastructureFailure() {
         return ScoringRun.TROUBLE.in(scored.history()).isPresent()
                 || second.stream()
                         .flatMap(report -> report.judged().stream())

@@ -25,7 +25,7 @@ final class Phases {
         return whyItEnded(evidence.since(last), Message.of(last.name()));
     };
 
-    private static final int MAX_ARGUMENT = 110;
+    private static final int MAX_ARGUMENT_LENGTH = 110;
 
     /** Maps templates that occur in stored histories to their current wording. */
     private static final Map<String, String> REWORDED = Map.of(
@@ -146,7 +146,9 @@ final class Phases {
         return new Sentence(
                 REWORDED.getOrDefault(sentence.template(), sentence.template()),
                 sentence.arguments().stream()
-                        .map(text -> text.length() > MAX_ARGUMENT ? text.substring(0, MAX_ARGUMENT) + "…" : text)
+                        .map(text -> text.length() > MAX_ARGUMENT_LENGTH
+                                ? text.substring(0, MAX_ARGUMENT_LENGTH) + "…"
+                                : text)
                         .toList());
     }
 }

@@ -30,7 +30,7 @@ public final class Polling {
     public static final Note<Long> REQUESTS = Note.number("requests-in-silence");
 
     /** The last change may have left the program some work, so the wait starts again after a request, for up to this many periods. */
-    private static final int MAX_SILENCES = 6;
+    private static final int MAX_QUIET_PERIODS = 6;
 
     /**
      * The result of waiting for a quiet period.
@@ -57,7 +57,7 @@ public final class Polling {
             throws InterruptedException {
         Patience whole = trial.bench().patience();
         long first = link.requests();
-        long end = System.nanoTime() + silence.multipliedBy(MAX_SILENCES).toNanos();
+        long end = System.nanoTime() + silence.multipliedBy(MAX_QUIET_PERIODS).toNanos();
         do {
             long from = link.requests();
             Waited quiet = trial.bench().patience().quiet(silence, () -> link.requests() != from);

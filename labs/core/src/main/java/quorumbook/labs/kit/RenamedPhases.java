@@ -11,12 +11,12 @@ import quorumbook.labs.history.Event;
 
 /** Recognizes a phase that an earlier release has stored under another name, so that its receipts keep their verdicts. */
 final class RenamedPhases {
-    private static final Set<String> LINES = read();
+    private static final Set<String> RENAMES = read();
 
     private RenamedPhases() {}
 
     static boolean isNamed(Event.Phase stored, String name) {
-        return stored.name().equals(name) || LINES.contains(stored.name() + " -> " + name);
+        return stored.name().equals(name) || RENAMES.contains(stored.name() + " -> " + name);
     }
 
     private static Set<String> read() {

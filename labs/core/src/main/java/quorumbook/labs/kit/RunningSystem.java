@@ -21,13 +21,13 @@ import quorumbook.labs.worker.Timeouts;
  * <p>A command that cannot be carried out throws an {@link IllegalArgumentException} whose message is for the learner.
  */
 public final class RunningSystem implements AutoCloseable {
-    static final int MAX_COPIES = 5;
+    static final int MAX_INSTANCES = 5;
 
     /** How long a start waits for the first call, which may run forever. This is long enough to show a call that throws at once. */
     private static final Duration START_WAIT = Duration.ofSeconds(2);
 
     private final Bench bench;
-    private final Map<String, Copy> copies = new ConcurrentSkipListMap<>();
+    private final Map<String, Instance> instances = new ConcurrentSkipListMap<>();
 
     /**
      * The state of one instance.
@@ -52,8 +52,8 @@ public final class RunningSystem implements AutoCloseable {
     /** The state of each instance. Empty if none has been started in the attempt, or since its last check. */
     public static List<Status> status(Bench attempt) {
         return attempt.findBackground(RunningSystem.class).stream()
-                .flatMap(system -> system.copies.values().stream())
-                .map(Copy::status)
+                .flatMap(system -> system.instances.values().stream())
+                .map(Instance::status)
                 .toList();
     }
 
@@ -76,14 +76,14 @@ public final class RunningSystem implements AutoCloseable {
 
     /** Calls a method in that instance, and returns a sentence that says how the call ended. The previous call must have ended. */
     public String call(String name, Call call) throws NotRunnableException, InterruptedException {
-        Copy copy = alive(name);
-        require(!copy.paused, "{0} is paused. /system resume {0} lets it continue.", name);
+        Instance instance = alive(name);
+        require(!instance.paused, "{0} is paused. /system resume {0} lets it continue.", name);
         require(
-                copy.program.awaitEnd(Timeouts.REACTION).isPresent(),
+                instance.program.awaitEnd(Timeouts.REACTION).isPresent(),
                 "{0} has not returned from its last call. Wait, or end it with /system kill {0}.",
                 name);
-        copy.program.call(call.java());
-        return copy.program
+        instance.program.call(call.java());
+        return instance.program
                 .awaitEnd(Timeouts.CALL)
                 .map(end -> Message.of("{0} on {1}: {2}", call.method(), name, end.words()))
                 .orElseGet(() -> Message.of(
@@ -93,7 +93,7 @@ public final class RunningSystem implements AutoCloseable {
 
     /** The output and exceptions of that instance, or empty if there is no such instance. */
     public Optional<ProgramLog> log(String name) {
-        return Optional.ofNullable(copies.get(name)).map(copy -> copy.program.log());
+        return Optional.ofNullable(instances.get(name)).map(instance -> instance.program.log());
     }
 
     String start(String name, Callable<Call> firstCall) throws Exception {
@@ -102,45 +102,45 @@ public final class RunningSystem implements AutoCloseable {
                         && NodeId.parse(name).isEmpty(),
                 "An instance cannot be named {0}. Use up to 20 letters, digits and hyphens, and no name of a server.",
                 name);
-        Copy earlier = copies.get(name);
+        Instance earlier = instances.get(name);
         if (earlier != null) {
             require(earlier.failure().isPresent() || earlier.killed, "{0} is already running.", name);
             earlier.kill();
         }
         require(
-                copies.values().stream().filter(Copy::isAlive).count() < MAX_COPIES,
+                instances.values().stream().filter(Instance::isAlive).count() < MAX_INSTANCES,
                 "At most {0} instances can run at once. Kill one first.",
-                MAX_COPIES);
-        Copy copy = new Copy(name, firstCall.call());
-        copies.put(name, copy);
-        copy.program.awaitEnd(START_WAIT);
-        return copy.describe();
+                MAX_INSTANCES);
+        Instance instance = new Instance(name, firstCall.call());
+        instances.put(name, instance);
+        instance.program.awaitEnd(START_WAIT);
+        return instance.describe();
     }
 
     String kill(String name) throws InterruptedException {
-        Copy copy = alive(name);
-        copy.kill();
-        return copy.describe();
+        Instance instance = alive(name);
+        instance.kill();
+        return instance.describe();
     }
 
     String pause(String name) throws InterruptedException {
-        Copy copy = alive(name);
-        copy.program.pause();
-        copy.paused = true;
-        return copy.describe();
+        Instance instance = alive(name);
+        instance.program.pause();
+        instance.paused = true;
+        return instance.describe();
     }
 
     String resume(String name) throws InterruptedException {
-        Copy copy = alive(name);
-        require(copy.paused, "{0} is not paused.", name);
-        copy.program.resume();
-        copy.paused = false;
-        return copy.describe();
+        Instance instance = alive(name);
+        require(instance.paused, "{0} is not paused.", name);
+        instance.program.resume();
+        instance.paused = false;
+        return instance.describe();
     }
 
-    private Copy alive(String name) {
-        return Optional.ofNullable(copies.get(name))
-                .filter(Copy::isAlive)
+    private Instance alive(String name) {
+        return Optional.ofNullable(instances.get(name))
+                .filter(Instance::isAlive)
                 .orElseThrow(() -> new IllegalArgumentException(
                         Message.of("{0} is not running. /system start {0} starts it.", name)));
     }
@@ -155,19 +155,19 @@ public final class RunningSystem implements AutoCloseable {
     /** Closes the instances and the resources. New ones can be started afterwards. */
     @Override
     public void close() {
-        List<Copy> all = List.copyOf(copies.values());
-        copies.clear();
-        all.forEach(copy -> copy.program.close());
+        List<Instance> all = List.copyOf(instances.values());
+        instances.clear();
+        all.forEach(instance -> instance.program.close());
         bench.stopBackground();
     }
 
-    private final class Copy {
+    private final class Instance {
         private volatile String lastReport = "";
         private volatile boolean paused;
         private volatile boolean killed;
         private final Program program;
 
-        Copy(String name, Call first) throws NotRunnableException, InterruptedException {
+        Instance(String name, Call first) throws NotRunnableException, InterruptedException {
             Reach servers =
                     new Reach(bench.cluster().connectString(), bench.cluster().bootstrapServers());
             program = bench.programs()

@@ -32,7 +32,7 @@ final class ScoringSearches {
 
     private final Trial trial;
     private final OpenClaims claims;
-    private final Evidence ofTrial;
+    private final Evidence trialEvidence;
     private final Instant deadline;
     private final List<Search> searches = new ArrayList<>();
     private final Map<Search, Long> casesPassed = new HashMap<>();
@@ -43,7 +43,7 @@ final class ScoringSearches {
     ScoringSearches(Trial trial, OpenClaims claims, Report failed) {
         this.trial = trial;
         this.claims = claims;
-        this.ofTrial = Evidence.of(failed.history().withoutOutput());
+        this.trialEvidence = Evidence.of(failed.history().withoutOutput());
         this.deadline = trial.bench().clock().instant().plus(TIME_LIMIT);
         failed.judged().forEach(each -> failed.evidence(each).forEach(this::rememberException));
     }
@@ -54,8 +54,8 @@ final class ScoringSearches {
             if (search.spec.strategy() instanceof Strategy.Systematic) {
                 searches.add(search);
             }
-            if (Checks.completes(search.phase()).verdict(ofTrial) instanceof Verdict.Pass) {
-                casesPassed.put(search, Checks.casesPassed(ofTrial.phase(search.phase())));
+            if (Checks.completes(search.phase()).verdict(trialEvidence) instanceof Verdict.Pass) {
+                casesPassed.put(search, Checks.casesPassed(trialEvidence.phase(search.phase())));
             }
         }
         if (!remaining().isEmpty()) {
@@ -65,7 +65,7 @@ final class ScoringSearches {
             runRound(round);
         }
         claimsToTry().forEach(this::recordResult);
-        ofTrial.events(Trial.REQUESTS).forEach(each -> requests.add(Trial.REQUESTS.read(each)));
+        trialEvidence.events(Trial.REQUESTS).forEach(each -> requests.add(Trial.REQUESTS.read(each)));
         if (!casesPassed.isEmpty() && errors.isEmpty() && requests.sum() == 0) {
             trial.note(ScoringVerdicts.NO_REQUEST, true);
         }

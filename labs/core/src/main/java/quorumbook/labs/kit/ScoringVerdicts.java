@@ -35,11 +35,11 @@ final class ScoringVerdicts {
 
     private final Lab lab;
     private final Evidence whole;
-    private final Optional<Report> second;
+    private final Optional<Report> secondTrial;
     private final PartialCredit credit;
     private final List<Claim> claims;
     private final Report failed;
-    private final Optional<Verdict> trouble;
+    private final Optional<Verdict> infrastructureFailure;
     private final Map<String, Evidence> sections = new HashMap<>();
 
     /** The verdicts by check id, before the conditions of {@link PartialCredit#onlyWith} are applied. */
@@ -48,11 +48,11 @@ final class ScoringVerdicts {
     ScoringVerdicts(Lab lab, PartialCredit credit, List<Claim> claims, Report failed, History whole) {
         this.lab = lab;
         this.whole = Evidence.of(whole);
-        this.second = SecondTrial.in(lab, whole);
+        this.secondTrial = SecondTrial.in(lab, whole);
         this.credit = credit;
         this.claims = claims;
         this.failed = failed;
-        this.trouble = ScoringRun.TROUBLE.in(whole).map(ScoringVerdicts::unknown);
+        this.infrastructureFailure = ScoringRun.TROUBLE.in(whole).map(ScoringVerdicts::unknown);
         for (Evidence rest = Evidence.of(whole); rest.has(SECTION); rest = rest.before(SECTION)) {
             Evidence section = rest.since(SECTION);
             section.get(SECTION).forEach(claim -> sections.put(claim, section));
@@ -90,7 +90,7 @@ final class ScoringVerdicts {
             Evidence section = sections.get(check.id());
             if (section != null) {
                 Verdict found = ((Judge) evidence -> ofSection(check.id(), evidence)).verdict(section);
-                verdict = Optional.of(found instanceof Verdict.Pass ? found : trouble.orElse(found));
+                verdict = Optional.of(found instanceof Verdict.Pass ? found : infrastructureFailure.orElse(found));
             } else if (inTrial.verdict() instanceof Verdict.Skipped) {
                 verdict = ofSkipped(check);
             }
@@ -134,7 +134,7 @@ final class ScoringVerdicts {
     }
 
     private Optional<Verdict> ofSkipped(Check check) {
-        Optional<Verdict> repeated = second.stream()
+        Optional<Verdict> repeated = secondTrial.stream()
                 .flatMap(report -> report.judged().stream())
                 .filter(each -> each.check().id().equals(check.id()))
                 .map(Judged::verdict)
@@ -142,15 +142,16 @@ final class ScoringVerdicts {
         return repeated.filter(this::countsFromSecondTrial)
                 .or(() -> ofPredictions(check))
                 .or(() -> fromTheTrial(check, failed.history()))
-                .or(() -> second.flatMap(report -> fromTheTrial(check, report.history()))
+                .or(() -> secondTrial
+                        .flatMap(report -> fromTheTrial(check, report.history()))
                         .filter(this::countsFromSecondTrial))
-                .or(() -> trouble)
+                .or(() -> infrastructureFailure)
                 .or(() -> repeated.filter(Verdict.Unknown.class::isInstance))
                 .or(() -> whyTheExperimentDidNotRun(check));
     }
 
     private boolean countsFromSecondTrial(Verdict verdict) {
-        return verdict instanceof Verdict.Pass || (verdict instanceof Verdict.Fail && trouble.isEmpty());
+        return verdict instanceof Verdict.Pass || (verdict instanceof Verdict.Fail && infrastructureFailure.isEmpty());
     }
 
     private Optional<Verdict> ofPredictions(Check check) {
@@ -169,7 +170,7 @@ final class ScoringVerdicts {
         if (lab.programs() > 0 || check.needs().isPresent() || !TrialNotes.endedEarly(failed.history())) {
             return Optional.empty();
         }
-        List<String> causes = second.orElse(failed).judged().stream()
+        List<String> causes = secondTrial.orElse(failed).judged().stream()
                 .filter(each -> each.verdict() instanceof Verdict.Fail)
                 .map(each -> each.check().claim())
                 .toList();
@@ -224,11 +225,11 @@ final class ScoringVerdicts {
             if (others.stream().anyMatch(ScoringVerdicts::holds)) {
                 continue;
             }
-            Optional<Verdict> doubt = others.stream()
+            Optional<Verdict> unknownVerdict = others.stream()
                     .map(Judged::verdict)
                     .filter(Verdict.Unknown.class::isInstance)
                     .findFirst();
-            if (doubt.isEmpty()) {
+            if (unknownVerdict.isEmpty()) {
                 String needed = others.stream()
                         .map(other -> Message.of("\"{0}\"", other.check().claim()))
                         .collect(Texts.joining(" or "));
@@ -238,7 +239,7 @@ final class ScoringVerdicts {
                                 "this check can hold without any work, so it earns points only together with {0}",
                                 needed));
             }
-            result = replaced(each.check(), doubt.get());
+            result = replaced(each.check(), unknownVerdict.get());
         }
         return result;
     }

@@ -49,11 +49,11 @@ public final class ShareGroup {
     public static void prepare(Bench bench) throws IOException, InterruptedException {
         WorkerGroup.prepare(bench);
         Endpoint broker = bench.cluster().client(NodeId.kafka(1));
-        var question = new FindCoordinatorRequestData()
+        var request = new FindCoordinatorRequestData()
                 .setKeyType(FindCoordinatorRequest.CoordinatorType.SHARE.id())
                 .setCoordinatorKeys(List.of("quorumbook:" + Uuid.ONE_UUID + ":0"));
         try (var connection = new BrokerConnection(broker.host(), broker.port(), BROKER_TIMEOUT)) {
-            connection.send(new FindCoordinatorRequest.Builder(question).build());
+            connection.send(new FindCoordinatorRequest.Builder(request).build());
         }
     }
 

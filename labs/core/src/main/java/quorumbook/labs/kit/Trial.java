@@ -112,12 +112,12 @@ public sealed class Trial permits Case {
             trial.note(TrialNotes.REVISION, Integer.toString(exercise.revision()));
         }
         try (AutoCloseable cleanUp = trial::close) {
-            trial.note(END, trial.play(scenario));
+            trial.note(END, trial.runScenario(scenario));
         }
         return bench.historyWith(trial.output().events());
     }
 
-    End play(Exercise.Step<Trial> scenario) throws InterruptedException {
+    End runScenario(Exercise.Step<Trial> scenario) throws InterruptedException {
         try {
             scenario.run(this);
             return End.WHOLE;
@@ -226,7 +226,7 @@ public sealed class Trial permits Case {
         context.describe(template, arguments);
     }
 
-    <T> Eventually.Sight<T> look(Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
+    <T> Eventually.Sight<T> poll(Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
         return context.look(patience, timeout, value, condition);
     }

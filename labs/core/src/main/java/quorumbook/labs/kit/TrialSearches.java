@@ -121,7 +121,7 @@ final class TrialSearches implements AutoCloseable {
                 LOG.debug("The case {} of \"{}\" starts.", run.plan().id(), search.phase());
                 try {
                     CaseResult result =
-                            play(run, search.scenarios.get(run.plan().scenario()));
+                            runCase(run, search.scenarios.get(run.plan().scenario()));
                     run.result().complete(filter.apply(search, run.mode(), result));
                 } catch (RuntimeException | Error e) {
                     run.result().completeExceptionally(e);
@@ -131,7 +131,7 @@ final class TrialSearches implements AutoCloseable {
             });
         }
 
-        private CaseResult play(CaseRun run, Search.Scenario scenario) {
+        private CaseResult runCase(CaseRun run, Search.Scenario scenario) {
             try (CaseJvms own = newJvms()) {
                 RunMode mode = run.mode();
                 CaseJvms jvms = mode == RunMode.ISOLATED ? own : shared;

@@ -242,7 +242,7 @@ public final class WorkerGroup {
     public void await(String subject, String expected, Duration timeout, Callable<String> actual)
             throws InterruptedException {
         Patience patience = trial.bench().patience();
-        Eventually.Sight<String> seen = trial.look(
+        Eventually.Sight<String> seen = trial.poll(
                 patience,
                 timeout,
                 actual,

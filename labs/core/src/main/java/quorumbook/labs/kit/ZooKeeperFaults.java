@@ -180,12 +180,12 @@ public final class ZooKeeperFaults {
         }
 
         Disturbance once() {
-            return atIdlePlace(this::withIdleAction);
+            return atIdlePoint(this::withIdleAction);
         }
 
         /** The idle action runs in the second outage, so a program that recovers only once misses it. */
         Disturbance twice() {
-            return atIdlePlace(() -> {
+            return atIdlePoint(() -> {
                 repeatsAnOutage = true;
                 outageAround.run(() -> {});
                 run.bench().patience().holds(RECOVERY_TIME, outages(worker)::isReconnected);
@@ -198,7 +198,7 @@ public final class ZooKeeperFaults {
             outageAround.run(ZooKeeperFaults.this::runIdleAction);
         }
 
-        private Disturbance atIdlePlace(Trial.Action action) {
+        private Disturbance atIdlePoint(Trial.Action action) {
             return Disturbance.change(description, action, worker.name(), seconds)
                     .duringReport(IDLE);
         }
