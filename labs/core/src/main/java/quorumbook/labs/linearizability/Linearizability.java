@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * them have the results that were observed.
  */
 public final class Linearizability {
-    private static final Duration FIRST_TURN = Duration.ofMillis(50);
+    private static final Duration FIRST_TIME_SLICE = Duration.ofMillis(50);
 
     private Linearizability() {}
 
@@ -58,17 +58,17 @@ public final class Linearizability {
                         Collectors.groupingBy(call -> model.key(call.input()), LinkedHashMap::new, Collectors.toList()))
                 .values());
         // The keys get growing time slices in turn, so that a slow key does not hide a simple violation of another.
-        for (Duration turn = FIRST_TURN; !undecided.isEmpty(); turn = turn.multipliedBy(4)) {
+        for (Duration timeSlice = FIRST_TIME_SLICE; !undecided.isEmpty(); timeSlice = timeSlice.multipliedBy(4)) {
             for (int keys = undecided.size(); keys > 0; keys--) {
                 List<Operation<I, O>> ofKey = undecided.removeFirst();
-                BooleanSupplier isOver = after(undecided.isEmpty() ? timeout : turn);
+                BooleanSupplier isOver = after(undecided.isEmpty() ? timeout : timeSlice);
                 try {
                     if (OrderSearch.find(model, ofKey, () -> isOver.getAsBoolean() || isLate.getAsBoolean())
                             .isEmpty()) {
                         return Optional.of(Shrinker.shrink(model, ofKey, isLate));
                     }
                 } catch (TimeoutException e) {
-                    if (isLate.getAsBoolean() || undecided.isEmpty() || turn.compareTo(timeout) > 0) {
+                    if (isLate.getAsBoolean() || undecided.isEmpty() || timeSlice.compareTo(timeout) > 0) {
                         throw e;
                     }
                     undecided.addLast(ofKey);
