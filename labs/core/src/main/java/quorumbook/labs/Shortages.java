@@ -33,8 +33,8 @@ final class Shortages {
     }
 
     Optional<Shortage> before(LabRequirements lab) {
-        return machine.lack(Resource.OPEN_FILES, lab.openFiles())
-                .or(() -> machine.lack(Resource.DISK, lab.diskMegabytes()));
+        return machine.findShortage(Resource.OPEN_FILES, lab.openFiles())
+                .or(() -> machine.findShortage(Resource.DISK, lab.diskMegabytes()));
     }
 
     /** A low limit alone does not excuse a failure: a server must have crashed because of the limit, or an error must name it. */

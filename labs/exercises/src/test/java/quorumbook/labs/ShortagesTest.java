@@ -18,7 +18,7 @@ class ShortagesTest {
     void aHistoryWithAShortageIsUnknownAndSaysWhatToChange(@TempDir Path state) {
         Lab lab = new Tree();
         Shortage shortage =
-                Resources.of(state).lack(Resource.DISK, Long.MAX_VALUE).orElseThrow();
+                Resources.of(state).findShortage(Resource.DISK, Long.MAX_VALUE).orElseThrow();
 
         Report report =
                 Report.of(lab, Shortages.withShortage(new History(lab.given(1), List.of()), Instant.EPOCH, shortage));

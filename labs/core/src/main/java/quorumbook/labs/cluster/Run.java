@@ -51,7 +51,7 @@ public final class Run implements AutoCloseable {
     public static Run begin(Path state) {
         try {
             Files.createDirectories(locks(state));
-            String id = UUID.randomUUID().toString().substring(0, RANDOM_LENGTH) + "-" + MachineId.amongUsersOf(state);
+            String id = UUID.randomUUID().toString().substring(0, RANDOM_LENGTH) + "-" + MachineId.forFolder(state);
             FileChannel channel =
                     FileChannel.open(locks(state).resolve(id), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             RUNS_OF_THIS_JVM.add(id);

@@ -12,16 +12,17 @@ public final class MachineId {
      * The local file systems of macOS and Windows. The host name is not used for them, because a laptop's name changes with its network and
      * can take seconds to resolve.
      */
-    private static final Set<String> LOCAL = Set.of("apfs", "hfs", "NTFS");
+    private static final Set<String> LOCAL_FILE_SYSTEMS = Set.of("apfs", "hfs", "NTFS");
 
     private MachineId() {}
 
     /** This machine's id, as eight hexadecimal digits. */
-    public static String amongUsersOf(Path folder) throws IOException {
+    public static String forFolder(Path folder) throws IOException {
         SystemFiles system = SystemFiles.OF_THIS_MACHINE;
         // Use both, because machines that were installed from one image may share the machine-id or the host name.
         String name = system.text("etc/machine-id") + system.text("proc/sys/kernel/hostname");
-        if (name.isEmpty() && !LOCAL.contains(Files.getFileStore(folder).type())) {
+        if (name.isEmpty()
+                && !LOCAL_FILE_SYSTEMS.contains(Files.getFileStore(folder).type())) {
             name = HostName.get();
         }
         return HexFormat.of().toHexDigits(name.hashCode());

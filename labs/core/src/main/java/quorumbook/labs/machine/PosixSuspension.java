@@ -18,7 +18,7 @@ record PosixSuspension(Process process, Process shell) implements Suspension {
     private static final boolean POSSIBLE = Platform.isOnPath("sh") && (HAS_PROC || Platform.isOnPath("ps"));
 
     /** The watchdog's script. The shell shares this JVM's process group, so it must ignore Ctrl-C and the closing of the terminal. */
-    private static final String GUARD =
+    private static final String WATCHDOG_SCRIPT =
             "trap '' HUP INT QUIT TERM TSTP; kill -STOP $1; if read line; then kill -CONT $1; else kill -KILL $1; fi";
 
     static boolean isPossible() {
@@ -26,7 +26,7 @@ record PosixSuspension(Process process, Process shell) implements Suspension {
     }
 
     static PosixSuspension of(Process process) throws IOException, InterruptedException {
-        Process shell = new ProcessBuilder("sh", "-c", GUARD, "sh", String.valueOf(process.pid())).start();
+        Process shell = new ProcessBuilder("sh", "-c", WATCHDOG_SCRIPT, "sh", String.valueOf(process.pid())).start();
         // The id of a process that has ended may be given to another one, which the shell must not kill.
         var unused = process.onExit().thenRun(shell::destroyForcibly);
         PosixSuspension suspension = new PosixSuspension(process, shell);

@@ -51,13 +51,13 @@ public enum Resource {
             case OPEN_FILES ->
                 new Shortage(
                         Texts.of("The limit on open files is {0}, and the labs need up to {1}.", limit, needed),
-                        raise("ulimit -n " + needed, "nofile"));
+                        raiseLimitAdvice("ulimit -n " + needed, "nofile"));
             case THREADS ->
                 new Shortage(
                         Texts.of(
                                 "The limit on your processes and threads is {0}, and the labs need up to {1}.",
                                 limit, needed),
-                        raise("ulimit -u " + needed, "nproc"));
+                        raiseLimitAdvice("ulimit -u " + needed, "nproc"));
             case TASKS ->
                 new Shortage(
                         Texts.of(
@@ -73,11 +73,11 @@ public enum Resource {
                         Texts.of(
                                 "The limit on virtual memory is {0} MB, and Java reserves up to {1} MB.",
                                 limit, needed),
-                        raise("ulimit -v unlimited", "as"));
+                        raiseLimitAdvice("ulimit -v unlimited", "as"));
         };
     }
 
-    private static String raise(String command, String item) {
+    private static String raiseLimitAdvice(String command, String item) {
         return Texts.of(
                 "Run {0} in the shell, then start Quorumbook again. If that is refused, an administrator must raise '{1}' in /etc/security/limits.conf.",
                 command, item);

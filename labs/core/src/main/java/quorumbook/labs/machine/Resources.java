@@ -16,10 +16,10 @@ import quorumbook.labs.text.Texts;
 /** Measures how much this machine has left of each {@link Resource}. A resource that cannot be measured counts as unlimited. */
 public final class Resources {
     /** Less than this counts as exhausted. It is not 0, because a failed start releases some threads again. */
-    private static final int ALMOST_NOTHING = 16;
+    private static final int EXHAUSTED_BELOW = 16;
 
     /** Above this limit, threads are not counted, because counting reads a file for each process. */
-    private static final int MANY_THREADS = 16_384;
+    private static final int MAX_COUNTED_THREAD_LIMIT = 16_384;
 
     private static final Amount UNLIMITED = new Amount(Long.MAX_VALUE, 0);
 
@@ -47,7 +47,7 @@ public final class Resources {
     }
 
     /** Returns a shortage if less than {@code needed} is left. */
-    public Optional<Shortage> lack(Resource resource, long needed) {
+    public Optional<Shortage> findShortage(Resource resource, long needed) {
         Amount amount = needed == 0 ? UNLIMITED : amount(resource);
         if (amount.free() >= needed) {
             return Optional.empty();
@@ -59,20 +59,20 @@ public final class Resources {
     }
 
     /** Returns a shortage if too little is left for some exercise. */
-    public Optional<Shortage> lack(Resource resource) {
+    public Optional<Shortage> findShortage(Resource resource) {
         boolean isShared = resource == Resource.THREADS || resource == Resource.TASKS;
-        return lack(resource, resource.recommended() / (isShared ? 2 : 1));
+        return findShortage(resource, resource.recommended() / (isShared ? 2 : 1));
     }
 
     /** Whether enough is left for the exercises even with extra servers, which only save time. */
     public boolean allowExtraServers() {
         return Stream.of(Resource.DISK, Resource.THREADS, Resource.TASKS, Resource.MEMORY)
-                .allMatch(each -> lack(each).isEmpty());
+                .allMatch(each -> findShortage(each).isEmpty());
     }
 
     /** Whether enough is left to build CDS archives, which also take permanent disk space. */
     public boolean allowArchives() {
-        return lack(Resource.DISK, 2L * Resource.DISK.recommended()).isEmpty() && allowExtraServers();
+        return findShortage(Resource.DISK, 2L * Resource.DISK.recommended()).isEmpty() && allowExtraServers();
     }
 
     /**
@@ -81,7 +81,7 @@ public final class Resources {
     public Optional<Shortage> causeOf(String errors) {
         return Stream.of(Resource.values())
                 .filter(each -> each.isNamedIn(errors))
-                .flatMap(each -> lack(each).stream())
+                .flatMap(each -> findShortage(each).stream())
                 .findFirst();
     }
 
@@ -94,7 +94,7 @@ public final class Resources {
     }
 
     /** The message of a failure, followed by the shortage that caused it, if there is one. */
-    public static String explained(String message) {
+    public static String withShortage(String message) {
         return withoutDisk()
                 .causeOf(message)
                 .filter(shortage -> !message.contains(shortage.remedy()))
@@ -105,7 +105,7 @@ public final class Resources {
     /** Finds a resource that is exhausted right now. Logs cannot show that, because a server cannot log that its disk is full. */
     public Optional<Shortage> exhausted() {
         return Stream.of(Resource.DISK, Resource.THREADS, Resource.TASKS)
-                .flatMap(each -> lack(each, ALMOST_NOTHING).stream())
+                .flatMap(each -> findShortage(each, EXHAUSTED_BELOW).stream())
                 .findFirst()
                 .or(() -> state.filter(DiskSpace::refusesWrites)
                         .map(any -> Resource.DISK.shortage(0, Resource.DISK.recommended())));
@@ -137,7 +137,7 @@ public final class Resources {
         long limit = limit("processes").orElse(Long.MAX_VALUE);
         OptionalLong user = number(system.text("proc/self/status"), "Uid:");
         // The limit does not apply to root.
-        if (limit > MANY_THREADS || user.orElse(0) == 0) {
+        if (limit > MAX_COUNTED_THREAD_LIMIT || user.orElse(0) == 0) {
             return UNLIMITED;
         }
         long used = Stream.ofNullable(system.root().resolve("proc").toFile().list())

@@ -55,7 +55,8 @@ class ResourcesTest {
         with("sys/fs/cgroup/user.slice/pids.max", "300");
         with("sys/fs/cgroup/user.slice/memory.max", "536870912");
         assertThat(machine.causeOf(NO_THREAD).orElseThrow().message()).contains("is 300", "TasksMax");
-        assertThat(machine.lack(Resource.MEMORY).orElseThrow().message()).contains("512 MB", "1800 MB", "MemoryMax");
+        assertThat(machine.findShortage(Resource.MEMORY).orElseThrow().message())
+                .contains("512 MB", "1800 MB", "MemoryMax");
         assertThat(machine.allowArchives()).isFalse();
     }
 

@@ -63,7 +63,8 @@ final class Machine {
     private static List<Finding> limits(Path state) {
         Resources resources = Resources.of(state);
         List<Finding> findings = Stream.concat(
-                        Stream.of(Resource.values()).map(resources::lack), Stream.of(NativeCodecs.problem(state)))
+                        Stream.of(Resource.values()).map(resources::findShortage),
+                        Stream.of(NativeCodecs.problem(state)))
                 .flatMap(Optional::stream)
                 .map(shortage -> new Finding(Level.NOTE, LIMITS, shortage.problem(), shortage.remedy()))
                 .toList();

@@ -125,6 +125,6 @@ final class ClusterPreparation {
     private static String sentence(Throwable failure) {
         String why =
                 failure instanceof ClusterException ? String.valueOf(failure.getMessage()) : String.valueOf(failure);
-        return Texts.of("{0} /retry tries again.", Resources.explained(why));
+        return Texts.of("{0} /retry tries again.", Resources.withShortage(why));
     }
 }

@@ -153,9 +153,9 @@ public final class ProcessBackend implements Backend {
         long kafkas = spec.nodes().size() - zooKeepers;
         long threads = 25 * zooKeepers + 75 * kafkas;
         Resources machine = Resources.withoutDisk();
-        machine.lack(Resource.THREADS, threads)
-                .or(() -> machine.lack(Resource.TASKS, threads))
-                .or(() -> machine.lack(Resource.MEMORY, 40 * zooKeepers + 130 * kafkas))
+        machine.findShortage(Resource.THREADS, threads)
+                .or(() -> machine.findShortage(Resource.TASKS, threads))
+                .or(() -> machine.findShortage(Resource.MEMORY, 40 * zooKeepers + 130 * kafkas))
                 .ifPresent(shortage -> {
                     throw new Trouble(shortage.message());
                 });

@@ -111,7 +111,9 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
         return machine()
                 .causeOf(log)
                 .or(machine()::exhausted)
-                .or(() -> resources.node(id).endedBySigkill() ? machine().lack(Resource.MEMORY) : Optional.empty());
+                .or(() -> resources.node(id).endedBySigkill()
+                        ? machine().findShortage(Resource.MEMORY)
+                        : Optional.empty());
     }
 
     @Override

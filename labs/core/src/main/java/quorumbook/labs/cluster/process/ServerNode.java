@@ -185,7 +185,10 @@ final class ServerNode {
         log.addAll(Tail.of(folder.resolve(CONSOLE), lines));
         if (condition() == Condition.DIED) {
             // With a full disk, the server could not log why it exited, so add that reason here.
-            Resources.of(folder).lack(Resource.DISK, 1).map(Shortage::problem).ifPresent(log::add);
+            Resources.of(folder)
+                    .findShortage(Resource.DISK, 1)
+                    .map(Shortage::problem)
+                    .ifPresent(log::add);
         }
         return log.subList(Math.max(0, log.size() - lines), log.size());
     }

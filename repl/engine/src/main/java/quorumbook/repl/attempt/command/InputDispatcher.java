@@ -138,7 +138,7 @@ public final class InputDispatcher implements InputRunner {
             } else {
                 Unexpected.logUnlessRefusal(e);
             }
-            return failed(Span.bad(Resources.explained(String.valueOf(e.getMessage()))));
+            return failed(Span.bad(Resources.withShortage(String.valueOf(e.getMessage()))));
         } catch (Exception e) {
             String message = Unexpected.report(e);
             // Stopping an input at a limit can make its I/O throw. That is not an infrastructure failure: the limit

@@ -26,7 +26,7 @@ public interface Runner extends AutoCloseable {
     default Examined runOnce(Paper paper) throws InterruptedException {
         RunResult result = run(paper, Servers.REUSED);
         if (result instanceof RunResult.NotJudged failure) {
-            throw new ClusterException(Resources.explained(failure.reason()));
+            throw new ClusterException(Resources.withShortage(failure.reason()));
         }
         return result.evidence().orElseThrow();
     }
