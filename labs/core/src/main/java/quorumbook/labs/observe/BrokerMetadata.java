@@ -89,7 +89,7 @@ public record BrokerMetadata(List<Partition> partitions) {
                     .toList();
             offsets.put(broker, held.isEmpty() ? Map.of() : ReplicaOffsets.of(endpoint, held, timeout, fetchAt));
         });
-        List<PartitionSight> sights = new ArrayList<>();
+        List<PartitionSight> observations = new ArrayList<>();
         for (Partition each : partitions) {
             List<ReplicaSight> replicas = new ArrayList<>();
             for (int broker : each.replicas()) {
@@ -98,8 +98,8 @@ public record BrokerMetadata(List<Partition> partitions) {
                 replicas.add(new ReplicaSight(
                         broker, each.isr().contains(broker), own.logEnd(), own.highWatermark(), own.logStart()));
             }
-            sights.add(new PartitionSight(each.id().topic(), each.id().partition(), each.leader(), replicas));
+            observations.add(new PartitionSight(each.id().topic(), each.id().partition(), each.leader(), replicas));
         }
-        return sights;
+        return observations;
     }
 }

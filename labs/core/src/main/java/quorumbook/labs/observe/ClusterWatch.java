@@ -32,41 +32,42 @@ import quorumbook.labs.io.Unexpected;
  */
 public final class ClusterWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     /** The interval while a caller is waiting for a change; see {@link #hurry}. */
-    private static final Duration BETWEEN_HURRIED_LOOKS = Duration.ofMillis(25);
+    private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(25);
 
-    private static final Duration PATIENCE = Duration.ofMillis(200);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMillis(200);
 
     /** A server counts as silent only after this many unanswered queries in a row. On a busy machine, any server misses a few. */
-    private static final int MISSES = 4;
+    private static final int MAX_MISSED_QUERIES = 4;
 
     private final Cluster cluster;
     private final Clock clock;
-    private final Optional<KafkaSight> kafka;
+    private final Optional<KafkaRolePoller> kafka;
     private final List<Consumer<Observation>> subscribers = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread;
-    private final Map<NodeId, Heard> heard = new HashMap<>();
-    private final Map<NodeId, Integer> missed = new HashMap<>();
+    private final Map<NodeId, ServerReply> lastReplies = new HashMap<>();
+    private final Map<NodeId, Integer> missedQueries = new HashMap<>();
     private final AtomicInteger waiting = new AtomicInteger();
     private Future<?> next = CompletableFuture.completedFuture(null);
     private volatile Observation latest;
 
     /** A server's reply, and the time of the query, which is the earliest moment that the reply can describe. */
-    private record Heard(Srvr answer, Instant asked) {}
+    private record ServerReply(Srvr answer, Instant asked) {}
 
     private ClusterWatch(Cluster cluster, Clock clock) {
         this.cluster = cluster;
         this.clock = clock;
-        this.kafka = cluster.bootstrapServers().isEmpty() ? Optional.empty() : Optional.of(new KafkaSight(cluster));
-        this.latest = observation(clock.instant(), Map.of(), KafkaSight.Answer.NONE);
+        this.kafka =
+                cluster.bootstrapServers().isEmpty() ? Optional.empty() : Optional.of(new KafkaRolePoller(cluster));
+        this.latest = observation(clock.instant(), Map.of(), KafkaRolePoller.Roles.NONE);
         this.thread = DaemonThreads.scheduler("cluster-watch", 1);
     }
 
     /** Starts polling. The first observations may show servers as silent, because they are still starting. */
     public static ClusterWatch over(Cluster cluster) {
         ClusterWatch watch = new ClusterWatch(cluster, Clock.systemUTC());
-        watch.lookAfter(Duration.ZERO);
+        watch.schedulePoll(Duration.ZERO);
         return watch;
     }
 
@@ -81,20 +82,20 @@ public final class ClusterWatch implements AutoCloseable {
             return () -> {};
         }
         waiting.incrementAndGet();
-        lookAfter(Duration.ZERO);
+        schedulePoll(Duration.ZERO);
         return waiting::decrementAndGet;
     }
 
-    private synchronized void lookAfter(Duration pause) {
+    private synchronized void schedulePoll(Duration pause) {
         next.cancel(false);
         if (!thread.isShutdown()) {
-            next = thread.schedule(this::lookAndGoOn, pause.toMillis(), TimeUnit.MILLISECONDS);
+            next = thread.schedule(this::pollAndReschedule, pause.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
-    private void lookAndGoOn() {
-        look();
-        lookAfter(waiting.get() > 0 ? BETWEEN_HURRIED_LOOKS : BETWEEN_LOOKS);
+    private void pollAndReschedule() {
+        poll();
+        schedulePoll(waiting.get() > 0 ? FAST_POLL_INTERVAL : POLL_INTERVAL);
     }
 
     /** The most recent observation. Does not block. */
@@ -111,17 +112,18 @@ public final class ClusterWatch implements AutoCloseable {
         return () -> subscribers.remove(subscriber);
     }
 
-    private void look() {
+    private void poll() {
         try {
             Instant asked = clock.instant();
             Map<NodeId, Condition> before = cluster.conditions();
             Map<NodeId, Endpoint> servers = reachableServers(before);
-            Map<NodeId, Heard> sights =
-                    bridged(asked, servers.keySet(), FourLetterWords.ask("srvr", servers, PATIENCE));
-            KafkaSight.Answer brokers =
-                    kafka.isPresent() && anyBrokerRuns(before) ? kafka.get().look(PATIENCE) : KafkaSight.Answer.NONE;
-            latest = observation(asked, sights, brokers);
-            subscribers.forEach(subscriber -> tell(subscriber, latest));
+            Map<NodeId, ServerReply> replies =
+                    withRecentReplies(asked, servers.keySet(), FourLetterWords.ask("srvr", servers, QUERY_TIMEOUT));
+            KafkaRolePoller.Roles brokers = kafka.isPresent() && anyBrokerRuns(before)
+                    ? kafka.get().poll(QUERY_TIMEOUT)
+                    : KafkaRolePoller.Roles.NONE;
+            latest = observation(asked, replies, brokers);
+            subscribers.forEach(subscriber -> notifySubscriber(subscriber, latest));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
@@ -133,20 +135,20 @@ public final class ClusterWatch implements AutoCloseable {
     /**
      * Returns the current replies, and the last reply of each server that has missed only a few queries. Runs only on the polling thread.
      */
-    private Map<NodeId, Heard> bridged(Instant now, Set<NodeId> asked, Map<NodeId, String> answers) {
-        heard.keySet().retainAll(asked);
+    private Map<NodeId, ServerReply> withRecentReplies(Instant now, Set<NodeId> asked, Map<NodeId, String> answers) {
+        lastReplies.keySet().retainAll(asked);
         for (NodeId node : asked) {
             if (answers.containsKey(node)) {
-                heard.put(node, new Heard(Srvr.parse(answers.get(node)), now));
-                missed.remove(node);
-            } else if (missed.merge(node, 1, Integer::sum) >= MISSES) {
-                heard.remove(node);
+                lastReplies.put(node, new ServerReply(Srvr.parse(answers.get(node)), now));
+                missedQueries.remove(node);
+            } else if (missedQueries.merge(node, 1, Integer::sum) >= MAX_MISSED_QUERIES) {
+                lastReplies.remove(node);
             }
         }
-        return Map.copyOf(heard);
+        return Map.copyOf(lastReplies);
     }
 
-    private static void tell(Consumer<Observation> subscriber, Observation observation) {
+    private static void notifySubscriber(Consumer<Observation> subscriber, Observation observation) {
         try {
             subscriber.accept(observation);
         } catch (RuntimeException e) {
@@ -169,14 +171,15 @@ public final class ClusterWatch implements AutoCloseable {
                 .anyMatch(node -> node.getKey().kind() == NodeId.Kind.KAFKA && runs(node.getValue()));
     }
 
-    private Observation observation(Instant asked, Map<NodeId, Heard> servers, KafkaSight.Answer brokers) {
+    private Observation observation(Instant asked, Map<NodeId, ServerReply> servers, KafkaRolePoller.Roles brokers) {
         // Read the conditions again, because a server may have exited during the query. With containers, this shows at
         // once only if one of Quorumbook's actions caused it.
         Map<NodeId, Condition> conditions = cluster.conditions();
         return new Observation(
-                servers.values().stream().map(Heard::asked).reduce(asked, ClusterWatch::earlier),
+                servers.values().stream().map(ServerReply::asked).reduce(asked, ClusterWatch::earlier),
                 cluster.spec().nodes().stream()
-                        .map(node -> sight(node, Objects.requireNonNull(conditions.get(node.id())), servers, brokers))
+                        .map(node ->
+                                serverState(node, Objects.requireNonNull(conditions.get(node.id())), servers, brokers))
                         .toList());
     }
 
@@ -184,9 +187,9 @@ public final class ClusterWatch implements AutoCloseable {
         return one.isBefore(other) ? one : other;
     }
 
-    private static ServerSight sight(
-            NodeSpec node, Condition condition, Map<NodeId, Heard> servers, KafkaSight.Answer brokers) {
-        Optional<Srvr> srvr = Optional.ofNullable(servers.get(node.id())).map(Heard::answer);
+    private static ServerSight serverState(
+            NodeSpec node, Condition condition, Map<NodeId, ServerReply> servers, KafkaRolePoller.Roles brokers) {
+        Optional<Srvr> srvr = Optional.ofNullable(servers.get(node.id())).map(ServerReply::answer);
         Role role =
                 node.id().kind() == NodeId.Kind.ZK ? srvr.map(Srvr::role).orElse(Role.SILENT) : brokers.roleOf(node);
         return switch (condition) {
@@ -207,6 +210,6 @@ public final class ClusterWatch implements AutoCloseable {
         synchronized (this) {
             thread.shutdownNow();
         }
-        kafka.ifPresent(KafkaSight::close);
+        kafka.ifPresent(KafkaRolePoller::close);
     }
 }

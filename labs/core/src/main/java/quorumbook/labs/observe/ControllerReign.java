@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param epoch the controller epoch
  */
 public record ControllerReign(Instant at, long epoch) {
-    private static final Pattern BEGUN = Pattern.compile("^(\\S+) .*(?:Becoming the active controller at epoch"
+    private static final Pattern TERM_START = Pattern.compile("^(\\S+) .*(?:Becoming the active controller at epoch"
             + "|successfully elected as the controller\\. Epoch incremented to) (\\d{1,9})\\b.*");
 
     /**
@@ -22,13 +22,13 @@ public record ControllerReign(Instant at, long epoch) {
      * @param now when the log was read; it supplies the date, which log lines lack
      */
     public static List<ControllerReign> all(List<String> lines, Instant now) {
-        List<ControllerReign> reigns = new ArrayList<>();
+        List<ControllerReign> terms = new ArrayList<>();
         for (String line : lines) {
-            Matcher begun = BEGUN.matcher(line);
+            Matcher begun = TERM_START.matcher(line);
             if (begun.matches()) {
-                reigns.add(new ControllerReign(LogTime.moment(begun.group(1), now), Long.parseLong(begun.group(2))));
+                terms.add(new ControllerReign(LogTime.toInstant(begun.group(1), now), Long.parseLong(begun.group(2))));
             }
         }
-        return List.copyOf(reigns);
+        return List.copyOf(terms);
     }
 }

@@ -40,7 +40,7 @@ public record ElectionLog(
             "^(\\S+) .*Have quorum of supporters, sids: .*setting last processed zxid: 0x(\\p{XDigit}+).*");
     private static final Pattern JOINED =
             Pattern.compile("^(\\S+) .*Sent NEWLEADER ack to leader with zxid (\\p{XDigit}+).*");
-    private static final Pattern MET =
+    private static final Pattern FOLLOWER_SYNC =
             Pattern.compile("^(\\S+) .*Synchronizing with Learner sid: (\\d{1,9}) .*peerLastZxid=0x(\\p{XDigit}+).*");
 
     public ElectionLog {
@@ -81,10 +81,11 @@ public record ElectionLog(
 
     /** Whether the server has voted since it last led or joined a leader. Earlier votes belong to an election that is over. */
     public boolean hasVotedAnew() {
-        Optional<Instant> over = Stream.concat(
+        Optional<Instant> lastElectionEnd = Stream.concat(
                         reigns.stream().map(Reign::at), joinings.stream().map(Joining::at))
                 .max(Comparator.naturalOrder());
-        return ballots.stream().anyMatch(ballot -> over.isEmpty() || ballot.at().isAfter(over.get()));
+        return ballots.stream()
+                .anyMatch(ballot -> lastElectionEnd.isEmpty() || ballot.at().isAfter(lastElectionEnd.get()));
     }
 
     /**
@@ -148,13 +149,13 @@ public record ElectionLog(
         return JOINED.matcher(line).matches() || QUORUM.matcher(line).matches();
     }
 
-    private static <T> List<T> epochs(Pattern pattern, List<Line> steps, BiFunction<Instant, Long, T> made) {
+    private static <T> List<T> epochs(Pattern pattern, List<Line> steps, BiFunction<Instant, Long, T> factory) {
         List<T> found = new ArrayList<>();
         for (Line line : steps) {
             Matcher matcher = pattern.matcher(line.text());
             if (matcher.matches()) {
                 long epoch = Zxid.parse(matcher.group(2)).epoch();
-                found.add(made.apply(line.at(), epoch));
+                found.add(factory.apply(line.at(), epoch));
             }
         }
         return found;
@@ -162,10 +163,12 @@ public record ElectionLog(
 
     private static List<Meeting> meetings(List<String> lines, Instant now) {
         return lines.stream()
-                .map(MET::matcher)
+                .map(FOLLOWER_SYNC::matcher)
                 .filter(Matcher::matches)
-                .map(met -> new Meeting(
-                        LogTime.moment(met.group(1), now), Integer.parseInt(met.group(2)), Zxid.parse(met.group(3))))
+                .map(sync -> new Meeting(
+                        LogTime.toInstant(sync.group(1), now),
+                        Integer.parseInt(sync.group(2)),
+                        Zxid.parse(sync.group(3))))
                 .toList();
     }
 

@@ -25,17 +25,17 @@ import quorumbook.labs.text.Texts;
  * parallel under one timeout, so paused servers cause no further delay.
  */
 public final class FourLetterWords {
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_REPLY_BYTES = 1 << 20;
 
     private FourLetterWords() {}
 
     /** Returns the complete reply of each server that answered in time. The other servers are not in the map. */
-    public static Map<NodeId, String> ask(String word, Map<NodeId, Endpoint> servers, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+    public static Map<NodeId, String> ask(String word, Map<NodeId, Endpoint> servers, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
         Map<NodeId, String> answers = new HashMap<>();
         try (Selector selector = Selector.open()) {
             try {
-                servers.forEach((node, endpoint) -> dial(selector, new Call(node, word), endpoint));
+                servers.forEach((node, endpoint) -> connect(selector, new Query(node, word), endpoint));
                 long left = end - System.nanoTime();
                 while (!selector.keys().isEmpty() && left > 0) {
                     selector.select(Math.max(1, left / 1_000_000));
@@ -59,14 +59,14 @@ public final class FourLetterWords {
     }
 
     /** Like {@link #ask(String, Map, Duration)}, for all ZooKeeper servers of the cluster. */
-    public static Map<NodeId, String> ask(String word, Cluster cluster, Duration patience) {
+    public static Map<NodeId, String> ask(String word, Cluster cluster, Duration timeout) {
         Map<NodeId, Endpoint> servers = new HashMap<>();
         for (NodeSpec node : cluster.spec().nodes()) {
             if (node.id().kind() == NodeId.Kind.ZK) {
                 servers.put(node.id(), cluster.client(node.id()));
             }
         }
-        return ask(word, servers, patience);
+        return ask(word, servers, timeout);
     }
 
     /**
@@ -74,48 +74,48 @@ public final class FourLetterWords {
      *
      * @throws ClusterException if it did not answer in time
      */
-    public static String ask(String word, NodeId server, Endpoint endpoint, Duration patience) {
-        return Optional.ofNullable(ask(word, Map.of(server, endpoint), patience).get(server))
+    public static String ask(String word, NodeId server, Endpoint endpoint, Duration timeout) {
+        return Optional.ofNullable(ask(word, Map.of(server, endpoint), timeout).get(server))
                 .orElseThrow(() -> new ClusterException(Texts.of(
                         "{0} did not answer {1} within {2} s. Look at /cluster: does it run?",
-                        server, word, patience.toSeconds())));
+                        server, word, timeout.toSeconds())));
     }
 
-    private static void dial(Selector selector, Call call, Endpoint endpoint) {
+    private static void connect(Selector selector, Query query, Endpoint endpoint) {
         SocketChannel channel = null;
         try {
             channel = SocketChannel.open();
             channel.configureBlocking(false);
             boolean connected = channel.connect(new InetSocketAddress(endpoint.host(), endpoint.port()));
-            channel.register(selector, connected ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT, call);
+            channel.register(selector, connected ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT, query);
         } catch (IOException refusedAtOnce) {
-            hangUp(channel);
+            disconnect(channel);
         }
     }
 
     private static void advance(SelectionKey key, Map<NodeId, String> answers) {
         SocketChannel channel = (SocketChannel) key.channel();
-        Call call = (Call) key.attachment();
+        Query query = (Query) key.attachment();
         try {
             if (key.isConnectable()) {
                 channel.finishConnect();
                 key.interestOps(SelectionKey.OP_WRITE);
             } else if (key.isWritable()) {
-                channel.write(call.question);
-                key.interestOps(call.question.hasRemaining() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
-            } else if (key.isReadable() && !call.read(channel)) {
-                if (!call.answer.isEmpty()) {
-                    answers.put(call.node, call.answer.toString());
+                channel.write(query.request);
+                key.interestOps(query.request.hasRemaining() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
+            } else if (key.isReadable() && !query.read(channel)) {
+                if (!query.answer.isEmpty()) {
+                    answers.put(query.node, query.answer.toString());
                 }
-                hangUp(channel);
+                disconnect(channel);
             }
-        } catch (IOException gone) {
-            hangUp(channel);
+        } catch (IOException connectionLost) {
+            disconnect(channel);
         }
     }
 
     /** Closes the connection. A failed connection is not reported as an error: its server is only missing from the replies. */
-    private static void hangUp(@org.jspecify.annotations.Nullable SocketChannel channel) {
+    private static void disconnect(@org.jspecify.annotations.Nullable SocketChannel channel) {
         try {
             if (channel != null) {
                 channel.close();
@@ -125,15 +125,15 @@ public final class FourLetterWords {
         }
     }
 
-    private static final class Call {
+    private static final class Query {
         private final NodeId node;
-        private final ByteBuffer question;
+        private final ByteBuffer request;
         private final ByteBuffer buffer = ByteBuffer.allocate(4096);
         private final StringBuilder answer = new StringBuilder();
 
-        Call(NodeId node, String word) {
+        Query(NodeId node, String word) {
             this.node = node;
-            this.question = ByteBuffer.wrap(word.getBytes(StandardCharsets.US_ASCII));
+            this.request = ByteBuffer.wrap(word.getBytes(StandardCharsets.US_ASCII));
         }
 
         /** Reads the available bytes, and returns whether more may follow. */
@@ -143,7 +143,7 @@ public final class FourLetterWords {
             if (count > 0) {
                 answer.append(new String(buffer.array(), 0, count, StandardCharsets.US_ASCII));
             }
-            return count >= 0 && answer.length() < MOST_BYTES;
+            return count >= 0 && answer.length() < MAX_REPLY_BYTES;
         }
     }
 }

@@ -21,7 +21,7 @@ final class LogTime {
      * The latest instant up to {@code now} with that time of day, or {@code now} if the text is not a time. It may be up to a minute later
      * than {@code now}, because another machine's clock may be ahead.
      */
-    static Instant moment(String time, Instant now) {
+    static Instant toInstant(String time, Instant now) {
         return lastUpTo(now.plus(TOLERANCE), time).orElse(now);
     }
 

@@ -20,50 +20,52 @@ import quorumbook.labs.await.Eventually;
  * the epoch of its finalized features (KIP-584).
  */
 public final class MetadataLog {
-    private static final int QUESTION_MS = 1_000;
+    private static final int QUERY_TIMEOUT_MS = 1_000;
 
     private MetadataLog() {}
 
     /** Waits until every registered broker has all metadata that was committed before the call. Returns false after a timeout. */
-    public static boolean isKnownToAll(Admin admin, Duration patience) throws InterruptedException {
-        return isKnown(admin, patience, () -> registered(admin));
+    public static boolean isKnownToAll(Admin admin, Duration timeout) throws InterruptedException {
+        return isKnown(admin, timeout, () -> registered(admin));
     }
 
     /** Like {@link #isKnownToAll}, for the brokers with these ids, even if the controller has fenced one of them. */
-    public static boolean isKnownTo(Collection<Integer> brokers, Admin admin, Duration patience)
+    public static boolean isKnownTo(Collection<Integer> brokers, Admin admin, Duration timeout)
             throws InterruptedException {
-        return isKnown(admin, patience, () -> brokers);
+        return isKnown(admin, timeout, () -> brokers);
     }
 
-    private static boolean isKnown(Admin admin, Duration patience, Callable<Collection<Integer>> brokers)
+    private static boolean isKnown(Admin admin, Duration timeout, Callable<Collection<Integer>> brokers)
             throws InterruptedException {
-        Eventually.Sight<Long> decided = Eventually.look(patience, () -> decided(admin), any -> true);
-        return decided.satisfied()
-                && Eventually.holds(patience, () -> slowest(admin, brokers.call()) >= decided.value());
+        Eventually.Sight<Long> committed = Eventually.look(timeout, () -> lastCommittedOffset(admin), any -> true);
+        return committed.satisfied()
+                && Eventually.holds(timeout, () -> lowestBrokerOffset(admin, brokers.call()) >= committed.value());
     }
 
     private static List<Integer> registered(Admin admin) throws ExecutionException, InterruptedException {
-        DescribeClusterOptions soon = new DescribeClusterOptions().timeoutMs(QUESTION_MS);
-        return admin.describeCluster(soon).nodes().get().stream().map(Node::id).toList();
+        DescribeClusterOptions options = new DescribeClusterOptions().timeoutMs(QUERY_TIMEOUT_MS);
+        return admin.describeCluster(options).nodes().get().stream()
+                .map(Node::id)
+                .toList();
     }
 
     /** The offset of the last record that a majority of controllers has. */
-    private static long decided(Admin admin) throws ExecutionException, InterruptedException {
-        DescribeMetadataQuorumOptions soon = new DescribeMetadataQuorumOptions().timeoutMs(QUESTION_MS);
-        return admin.describeMetadataQuorum(soon).quorumInfo().get().highWatermark() - 1;
+    private static long lastCommittedOffset(Admin admin) throws ExecutionException, InterruptedException {
+        DescribeMetadataQuorumOptions options = new DescribeMetadataQuorumOptions().timeoutMs(QUERY_TIMEOUT_MS);
+        return admin.describeMetadataQuorum(options).quorumInfo().get().highWatermark() - 1;
     }
 
     /** The offset up to which all of these brokers have replayed the log. */
-    private static long slowest(Admin admin, Collection<Integer> brokers)
+    private static long lowestBrokerOffset(Admin admin, Collection<Integer> brokers)
             throws ExecutionException, InterruptedException {
-        List<KafkaFuture<FeatureMetadata>> asked = brokers.stream()
-                .map(broker -> new DescribeFeaturesOptions().nodeId(broker).timeoutMs(QUESTION_MS))
+        List<KafkaFuture<FeatureMetadata>> replies = brokers.stream()
+                .map(broker -> new DescribeFeaturesOptions().nodeId(broker).timeoutMs(QUERY_TIMEOUT_MS))
                 .map(features -> admin.describeFeatures(features).featureMetadata())
                 .toList();
-        long slowest = Long.MAX_VALUE;
-        for (KafkaFuture<FeatureMetadata> answer : asked) {
-            slowest = Math.min(slowest, answer.get().finalizedFeaturesEpoch().orElse(0L));
+        long lowest = Long.MAX_VALUE;
+        for (KafkaFuture<FeatureMetadata> answer : replies) {
+            lowest = Math.min(lowest, answer.get().finalizedFeaturesEpoch().orElse(0L));
         }
-        return slowest;
+        return lowest;
     }
 }

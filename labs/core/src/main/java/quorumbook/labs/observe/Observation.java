@@ -18,19 +18,19 @@ public record Observation(Instant at, List<ServerSight> servers) {
     }
 
     public Optional<ServerSight> of(NodeId node) {
-        return servers.stream().filter(sight -> sight.node().equals(node)).findFirst();
+        return servers.stream().filter(server -> server.node().equals(node)).findFirst();
     }
 
     /** The ZooKeeper leader, if there is one. An isolated leader does not count, because it may not have noticed its isolation yet. */
     public Optional<NodeId> leader() {
         return servers.stream()
-                .filter(sight -> sight.role() == Role.LEADER && sight.condition() == Condition.RUNNING)
+                .filter(server -> server.role() == Role.LEADER && server.condition() == Condition.RUNNING)
                 .map(ServerSight::node)
                 .findFirst();
     }
 
     /** Describes each change since {@code before} in a sentence without a full stop, such as {@code "zk3 now leads"}. */
     public List<String> changesSince(Observation before) {
-        return Changes.between(before, this);
+        return ObservationDiff.between(before, this);
     }
 }

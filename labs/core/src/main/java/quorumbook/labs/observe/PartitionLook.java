@@ -28,18 +28,18 @@ public final class PartitionLook {
      * Observes every partition.
      *
      * @param brokers the brokers that may answer, by {@code node.id}
-     * @param patience the timeout for each metadata request, and for each broker's offsets
+     * @param timeout the timeout for each metadata request, and for each broker's offsets
      * @throws TimeoutException if the brokers do not describe their topics in time
      */
-    public static List<PartitionSight> all(Admin admin, Map<Integer, Endpoint> brokers, Duration patience)
+    public static List<PartitionSight> all(Admin admin, Map<Integer, Endpoint> brokers, Duration timeout)
             throws ExecutionException, InterruptedException, TimeoutException {
-        return all(admin, brokers, patience, ReplicaOffsets.FetchAt.LOG_START);
+        return all(admin, brokers, timeout, ReplicaOffsets.FetchAt.LOG_START);
     }
 
     /** Like {@link #all}, for repeated use: it fetches no stored records, which would count towards a consumer quota. */
-    public static List<PartitionSight> withoutRecords(Admin admin, Map<Integer, Endpoint> brokers, Duration patience)
+    public static List<PartitionSight> withoutRecords(Admin admin, Map<Integer, Endpoint> brokers, Duration timeout)
             throws ExecutionException, InterruptedException, TimeoutException {
-        return all(admin, brokers, patience, ReplicaOffsets.FetchAt.LOG_END);
+        return all(admin, brokers, timeout, ReplicaOffsets.FetchAt.LOG_END);
     }
 
     /**
@@ -62,25 +62,25 @@ public final class PartitionLook {
     }
 
     private static List<PartitionSight> all(
-            Admin admin, Map<Integer, Endpoint> brokers, Duration patience, ReplicaOffsets.FetchAt fetchAt)
+            Admin admin, Map<Integer, Endpoint> brokers, Duration timeout, ReplicaOffsets.FetchAt fetchAt)
             throws ExecutionException, InterruptedException, TimeoutException {
-        Collection<String> names = admin.listTopics().names().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+        Collection<String> names = admin.listTopics().names().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         Map<String, TopicDescription> topics =
-                admin.describeTopics(names).allTopicNames().get(patience.toMillis(), TimeUnit.MILLISECONDS);
-        return BrokerMetadata.from(topics.values()).withOffsets(brokers, patience, fetchAt);
+                admin.describeTopics(names).allTopicNames().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return BrokerMetadata.from(topics.values()).withOffsets(brokers, timeout, fetchAt);
     }
 
     /** The brokers that can be queried, by {@code node.id}. Isolated brokers come last, because their metadata is outdated. */
     public static Map<Integer, Endpoint> runningBrokers(Cluster cluster, Observation observation) {
         // The observation comes from an admin client. While that waits for a paused broker, all of them look silent.
-        boolean anyPaused = observation.servers().stream().anyMatch(sight -> sight.condition() == Condition.PAUSED);
+        boolean anyPaused = observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED);
         Map<Integer, Endpoint> brokers = new LinkedHashMap<>();
         observation.servers().stream()
-                .filter(sight -> sight.node().kind() == NodeId.Kind.KAFKA)
-                .filter(sight -> sight.role() != Role.DOWN && cluster.condition(sight.node()) != Condition.PAUSED)
+                .filter(server -> server.node().kind() == NodeId.Kind.KAFKA)
+                .filter(server -> server.role() != Role.DOWN && cluster.condition(server.node()) != Condition.PAUSED)
                 // A broker that is starting accepts connections and does not answer. An isolated one still answers.
-                .filter(sight -> sight.role() != Role.SILENT || sight.condition() == Condition.ISOLATED || anyPaused)
-                .sorted(Comparator.comparing(sight -> sight.condition() == Condition.ISOLATED))
+                .filter(server -> server.role() != Role.SILENT || server.condition() == Condition.ISOLATED || anyPaused)
+                .sorted(Comparator.comparing(server -> server.condition() == Condition.ISOLATED))
                 .map(ServerSight::node)
                 .forEach(node -> brokers.put(cluster.spec().node(node).serverId(), cluster.client(node)));
         return brokers;

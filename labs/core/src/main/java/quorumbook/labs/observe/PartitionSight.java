@@ -20,9 +20,9 @@ public record PartitionSight(String topic, int partition, OptionalInt leader, Li
     }
 
     public PartitionSight withoutOffsets() {
-        List<ReplicaSight> silent = replicas.stream()
+        List<ReplicaSight> stripped = replicas.stream()
                 .map(each -> new ReplicaSight(each.broker(), each.inSync(), OptionalLong.empty(), OptionalLong.empty()))
                 .toList();
-        return new PartitionSight(topic, partition, leader, silent);
+        return new PartitionSight(topic, partition, leader, stripped);
     }
 }

@@ -46,17 +46,18 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalL
 
     /** The offsets of these partitions on that broker; empty if it does not answer in time. */
     static Map<TopicPartition, ReplicaOffsets> of(
-            Endpoint broker, List<TopicPartition> partitions, Duration patience, FetchAt fetchAt) {
-        try (BrokerConnection connection = new BrokerConnection(broker.host(), broker.port(), patience)) {
+            Endpoint broker, List<TopicPartition> partitions, Duration timeout, FetchAt fetchAt) {
+        try (BrokerConnection connection = new BrokerConnection(broker.host(), broker.port(), timeout)) {
             Map<TopicPartition, Long> starts = offsets(connection, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
             Map<TopicPartition, Long> ends = offsets(connection, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
-            Map<TopicPartition, Long> marks = highWatermarks(connection, fetchAt == FetchAt.LOG_END ? ends : starts);
+            Map<TopicPartition, Long> watermarks =
+                    highWatermarks(connection, fetchAt == FetchAt.LOG_END ? ends : starts);
             return partitions.stream()
                     .collect(Collectors.toMap(
                             partition -> partition,
                             partition -> new ReplicaOffsets(
                                     known(ends.getOrDefault(partition, -1L)),
-                                    known(marks.getOrDefault(partition, -1L)),
+                                    known(watermarks.getOrDefault(partition, -1L)),
                                     known(starts.getOrDefault(partition, -1L)))));
         } catch (IOException e) {
             LOG.debug("{} does not tell its offsets", broker, e);
@@ -99,14 +100,14 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalL
         FetchResponse answer = (FetchResponse) connection.send(FetchRequest.Builder.forConsumer(FETCH, 0, 0, wanted)
                 .setMaxBytes(1)
                 .build(FETCH));
-        Map<TopicPartition, Long> marks = new HashMap<>();
+        Map<TopicPartition, Long> watermarks = new HashMap<>();
         for (FetchResponseData.FetchableTopicResponse topic : answer.data().responses()) {
             topic.partitions().stream()
                     .filter(partition -> partition.errorCode() == 0)
-                    .forEach(partition -> marks.put(
+                    .forEach(partition -> watermarks.put(
                             new TopicPartition(topic.topic(), partition.partitionIndex()), partition.highWatermark()));
         }
-        return marks;
+        return watermarks;
     }
 
     private static OptionalLong known(long offset) {

@@ -23,6 +23,6 @@ public final class ServerLog {
 
     /** False for a line without a timestamp, such as a line of a stack trace. */
     private static boolean isOlder(String line, Instant moment, Instant now) {
-        return LogTime.moment(line.split(" ", 2)[0], now).isBefore(moment);
+        return LogTime.toInstant(line.split(" ", 2)[0], now).isBefore(moment);
     }
 }

@@ -28,25 +28,25 @@ public record SessionSight(long session, NodeId server, List<String> watches) {
      * @param watchers each server's reply to {@code wchp}
      */
     public static List<SessionSight> all(
-            Map<NodeId, Endpoint> servers, Map<NodeId, String> watchers, Duration patience) {
-        Map<NodeId, String> connections = FourLetterWords.ask("cons", servers, patience);
-        List<SessionSight> sights = new ArrayList<>();
+            Map<NodeId, Endpoint> servers, Map<NodeId, String> watchers, Duration timeout) {
+        Map<NodeId, String> connections = FourLetterWords.ask("cons", servers, timeout);
+        List<SessionSight> sessions = new ArrayList<>();
         new TreeMap<>(connections)
-                .forEach((server, answer) -> sights.addAll(of(server, answer, watchers.getOrDefault(server, ""))));
-        return sights;
+                .forEach((server, answer) -> sessions.addAll(of(server, answer, watchers.getOrDefault(server, ""))));
+        return sessions;
     }
 
     /** Parses one server's replies: {@code cons} lists its connections, and {@code wchp} lists the sessions that watch each path. */
     static List<SessionSight> of(NodeId server, String cons, String wchp) {
         Watches watches = Watches.of(wchp);
-        List<SessionSight> sights = new ArrayList<>();
+        List<SessionSight> sessions = new ArrayList<>();
         cons.lines().forEach(line -> {
             Matcher sid = SID.matcher(line);
             if (sid.find()) {
                 long session = Long.parseUnsignedLong(sid.group(1), 16);
-                sights.add(new SessionSight(session, server, watches.by(session)));
+                sessions.add(new SessionSight(session, server, watches.by(session)));
             }
         });
-        return sights;
+        return sessions;
     }
 }

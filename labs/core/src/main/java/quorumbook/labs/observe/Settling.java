@@ -29,10 +29,10 @@ public final class Settling {
     private static boolean isOver(Members configured, List<ServerSight> running) {
         // Ignore standalone servers, even if they are misconfigured members: they take part in no election.
         List<ServerSight> members = running.stream()
-                .filter(sight -> sight.role() != Role.STANDALONE)
+                .filter(server -> server.role() != Role.STANDALONE)
                 .toList();
         if (configured.votersAmong(members.stream().map(ServerSight::node).toList()) < configured.majority()) {
-            return members.stream().allMatch(sight -> sight.role() == Role.LOOKING);
+            return members.stream().allMatch(server -> server.role() == Role.LOOKING);
         }
         return count(members, Role.LEADER) == 1
                 && 1 + count(members, Role.FOLLOWER) + count(members, Role.OBSERVER) == members.size();
@@ -40,27 +40,27 @@ public final class Settling {
 
     private static boolean brokersServe(Observation seen) {
         List<ServerSight> nodes = seen.servers().stream()
-                .filter(sight -> sight.node().kind() != NodeId.Kind.ZK && sight.condition() == Condition.RUNNING)
+                .filter(server -> server.node().kind() != NodeId.Kind.ZK && server.condition() == Condition.RUNNING)
                 .toList();
         return count(nodes, Role.SILENT) == 0 && (nodes.isEmpty() || count(nodes, Role.ACTIVE_CONTROLLER) == 1);
     }
 
     private static List<ServerSight> running(Observation seen, NodeId.Kind kind) {
         return seen.servers().stream()
-                .filter(sight -> sight.node().kind() == kind && sight.condition() == Condition.RUNNING)
+                .filter(server -> server.node().kind() == kind && server.condition() == Condition.RUNNING)
                 .toList();
     }
 
     private static long count(List<ServerSight> servers, Role role) {
-        return servers.stream().filter(sight -> sight.role() == role).count();
+        return servers.stream().filter(server -> server.role() == role).count();
     }
 
     /** Polls the cluster until it has settled or the timeout has passed. The result has the last observation in both cases. */
-    public static Eventually.Sight<Observation> await(Cluster cluster, Duration patience) throws InterruptedException {
+    public static Eventually.Sight<Observation> await(Cluster cluster, Duration timeout) throws InterruptedException {
         try (ClusterWatch watch = ClusterWatch.over(cluster)) {
             Runnable unused = watch.hurry();
             Members members = Members.of(cluster);
-            return Eventually.look(patience, watch::latest, seen -> isOver(members, seen));
+            return Eventually.look(timeout, watch::latest, seen -> isOver(members, seen));
         }
     }
 
@@ -71,15 +71,15 @@ public final class Settling {
             return true;
         }
         Optional<Zxid> goal = leaderAsked.servers().stream()
-                .filter(sight -> sight.role() == Role.LEADER)
+                .filter(server -> server.role() == Role.LEADER)
                 .findFirst()
                 .flatMap(ServerSight::lastZxid)
                 // A counter of 0 means that the epoch has no transaction yet, so a follower cannot lack one.
                 .filter(zxid -> zxid.counter() != 0);
         return goal.isEmpty()
                 || seen.servers().stream()
-                        .filter(sight -> sight.role() == Role.FOLLOWER || sight.role() == Role.OBSERVER)
-                        .allMatch(sight -> sight.lastZxid()
+                        .filter(server -> server.role() == Role.FOLLOWER || server.role() == Role.OBSERVER)
+                        .allMatch(server -> server.lastZxid()
                                 .filter(zxid -> zxid.compareTo(goal.get()) >= 0)
                                 .isPresent());
     }

@@ -50,7 +50,7 @@ public final class Stored {
         Set<String> files = cluster.dataFiles(server, "version-2").keySet();
         Function<String, Stream<String>> oldestFirst = kind -> files.stream()
                 .filter(file -> file.matches(kind + "\\.\\p{XDigit}+"))
-                .sorted(Comparator.comparing(Stored::named));
+                .sorted(Comparator.comparing(Stored::zxidInName));
         return read(
                 oldestFirst.apply("log"),
                 oldestFirst.apply("snapshot"),
@@ -68,9 +68,9 @@ public final class Stored {
         Optional<Zxid> logged =
                 logs.stream().flatMap(log -> TxnLog.last(log).stream()).max(Comparator.naturalOrder());
         Optional<Zxid> snapshot = snapshots
-                .filter(file -> logged.isEmpty() || named(file).compareTo(logged.get()) > 0)
+                .filter(file -> logged.isEmpty() || zxidInName(file).compareTo(logged.get()) > 0)
                 .filter(file -> disk.apply(file).isPresent())
-                .map(Stored::named)
+                .map(Stored::zxidInName)
                 .max(Comparator.naturalOrder());
         return new Stored(logs, snapshot.or(() -> logged));
     }
@@ -131,7 +131,7 @@ public final class Stored {
     }
 
     /** The zxid in a file's name. For a snapshot, it is the last transaction that the snapshot certainly includes. */
-    private static Zxid named(String snapshot) {
+    private static Zxid zxidInName(String snapshot) {
         return Zxid.parse(snapshot.substring(snapshot.indexOf('.') + 1));
     }
 }

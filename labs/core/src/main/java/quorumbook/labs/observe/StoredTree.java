@@ -60,7 +60,7 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
         }
 
         static Entry of(byte @Nullable [] data, long owner, String kind, List<ACL> acl) {
-            return new Entry("", 0, 0, owner, kind, words(acl)).withData(data, 0);
+            return new Entry("", 0, 0, owner, kind, describe(acl)).withData(data, 0);
         }
 
         static String ttl(long millis) {
@@ -79,16 +79,16 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
         }
 
         Entry withAcl(List<ACL> changed) {
-            return new Entry(preview, size, version, owner, kind, words(changed));
+            return new Entry(preview, size, version, owner, kind, describe(changed));
         }
 
-        private static String words(List<ACL> acl) {
+        private static String describe(List<ACL> acl) {
             return acl.equals(ZooDefs.Ids.OPEN_ACL_UNSAFE)
                     ? ""
-                    : acl.stream().map(Entry::words).collect(Collectors.joining(", "));
+                    : acl.stream().map(Entry::describe).collect(Collectors.joining(", "));
         }
 
-        private static String words(ACL rule) {
+        private static String describe(ACL rule) {
             Id id = rule.getId();
             String who = id.getScheme().equals("digest") ? id.getId().replaceFirst(":.*", "") : id.getId();
             return id.getScheme() + ":" + who + ":" + ZKUtil.getPermString(rule.getPerms());

@@ -30,12 +30,12 @@ import quorumbook.labs.observe.TreeChange.Kind;
  */
 final class TxnLog {
     private static final int MAGIC = 0x5a4b4c47; // ZKLG
-    private static final int HEADER = 16;
-    private static final int CXID = 8;
-    private static final int ZXID = 12;
-    private static final int TIME = 20;
-    private static final int TYPE = 28;
-    private static final int BODY = 32;
+    private static final int HEADER_BYTES = 16;
+    private static final int CXID_OFFSET = 8;
+    private static final int ZXID_OFFSET = 12;
+    private static final int TIME_OFFSET = 20;
+    private static final int TYPE_OFFSET = 28;
+    private static final int BODY_OFFSET = 32;
     /** The client request number (cxid) of a transaction that a server began by itself, as in ZooKeeperServer.close. */
     static final int NO_REQUEST = 0;
 
@@ -141,13 +141,13 @@ final class TxnLog {
             if (buffer.getInt() != MAGIC) {
                 return all;
             }
-            buffer.position(HEADER);
+            buffer.position(HEADER_BYTES);
             Optional<Txn> next = next(buffer);
             while (next.isPresent()) {
                 all.add(next.get());
                 next = next(buffer);
             }
-        } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException torn) {
+        } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException truncated) {
             // The server died while it wrote the last transaction. Ignore that transaction, as the server does.
             return all;
         }
@@ -170,17 +170,17 @@ final class TxnLog {
         return buffer.get() == END && adler.getValue() == checksum
                 ? Optional.of(new Txn(
                         buffer.getLong(begin),
-                        buffer.getInt(begin + CXID),
-                        Zxid.of(buffer.getLong(begin + ZXID)),
-                        Instant.ofEpochMilli(buffer.getLong(begin + TIME)),
-                        buffer.getInt(begin + TYPE),
+                        buffer.getInt(begin + CXID_OFFSET),
+                        Zxid.of(buffer.getLong(begin + ZXID_OFFSET)),
+                        Instant.ofEpochMilli(buffer.getLong(begin + TIME_OFFSET)),
+                        buffer.getInt(begin + TYPE_OFFSET),
                         body(buffer, begin, length)))
                 : Optional.empty();
     }
 
     private static byte[] body(ByteBuffer buffer, int begin, int length) {
-        byte[] body = new byte[Math.max(0, length - BODY)];
-        buffer.duplicate().position(begin + BODY).get(body);
+        byte[] body = new byte[Math.max(0, length - BODY_OFFSET)];
+        buffer.duplicate().position(begin + BODY_OFFSET).get(body);
         return body;
     }
 }

@@ -45,8 +45,8 @@ public record Watches(Map<String, List<Long>> sessions) {
      *
      * @param watchers each server's reply to {@code wchp}
      */
-    public static long onChildren(Map<NodeId, Endpoint> servers, Map<NodeId, String> watchers, Duration patience) {
-        Map<NodeId, String> counts = FourLetterWords.ask("mntr", servers, patience);
+    public static long onChildren(Map<NodeId, Endpoint> servers, Map<NodeId, String> watchers, Duration timeout) {
+        Map<NodeId, String> counts = FourLetterWords.ask("mntr", servers, timeout);
         return watchers.entrySet().stream()
                 .filter(answer -> !answer.getValue().startsWith("wchp is not executed"))
                 .mapToLong(answer -> of(answer.getValue())

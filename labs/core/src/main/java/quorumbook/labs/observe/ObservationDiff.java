@@ -7,8 +7,8 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.text.Texts;
 
 /** Describes the differences between two observations in sentences, such as "zk3 now leads". */
-final class Changes {
-    private Changes() {}
+final class ObservationDiff {
+    private ObservationDiff() {}
 
     static List<String> between(Observation before, Observation after) {
         List<String> sentences = new ArrayList<>();
@@ -26,10 +26,10 @@ final class Changes {
         boolean running = now.condition() == Condition.RUNNING || now.condition() == Condition.ISOLATED;
         return then.role() == now.role() || !running
                 ? Optional.empty()
-                : Optional.of(Texts.of("{0} {1}", now.node(), role(now.role())));
+                : Optional.of(Texts.of("{0} {1}", now.node(), describeRole(now.role())));
     }
 
-    private static String role(Role now) {
+    private static String describeRole(Role now) {
         return switch (now) {
             case LEADER -> "now leads";
             case FOLLOWER -> "now follows";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 
-class ChangesTest {
+class ObservationDiffTest {
     @Test
     void nothingHappenedIsNothingSaid() {
         assertThat(sight(Condition.RUNNING, Role.LEADER).changesSince(sight(Condition.RUNNING, Role.LEADER)))

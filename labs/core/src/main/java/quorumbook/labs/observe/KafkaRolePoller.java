@@ -34,20 +34,20 @@ import quorumbook.labs.io.Unexpected;
  * Queries which brokers are registered and which node is the active controller, with one long-lived admin client. If a reply does not
  * arrive in time, the next poll continues to wait for it. The previous result is reused only for a few seconds.
  */
-final class KafkaSight implements AutoCloseable {
-    private static final int QUESTION_MS = 1_500;
-    private static final Duration STALE = Duration.ofSeconds(2);
+final class KafkaRolePoller implements AutoCloseable {
+    private static final int QUERY_TIMEOUT_MS = 1_500;
+    private static final Duration MAX_FETCH_AGE = Duration.ofSeconds(2);
     // How long a result is reused. After a broker dies, the client may still send it one or two queries.
-    private static final Duration REMEMBERED = Duration.ofSeconds(4);
+    private static final Duration MAX_RESULT_AGE = Duration.ofSeconds(4);
 
     private final Cluster cluster;
     private final boolean inZooKeeperMode;
     private Optional<Admin> admin = Optional.empty();
-    private Optional<CompletableFuture<Answer>> asked = Optional.empty();
-    private Answer last = Answer.NONE;
+    private Optional<CompletableFuture<Roles>> pendingQuery = Optional.empty();
+    private Roles last = Roles.NONE;
     private boolean closed;
 
-    KafkaSight(Cluster cluster) {
+    KafkaRolePoller(Cluster cluster) {
         this.cluster = cluster;
         this.inZooKeeperMode = cluster.spec() instanceof KafkaOnZooKeeper;
     }
@@ -58,19 +58,19 @@ final class KafkaSight implements AutoCloseable {
      * @param nanos the {@link System#nanoTime} of the reply about the brokers
      * @param quorumNanos the same for the reply about the controllers
      */
-    record Answer(
+    record Roles(
             long nanos,
             long quorumNanos,
             Set<Integer> brokers,
             Set<Integer> controllers,
             OptionalInt activeController) {
-        static final Answer NONE = new Answer(0, 0, Set.of(), Set.of(), OptionalInt.empty());
+        static final Roles NONE = new Roles(0, 0, Set.of(), Set.of(), OptionalInt.empty());
 
         /** If this result has no active controller, takes the controllers from the older result, provided that it is recent enough. */
-        private Answer orAsOf(Answer older) {
-            boolean useful = activeController.isEmpty() && nanos - older.quorumNanos() < REMEMBERED.toNanos();
+        private Roles withControllersFrom(Roles older) {
+            boolean useful = activeController.isEmpty() && nanos - older.quorumNanos() < MAX_RESULT_AGE.toNanos();
             return useful
-                    ? new Answer(nanos, older.quorumNanos(), brokers, older.controllers(), older.activeController())
+                    ? new Roles(nanos, older.quorumNanos(), brokers, older.controllers(), older.activeController())
                     : this;
         }
 
@@ -88,32 +88,32 @@ final class KafkaSight implements AutoCloseable {
     }
 
     /** The newest result that is available within the timeout. */
-    synchronized Answer look(Duration patience) throws InterruptedException {
+    synchronized Roles poll(Duration timeout) throws InterruptedException {
         if (closed) {
-            return Answer.NONE;
+            return Roles.NONE;
         }
-        CompletableFuture<Answer> question = asked.orElseGet(this::ask);
-        asked = Optional.of(question);
+        CompletableFuture<Roles> query = pendingQuery.orElseGet(this::startQuery);
+        pendingQuery = Optional.of(query);
         try {
-            last = question.get(patience.toMillis(), TimeUnit.MILLISECONDS).orAsOf(last);
-            asked = Optional.empty();
+            last = query.get(timeout.toMillis(), TimeUnit.MILLISECONDS).withControllersFrom(last);
+            pendingQuery = Optional.empty();
         } catch (TimeoutException notYet) {
-            return fresh();
-        } catch (ExecutionException nobodyAnswered) {
-            asked = Optional.empty();
-            return fresh();
+            return recentResult();
+        } catch (ExecutionException queryFailed) {
+            pendingQuery = Optional.empty();
+            return recentResult();
         }
         return last;
     }
 
-    private Answer fresh() {
-        return System.nanoTime() - last.nanos() > REMEMBERED.toNanos() ? withoutAdminClient() : last;
+    private Roles recentResult() {
+        return System.nanoTime() - last.nanos() > MAX_RESULT_AGE.toNanos() ? withoutAdminClient() : last;
     }
 
     /** Queries each running broker directly if a node is paused, because the admin client may be waiting for the paused one. */
-    private Answer withoutAdminClient() {
+    private Roles withoutAdminClient() {
         if (!cluster.conditions().containsValue(Condition.PAUSED)) {
-            return Answer.NONE;
+            return Roles.NONE;
         }
         Set<Integer> answering = new HashSet<>();
         for (NodeSpec node : cluster.spec().nodes()) {
@@ -126,7 +126,7 @@ final class KafkaSight implements AutoCloseable {
                 }
             }
         }
-        return new Answer(0, 0, answering, Set.of(), OptionalInt.empty());
+        return new Roles(0, 0, answering, Set.of(), OptionalInt.empty());
     }
 
     private Admin client() {
@@ -137,9 +137,9 @@ final class KafkaSight implements AutoCloseable {
                     "client.id",
                     "quorumbook-watch",
                     "request.timeout.ms",
-                    QUESTION_MS,
+                    QUERY_TIMEOUT_MS,
                     "default.api.timeout.ms",
-                    QUESTION_MS,
+                    QUERY_TIMEOUT_MS,
                     // In some exercises a broker is down for minutes, so reconnecting every 50 ms would be wasteful.
                     "reconnect.backoff.ms",
                     250,
@@ -153,59 +153,66 @@ final class KafkaSight implements AutoCloseable {
         return admin.get();
     }
 
-    private CompletableFuture<Answer> ask() {
-        DescribeClusterResult described = client().describeCluster(new DescribeClusterOptions().timeoutMs(QUESTION_MS));
+    private CompletableFuture<Roles> startQuery() {
+        DescribeClusterResult described =
+                client().describeCluster(new DescribeClusterOptions().timeoutMs(QUERY_TIMEOUT_MS));
         CompletableFuture<Collection<Node>> nodes =
                 described.nodes().toCompletionStage().toCompletableFuture();
         if (inZooKeeperMode) {
-            CompletionStage<Node> named = described.controller().toCompletionStage();
+            CompletionStage<Node> reportedController = described.controller().toCompletionStage();
             return KafkaOnZooKeeper.canMigrate(cluster.spec())
                     ? nodes.thenCombineAsync(
-                            named, this::duringMigration, work -> DaemonThreads.start("migration-watch", work))
+                            reportedController,
+                            this::duringMigration,
+                            work -> DaemonThreads.start("migration-watch", work))
                     : nodes.thenCombine(
-                            named, (brokers, controller) -> answer(brokers, Set.of(), OptionalInt.of(controller.id())));
+                            reportedController,
+                            (brokers, controller) -> roles(brokers, Set.of(), OptionalInt.of(controller.id())));
         }
         CompletableFuture<Optional<QuorumInfo>> quorum = client().describeMetadataQuorum(
-                        new DescribeMetadataQuorumOptions().timeoutMs(QUESTION_MS))
+                        new DescribeMetadataQuorumOptions().timeoutMs(QUERY_TIMEOUT_MS))
                 .quorumInfo()
                 .toCompletionStage()
                 .toCompletableFuture()
                 .handle((info, failure) -> Optional.ofNullable(info));
-        return nodes.thenCombine(quorum, KafkaSight::answer);
+        return nodes.thenCombine(quorum, KafkaRolePoller::roles);
     }
 
     /** Once the KRaft controller has taken over, brokers name a random broker as the controller. */
-    private Answer duringMigration(Collection<Node> brokers, @Nullable Node named) {
+    private Roles duringMigration(Collection<Node> brokers, @Nullable Node reportedController) {
         MigrationSight migration = new MigrationSight(cluster);
         Set<Integer> leader =
                 migration.controllerLeads() ? Set.of(KafkaOnZooKeeper.KRAFT_CONTROLLER.serverId()) : Set.of();
-        Stream<Integer> active =
-                migration.brokerIsController() ? Stream.ofNullable(named).map(Node::id) : leader.stream();
-        return answer(brokers, leader, active.mapToInt(id -> id).findFirst());
+        Stream<Integer> active = migration.brokerIsController()
+                ? Stream.ofNullable(reportedController).map(Node::id)
+                : leader.stream();
+        return roles(brokers, leader, active.mapToInt(id -> id).findFirst());
     }
 
-    private static Answer answer(Collection<Node> brokers, Optional<QuorumInfo> quorum) {
+    private static Roles roles(Collection<Node> brokers, Optional<QuorumInfo> quorum) {
         if (quorum.isEmpty()) {
-            return answer(brokers, Set.of(), OptionalInt.empty());
+            return roles(brokers, Set.of(), OptionalInt.empty());
         }
         QuorumInfo info = quorum.get();
-        long newest =
-                info.voters().stream().mapToLong(KafkaSight::lastFetch).max().orElse(0);
+        long newest = info.voters().stream()
+                .mapToLong(KafkaRolePoller::lastFetch)
+                .max()
+                .orElse(0);
         Set<Integer> fetching = new HashSet<>(Set.of(info.leaderId()));
         info.voters().stream()
-                .filter(voter -> newest - lastFetch(voter) < STALE.toMillis())
+                .filter(voter -> newest - lastFetch(voter) < MAX_FETCH_AGE.toMillis())
                 .forEach(voter -> fetching.add(voter.replicaId()));
-        return answer(brokers, fetching, OptionalInt.of(info.leaderId()));
+        return roles(brokers, fetching, OptionalInt.of(info.leaderId()));
     }
 
     private static long lastFetch(QuorumInfo.ReplicaState voter) {
         return voter.lastFetchTimestamp().orElse(0);
     }
 
-    private static Answer answer(Collection<Node> brokers, Set<Integer> controllers, OptionalInt activeController) {
+    private static Roles roles(Collection<Node> brokers, Set<Integer> controllers, OptionalInt activeController) {
         Set<Integer> registered = brokers.stream().map(Node::id).collect(Collectors.toUnmodifiableSet());
         long now = System.nanoTime();
-        return new Answer(now, now, registered, Set.copyOf(controllers), activeController);
+        return new Roles(now, now, registered, Set.copyOf(controllers), activeController);
     }
 
     @Override
