@@ -160,11 +160,11 @@ class ReplicaViewIT {
 
     /** Empty if the view shows no log. */
     private Optional<Map<Long, String>> shown(TopicPartition log) {
-        watch.forgetReadings();
+        watch.invalidateCache();
         Observation running = new Observation(
                 Instant.now(),
                 List.of(new ServerSight(NodeId.kafka(1), Condition.RUNNING, Role.BROKER, Optional.empty())));
-        Map<String, LogGrid> grids = watch.look(running, each -> each.topic().equals(log.topic()), TIMEOUT)
+        Map<String, LogGrid> grids = watch.poll(running, each -> each.topic().equals(log.topic()), TIMEOUT)
                 .grids();
         return Optional.ofNullable(grids.get(log.toString()))
                 .map(grid -> grid.rows().get(0).cells().entrySet().stream()

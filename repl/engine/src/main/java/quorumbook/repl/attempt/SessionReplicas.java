@@ -34,14 +34,14 @@ public final class SessionReplicas {
     }
 
     /** Empty without brokers, and until they are ready. */
-    public Optional<ReplicaWatch.Look> look(Predicate<PartitionSight> wanted, Duration budget) {
+    public Optional<ReplicaWatch.PollResult> look(Predicate<PartitionSight> wanted, Duration budget) {
         return session.observation()
-                .flatMap(seen -> watch().map(each -> each.look(seen, wanted.and(any -> showsRecords()), budget)));
+                .flatMap(seen -> watch().map(each -> each.poll(seen, wanted.and(any -> showsRecords()), budget)));
     }
 
-    /** See {@link ReplicaWatch#forgetReadings}. */
+    /** See {@link ReplicaWatch#invalidateCache}. */
     public void forgetReadings() {
-        watch().ifPresent(ReplicaWatch::forgetReadings);
+        watch().ifPresent(ReplicaWatch::invalidateCache);
     }
 
     public List<Discard> discards() {

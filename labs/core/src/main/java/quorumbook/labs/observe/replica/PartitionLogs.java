@@ -41,11 +41,12 @@ final class PartitionLogs {
     }
 
     /** Stores the new log of each replica, and returns the records that were discarded since the last update. */
-    List<Discard> update(PartitionSight sight, Map<Integer, ReplicaLog> logs, Predicate<LogRecord> wasAcknowledged) {
+    List<Discard> update(
+            PartitionSight partition, Map<Integer, ReplicaLog> logs, Predicate<LogRecord> wasAcknowledged) {
         replicas.keySet().retainAll(logs.keySet());
-        logs.forEach(this::take);
-        Optional<ReplicaSight> leading = answeringLeader(sight);
-        for (ReplicaSight each : sight.replicas()) {
+        logs.forEach(this::storeLog);
+        Optional<ReplicaSight> leading = answeringLeader(partition);
+        for (ReplicaSight each : partition.replicas()) {
             leading.orElse(each).logStart().ifPresent(start -> replica(each.broker()).logStart = start);
         }
         if (leading.isEmpty()) {
@@ -58,22 +59,23 @@ final class PartitionLogs {
                 .values());
         leader.removed.clear();
         List<Discard> discards = new ArrayList<>();
-        for (ReplicaSight each : sight.replicas()) {
+        for (ReplicaSight each : partition.replicas()) {
             // Without the broker's log end, there is no proof that its last segment was read.
             if (each.logEnd().isEmpty()) {
                 continue;
             }
             Replica own = replica(each.broker());
-            List<LogRecord> gone =
+            List<LogRecord> truncated =
                     own.removed.stream().filter(leader.log::lacks).toList();
             own.removed.clear();
-            gone.forEach(record -> own.discarded.put(record.offset(), record));
-            if (!gone.isEmpty()) {
-                var range = gone.stream().mapToLong(LogRecord::offset).summaryStatistics();
-                boolean isLost = gone.stream().allMatch(record -> wasReadable(record) || wasAcknowledged.test(record));
+            truncated.forEach(record -> own.discarded.put(record.offset(), record));
+            if (!truncated.isEmpty()) {
+                var range = truncated.stream().mapToLong(LogRecord::offset).summaryStatistics();
+                boolean isLost =
+                        truncated.stream().allMatch(record -> wasReadable(record) || wasAcknowledged.test(record));
                 discards.add(new Discard(
                         Instant.now(),
-                        sight.name(),
+                        partition.name(),
                         NodeId.kafka(each.broker()),
                         range.getMin(),
                         range.getMax(),
@@ -83,7 +85,7 @@ final class PartitionLogs {
         return discards;
     }
 
-    private void take(int broker, ReplicaLog now) {
+    private void storeLog(int broker, ReplicaLog now) {
         if (!replica(broker).log.topicId().equals(now.topicId())) {
             replicas.remove(broker);
         }
@@ -102,25 +104,25 @@ final class PartitionLogs {
         return replicas.computeIfAbsent(broker, any -> new Replica());
     }
 
-    private static Optional<ReplicaSight> answeringLeader(PartitionSight sight) {
-        return sight.replicas().stream()
-                .filter(each -> sight.isLedBy(each) && each.logEnd().isPresent())
+    private static Optional<ReplicaSight> answeringLeader(PartitionSight partition) {
+        return partition.replicas().stream()
+                .filter(each -> partition.isLedBy(each) && each.logEnd().isPresent())
                 .findFirst();
     }
 
-    LogGrid grid(PartitionSight sight, Function<NodeId, Condition> conditions) {
-        Optional<ReplicaSight> leader = answeringLeader(sight);
+    LogGrid grid(PartitionSight partition, Function<NodeId, Condition> conditions) {
+        Optional<ReplicaSight> leader = answeringLeader(partition);
         Predicate<LogRecord> leaderLacks = record ->
                 leader.isPresent() && replica(leader.get().broker()).log.lacks(record);
         Function<LogRecord, String> labels = distinctLabels();
         List<LogGrid.Row> rows = new ArrayList<>();
-        for (ReplicaSight each : sight.replicas()) {
+        for (ReplicaSight each : partition.replicas()) {
             NodeId broker = NodeId.kafka(each.broker());
             LogGrid.Status following = each.inSync() ? LogGrid.Status.IN_SYNC : LogGrid.Status.NOT_IN_SYNC;
             LogGrid.Status status = switch (conditions.apply(broker)) {
                 case PAUSED -> LogGrid.Status.PAUSED;
                 case STOPPED, DIED -> LogGrid.Status.DOWN;
-                case RUNNING, ISOLATED -> sight.isLedBy(each) ? LogGrid.Status.LEADER : following;
+                case RUNNING, ISOLATED -> partition.isLedBy(each) ? LogGrid.Status.LEADER : following;
             };
             Replica own = replica(each.broker());
             boolean isOfEarlierTopic = leader.filter(

@@ -47,19 +47,19 @@ public final class ReplicaWatch {
      *
      * @param grids by the partition's name; none for a log that is too large, or cannot be read
      */
-    public record Look(List<PartitionSight> partitions, Map<String, LogGrid> grids, boolean hasAnswer) {}
+    public record PollResult(List<PartitionSight> partitions, Map<String, LogGrid> grids, boolean hasAnswer) {}
 
     /**
      * The cached log of one replica.
      *
      * @param state what was known of the replica when it was read; its files are read again when that changes
      */
-    private record Reading(ReplicaLog log, List<Object> state, Instant at) {
-        static final Reading NONE = new Reading(ReplicaLog.NONE, List.of(), Instant.EPOCH);
+    private record CachedLog(ReplicaLog log, List<Object> state, Instant at) {
+        static final CachedLog NONE = new CachedLog(ReplicaLog.NONE, List.of(), Instant.EPOCH);
     }
 
-    private static final class Tracked {
-        final Map<Integer, Reading> readings = new HashMap<>();
+    private static final class TrackedPartition {
+        final Map<Integer, CachedLog> cachedLogs = new HashMap<>();
         final PartitionLogs logs = new PartitionLogs();
         Optional<LogGrid> grid = Optional.empty();
         List<Object> stateWhenRead = List.of();
@@ -72,7 +72,7 @@ public final class ReplicaWatch {
 
     private final Cluster cluster;
     private final Acknowledgements acknowledgements;
-    private final Map<String, Tracked> tracked = new HashMap<>();
+    private final Map<String, TrackedPartition> tracked = new HashMap<>();
     private final List<Discard> discards = new CopyOnWriteArrayList<>();
     private List<PartitionSight> partitions = List.of();
     private volatile boolean hasDiverged;
@@ -87,47 +87,47 @@ public final class ReplicaWatch {
      *
      * @param budget after this time no further partition is read; the next poll begins with the remaining ones
      */
-    public synchronized Look look(Observation observation, Predicate<PartitionSight> wanted, Duration budget) {
-        boolean hasAnswer = askBrokers(observation);
+    public synchronized PollResult poll(Observation observation, Predicate<PartitionSight> wanted, Duration budget) {
+        boolean hasAnswer = refreshPartitions(observation);
         Instant now = Instant.now();
         Map<NodeId, Condition> conditions = cluster.conditions();
         Predicate<PartitionSight> isUnchanged =
-                sight -> List.of(sight, conditions).equals(tracked(sight).stateWhenRead);
+                observed -> List.of(observed, conditions).equals(tracked(observed).stateWhenRead);
         List<PartitionSight> chosen = partitions.stream()
                 .filter(wanted)
                 .limit(MAX_PARTITIONS)
                 .sorted(Comparator.<PartitionSight, Boolean>comparing(isUnchanged::test)
-                        .thenComparing(sight -> tracked(sight).readAt))
+                        .thenComparing(observed -> tracked(observed).readAt))
                 .toList();
         Map<String, LogGrid> grids = new TreeMap<>();
-        for (PartitionSight sight : chosen) {
-            Tracked partition = tracked(sight);
-            boolean isDue = !isUnchanged.test(sight) || isOld(partition.readAt);
+        for (PartitionSight observed : chosen) {
+            TrackedPartition partition = tracked(observed);
+            boolean isDue = !isUnchanged.test(observed) || isOld(partition.readAt);
             if (isDue && Instant.now().isBefore(now.plus(budget))) {
-                partition.stateWhenRead = List.of(sight, conditions);
+                partition.stateWhenRead = List.of(observed, conditions);
                 partition.readAt = now;
                 try {
-                    partition.grid = read(sight, partition);
+                    partition.grid = read(observed, partition);
                 } catch (RuntimeException e) {
                     Unexpected.logFailedPoll("a replica's log cannot be read", e);
                     partition.grid = Optional.empty();
                 }
                 if (partition.grid.isEmpty()) {
                     // Drop the cache: after a partial read, a follower's cached log may be newer than its leader's.
-                    partition.readings.clear();
+                    partition.cachedLogs.clear();
                 }
             }
-            partition.grid.ifPresent(grid -> grids.put(sight.name(), grid));
+            partition.grid.ifPresent(grid -> grids.put(observed.name(), grid));
         }
         hasDiverged =
                 tracked.values().stream().flatMap(each -> each.grid.stream()).anyMatch(LogGrid::hasDiverged);
-        return new Look(partitions, grids, hasAnswer);
+        return new PollResult(partitions, grids, hasAnswer);
     }
 
     /** Makes the next poll read all files again, so that it shows the effect of a compaction at once. */
-    public synchronized void forgetReadings() {
-        for (Tracked each : tracked.values()) {
-            each.readings.replaceAll((broker, last) -> new Reading(last.log(), List.of(), Instant.EPOCH));
+    public synchronized void invalidateCache() {
+        for (TrackedPartition each : tracked.values()) {
+            each.cachedLogs.replaceAll((broker, last) -> new CachedLog(last.log(), List.of(), Instant.EPOCH));
             each.readAt = Instant.EPOCH;
             each.tooLargeAt = Instant.EPOCH;
         }
@@ -141,7 +141,7 @@ public final class ReplicaWatch {
      * Refreshes the partitions, and returns whether a broker answered. If none does, the known partitions are kept, because their files can
      * still be read.
      */
-    private boolean askBrokers(Observation observation) {
+    private boolean refreshPartitions(Observation observation) {
         try {
             partitions = PartitionLook.withoutRecords(PartitionLook.runningBrokers(cluster, observation), TIMEOUT);
             tracked.keySet()
@@ -153,12 +153,12 @@ public final class ReplicaWatch {
         }
     }
 
-    private Tracked tracked(PartitionSight sight) {
-        return tracked.computeIfAbsent(sight.name(), any -> new Tracked());
+    private TrackedPartition tracked(PartitionSight observed) {
+        return tracked.computeIfAbsent(observed.name(), any -> new TrackedPartition());
     }
 
-    private Optional<LogGrid> read(PartitionSight sight, Tracked partition) {
-        partition.offsets = sight.replicas().stream()
+    private Optional<LogGrid> read(PartitionSight observed, TrackedPartition partition) {
+        partition.offsets = observed.replicas().stream()
                 .flatMapToLong(each ->
                         each.logEnd().stream().map(end -> end - each.logStart().orElse(0)))
                 .max()
@@ -167,16 +167,17 @@ public final class ReplicaWatch {
             return Optional.empty();
         }
         // The leader is read last, so that a follower never seems to be ahead of it.
-        List<ReplicaSight> replicas = new ArrayList<>(sight.replicas());
-        replicas.sort(Comparator.comparing(sight::isLedBy));
+        List<ReplicaSight> replicas = new ArrayList<>(observed.replicas());
+        replicas.sort(Comparator.comparing(observed::isLedBy));
         Map<Integer, ReplicaLog> logs = new HashMap<>();
         boolean hasRead = false;
         for (ReplicaSight replica : replicas) {
             NodeId broker = NodeId.kafka(replica.broker());
-            Reading last = partition.readings.getOrDefault(replica.broker(), Reading.NONE);
-            List<Object> state = List.of(replica.logEnd(), replica.inSync(), sight.leader(), cluster.condition(broker));
+            CachedLog last = partition.cachedLogs.getOrDefault(replica.broker(), CachedLog.NONE);
+            List<Object> state =
+                    List.of(replica.logEnd(), replica.inSync(), observed.leader(), cluster.condition(broker));
             boolean mayHaveTruncated = hasDiverged && replica.logEnd().isPresent();
-            boolean mayBeOvertaken = hasRead && sight.isLedBy(replica);
+            boolean mayBeOvertaken = hasRead && observed.isLedBy(replica);
             // Reuse the cached log if possible, because Docker starts a process for each file that it copies.
             if (state.equals(last.state()) && !isOld(last.at()) && !mayHaveTruncated && !mayBeOvertaken) {
                 logs.put(replica.broker(), last.log());
@@ -184,8 +185,8 @@ public final class ReplicaWatch {
             }
             hasRead = true;
             Optional<ReplicaLog> log = ReplicaLog.read(
-                    file -> cluster.dataFileStart(broker, sight.name() + "/" + file, ReplicaLog.MAX_BYTES),
-                    () -> cluster.dataFiles(broker, sight.name()).keySet(),
+                    file -> cluster.dataFileStart(broker, observed.name() + "/" + file, ReplicaLog.MAX_BYTES),
+                    () -> cluster.dataFiles(broker, observed.name()).keySet(),
                     replica.logEnd(),
                     last.log());
             if (log.isEmpty()) {
@@ -195,12 +196,12 @@ public final class ReplicaWatch {
                 return Optional.empty();
             }
             logs.put(replica.broker(), log.get());
-            partition.readings.put(replica.broker(), new Reading(log.get(), state, Instant.now()));
+            partition.cachedLogs.put(replica.broker(), new CachedLog(log.get(), state, Instant.now()));
         }
         discards.addAll(partition.logs.update(
-                sight, logs, record -> acknowledgements.include(sight, record.offset(), record.value())));
+                observed, logs, record -> acknowledgements.include(observed, record.offset(), record.value())));
         discards.subList(0, Math.max(0, discards.size() - MAX_DISCARDS)).clear();
-        return Optional.of(partition.logs.grid(sight, cluster::condition));
+        return Optional.of(partition.logs.grid(observed, cluster::condition));
     }
 
     /** The truncations that were detected, oldest first. */

@@ -45,7 +45,7 @@ final class ReplicasPage {
         session.replicas().forgetReadings();
         Predicate<PartitionSight> named =
                 each -> each.topic().equals(name) || each.name().equals(name);
-        Optional<ReplicaWatch.Look> look = session.replicas().look(named, BUDGET);
+        Optional<ReplicaWatch.PollResult> look = session.replicas().look(named, BUDGET);
         List<PartitionSight> found = look.stream()
                 .flatMap(each -> each.partitions().stream())
                 .filter(named)

@@ -208,10 +208,10 @@ final class Recording {
         addFrame(at, List.of());
     }
 
-    synchronized void replicasRead(ReplicaWatch.Look look, Instant at) {
-        logs = logs.updated(look.grids(), at);
-        if (look.hasAnswer()) {
-            partitionsRead(look.partitions(), at);
+    synchronized void replicasRead(ReplicaWatch.PollResult poll, Instant at) {
+        logs = logs.updated(poll.grids(), at);
+        if (poll.hasAnswer()) {
+            partitionsRead(poll.partitions(), at);
         }
     }
 
