@@ -68,9 +68,9 @@ public final class EnsembleProbe {
 
     /** Also waits for the votes of looking servers, because a server reports that it is looking shortly before it logs its vote. */
     private static Settled settle(Bench bench) throws InterruptedException {
-        Eventually.Sight<Observation> sight = Settling.await(bench.cluster(), TIMEOUT);
+        Eventually.Sight<Observation> observed = Settling.await(bench.cluster(), TIMEOUT);
         List<NodeSpec> looking = bench.cluster().spec().nodes().stream()
-                .filter(node -> hasRole(sight.value(), node.id(), Role.LOOKING))
+                .filter(node -> hasRole(observed.value(), node.id(), Role.LOOKING))
                 .toList();
         boolean voted = Eventually.look(
                         TIMEOUT,
@@ -78,11 +78,14 @@ public final class EnsembleProbe {
                         () -> looking.stream().allMatch(node -> log(bench, node).hasVotedAnew()),
                         Boolean::booleanValue)
                 .satisfied();
-        return new Settled(sight.value(), sight.satisfied() && voted);
+        return new Settled(observed.value(), observed.satisfied() && voted);
     }
 
     public static boolean hasRole(Observation observation, NodeId server, Role role) {
-        return observation.of(server).filter(sight -> sight.role() == role).isPresent();
+        return observation
+                .of(server)
+                .filter(observed -> observed.role() == role)
+                .isPresent();
     }
 
     /** The roles now, and each server's votes since it was last started. The kit's {@code Elections} queries these events. */

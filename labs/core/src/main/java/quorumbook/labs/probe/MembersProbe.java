@@ -37,17 +37,17 @@ public final class MembersProbe {
      */
     public static Settled await(Cluster cluster) throws InterruptedException {
         try (ClusterWatch watch = ClusterWatch.over(cluster)) {
-            Eventually.Sight<Settled> sight = Eventually.look(
+            Eventually.Sight<Settled> result = Eventually.look(
                     TIMEOUT,
                     INTERVAL,
                     () -> new Settled(Members.of(cluster), watch.latest()),
                     seen -> Settling.isOver(seen.members(), seen.observation())
                             && seen.observation().servers().stream()
                                     .allMatch(server -> hasItsRole(server, seen.members())));
-            if (!sight.satisfied()) {
+            if (!result.satisfied()) {
                 throw new Trouble("The servers have not settled. /cluster shows their roles, and /reset starts again.");
             }
-            return sight.value();
+            return result.value();
         }
     }
 

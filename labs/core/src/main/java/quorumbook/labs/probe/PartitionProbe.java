@@ -104,14 +104,14 @@ public record PartitionProbe(Bench bench, String topic) {
         if (runningBrokers().isEmpty()) {
             throw new ClusterException("No broker runs. /start or /resume one.");
         }
-        Eventually.Sight<Optional<Event.PartitionSeen>> sight =
+        Eventually.Sight<Optional<Event.PartitionSeen>> observed =
                 Eventually.look(TIMEOUT, INTERVAL, this::read, condition);
-        if (!sight.satisfied()) {
+        if (!observed.satisfied()) {
             throw new Trouble(Texts.of(
                     "Topic {0} did not {1} within {2} s. /cluster shows its replicas.",
                     topic, goal, TIMEOUT.toSeconds()));
         }
-        return sight.value();
+        return observed.value();
     }
 
     /** A broker that was just resumed or restarted reports outdated metadata, so all running brokers have to agree. */
@@ -125,12 +125,12 @@ public record PartitionProbe(Bench bench, String topic) {
             throw new IOException(Texts.of("The brokers do not agree on topic {0} yet.", topic));
         }
         BrokerMetadata view = views.iterator().next();
-        return view.withOffsets(brokers, REQUEST_TIMEOUT).stream().findFirst().map(sight -> {
-            List<Event.Replica> replicas = sight.replicas().stream()
+        return view.withOffsets(brokers, REQUEST_TIMEOUT).stream().findFirst().map(observed -> {
+            List<Event.Replica> replicas = observed.replicas().stream()
                     .map(each -> new Event.Replica(each.broker(), each.inSync(), each.logEnd(), each.highWatermark()))
                     .toList();
             int epoch = view.partitions().get(0).leaderEpoch();
-            return new Event.PartitionSeen(bench.clock().instant(), topic, 0, sight.leader(), epoch, replicas);
+            return new Event.PartitionSeen(bench.clock().instant(), topic, 0, observed.leader(), epoch, replicas);
         });
     }
 

@@ -72,17 +72,17 @@ public record ReplicaProbe(Bench bench) {
             throws InterruptedException {
         List<Event.PartitionSeen> all = new ArrayList<>();
         for (String topic : topics) {
-            Eventually.Sight<List<Event.PartitionSeen>> sight = Eventually.look(
+            Eventually.Sight<List<Event.PartitionSeen>> result = Eventually.look(
                     timeout,
                     () -> partitions(topic),
                     found -> !found.isEmpty()
                             && found.stream().allMatch(each -> each.leader().isPresent() && condition.test(each)));
-            if (!sight.satisfied()) {
+            if (!result.satisfied()) {
                 throw new ClusterException(Texts.of(
                         "Topic {0} did not {1} within {2} s. /cluster shows which brokers run.",
                         topic, goal, timeout.toSeconds()));
             }
-            all.addAll(sight.value());
+            all.addAll(result.value());
         }
         return all;
     }

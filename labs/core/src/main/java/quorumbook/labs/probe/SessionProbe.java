@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
 
 /** Reads ZooKeeper's sessions and watches with four-letter commands. */
 public final class SessionProbe {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Pattern ID = Pattern.compile("\\b0x([0-9a-f]+)\\b");
     private static final String NEXT_SECTION = "ephemeral nodes dump";
 
@@ -24,7 +24,7 @@ public final class SessionProbe {
 
     public static Event.SessionsSeen alive(Cluster cluster, Clock clock) {
         Set<Long> alive = new HashSet<>();
-        FourLetterWords.ask("dump", cluster, PATIENCE).values().forEach(answer -> alive.addAll(parse(answer)));
+        FourLetterWords.ask("dump", cluster, TIMEOUT).values().forEach(answer -> alive.addAll(parse(answer)));
         return new Event.SessionsSeen(clock.instant(), alive);
     }
 
@@ -51,7 +51,7 @@ public final class SessionProbe {
     }
 
     private static String ask(Cluster cluster, String word) {
-        return FourLetterWords.ask(word, NodeId.zk(1), cluster.client(NodeId.zk(1)), PATIENCE);
+        return FourLetterWords.ask(word, NodeId.zk(1), cluster.client(NodeId.zk(1)), TIMEOUT);
     }
 
     public static Set<Long> parse(String dump) {

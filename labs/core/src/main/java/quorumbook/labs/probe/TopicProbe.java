@@ -45,7 +45,7 @@ public final class TopicProbe {
     /** The most records that are read from a topic. It is more than any exercise needs, and few enough to read in a second. */
     public static final int MOST_ENTRIES = 10_000;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private TopicProbe() {}
 
@@ -70,12 +70,12 @@ public final class TopicProbe {
 
     /** Describes the topic, once the broker that answers has caught up with the controller. */
     public static Event.TopicSeen current(Bench bench, String topic) throws InterruptedException {
-        return Eventually.look(PATIENCE, () -> topicAsOfNow(bench.admin(), topic, bench.clock()), Optional::isPresent)
+        return Eventually.look(TIMEOUT, () -> topicAsOfNow(bench.admin(), topic, bench.clock()), Optional::isPresent)
                 .last()
                 .flatMap(seen -> seen)
                 .orElseThrow(() -> new ClusterException(Texts.of(
                         "The brokers have not described topic {0} within {1} s. Look at /cluster: do all run?",
-                        topic, PATIENCE.toSeconds())));
+                        topic, TIMEOUT.toSeconds())));
     }
 
     /** All records of the topic. */
@@ -146,10 +146,10 @@ public final class TopicProbe {
     private static Map<TopicPartition, Long> offsets(
             Admin admin, Event.TopicSeen topic, OffsetSpec which, IsolationLevel isolation)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartition, OffsetSpec> question = new HashMap<>();
+        Map<TopicPartition, OffsetSpec> request = new HashMap<>();
         topic.partitions()
-                .forEach(partition -> question.put(new TopicPartition(topic.topic(), partition.number()), which));
-        return admin.listOffsets(question, new ListOffsetsOptions(isolation)).all().get().entrySet().stream()
+                .forEach(partition -> request.put(new TopicPartition(topic.topic(), partition.number()), which));
+        return admin.listOffsets(request, new ListOffsetsOptions(isolation)).all().get().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().offset()));
     }
@@ -192,15 +192,15 @@ public final class TopicProbe {
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> begins = offsets(admin, topic, OffsetSpec.earliest(), isolation);
         Map<TopicPartition, Long> ends = offsets(admin, topic, OffsetSpec.latest(), isolation);
-        Map<TopicPartition, Long> filled = new HashMap<>(begins);
-        filled.entrySet().removeIf(begin -> end(ends, begin.getKey()) <= begin.getValue());
-        long count = filled.entrySet().stream()
+        Map<TopicPartition, Long> nonEmpty = new HashMap<>(begins);
+        nonEmpty.entrySet().removeIf(begin -> end(ends, begin.getKey()) <= begin.getValue());
+        long count = nonEmpty.entrySet().stream()
                 .mapToLong(begin -> end(ends, begin.getKey()) - begin.getValue())
                 .sum();
         if (count > MOST_ENTRIES) {
             throw tooMuch(topic.topic(), Texts.of("{0} entries, and we read {1} at most", count, MOST_ENTRIES));
         }
-        return filled.isEmpty() ? List.of() : read(bootstrapServers, filled, ends, isolation);
+        return nonEmpty.isEmpty() ? List.of() : read(bootstrapServers, nonEmpty, ends, isolation);
     }
 
     private static ClusterException tooMuch(String topic, String what) {
@@ -216,9 +216,9 @@ public final class TopicProbe {
     public static List<Event.LogEntry> logFrom(
             Map<TopicPartition, Long> begins, String bootstrapServers, Map<TopicPartition, Long> ends)
             throws InterruptedException {
-        Map<TopicPartition, Long> filled = new HashMap<>(begins);
-        filled.entrySet().removeIf(begin -> ends.getOrDefault(begin.getKey(), 0L) <= begin.getValue());
-        return filled.isEmpty() ? List.of() : entries(read(bootstrapServers, filled, ends, READ_UNCOMMITTED));
+        Map<TopicPartition, Long> nonEmpty = new HashMap<>(begins);
+        nonEmpty.entrySet().removeIf(begin -> ends.getOrDefault(begin.getKey(), 0L) <= begin.getValue());
+        return nonEmpty.isEmpty() ? List.of() : entries(read(bootstrapServers, nonEmpty, ends, READ_UNCOMMITTED));
     }
 
     private static List<TopicRecord> read(
@@ -229,8 +229,8 @@ public final class TopicProbe {
             throws InterruptedException {
         List<TopicRecord> entries = new ArrayList<>();
         // Limit the total size, because compressed records may expand to a thousand times the topic's size.
-        Room room = new Room();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        Room budget = new Room();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         KafkaConsumer<ByteBuffer, ByteBuffer> consumer = consumer(bootstrapServers, isolation);
         try {
             consumer.assign(begins.keySet());
@@ -239,10 +239,10 @@ public final class TopicProbe {
                 if (System.nanoTime() > deadline) {
                     throw new ClusterException(Texts.of(
                             "The topic could not be read within {0} s. Look at /cluster: do all run?",
-                            PATIENCE.toSeconds()));
+                            TIMEOUT.toSeconds()));
                 }
                 for (ConsumerRecord<ByteBuffer, ByteBuffer> found : consumer.poll(Duration.ofMillis(200))) {
-                    if (!room.holds(size(found))) {
+                    if (!budget.holds(size(found))) {
                         throw tooLong(begins);
                     }
                     entries.add(TopicRecord.of(found));
@@ -288,7 +288,7 @@ public final class TopicProbe {
                 "fetch.max.wait.ms",
                 50,
                 "default.api.timeout.ms",
-                (int) PATIENCE.toMillis());
+                (int) TIMEOUT.toMillis());
         return new KafkaConsumer<>(settings, new ByteBufferDeserializer(), new ByteBufferDeserializer());
     }
 
