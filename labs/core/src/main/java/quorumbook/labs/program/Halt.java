@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Halt {
     /** Longer than any trial. It prevents a worker from being blocked forever. */
-    private static final Duration LONGEST = Duration.ofMinutes(3);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
-    private final CountDownLatch mayGoOn = new CountDownLatch(1);
+    private final CountDownLatch released = new CountDownLatch(1);
 
     /**
      * Blocks until {@link #goOn} is called, for at most three minutes.
@@ -21,7 +21,7 @@ public final class Halt {
      */
     public boolean standStill() {
         try {
-            return mayGoOn.await(LONGEST.toSeconds(), TimeUnit.SECONDS);
+            return released.await(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             // Stopping the worker interrupts this thread, and must also end the wait inside its report.
             Thread.currentThread().interrupt();
@@ -31,6 +31,6 @@ public final class Halt {
 
     /** Releases the blocked worker. If the worker has not reached {@link #standStill} yet, it will not block there. */
     public void goOn() {
-        mayGoOn.countDown();
+        released.countDown();
     }
 }

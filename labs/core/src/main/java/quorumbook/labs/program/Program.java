@@ -29,7 +29,7 @@ public interface Program extends AutoCloseable {
     }
 
     /** Waits until the call ends, and returns its result; empty if the call is still running after the timeout. */
-    Optional<End> awaitEnd(Duration patience) throws InterruptedException;
+    Optional<End> awaitEnd(Duration timeout) throws InterruptedException;
 
     /** The last lines that the worker has printed, up to 64 KiB. */
     String printed();

@@ -30,7 +30,7 @@ public interface Programs {
     }
 
     /** Announces that this many workers will soon be needed at once, so that their JVMs can be started in advance. */
-    default void expect(int copies) {}
+    default void expect(int workers) {}
 
     /** Returns a JVM that workers can share, for many short runs of the program. The JVM starts with its first worker. */
     default SharedJvm share() throws NotRunnableException {
