@@ -26,7 +26,7 @@ public final class QuietLoggers extends System.LoggerFinder {
 
         @Override
         public void log(
-                Level level, @Nullable ResourceBundle bundle, @Nullable String words, @Nullable Throwable thrown) {}
+                Level level, @Nullable ResourceBundle bundle, @Nullable String message, @Nullable Throwable thrown) {}
 
         @Override
         public void log(
