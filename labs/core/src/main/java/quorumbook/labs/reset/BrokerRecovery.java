@@ -26,8 +26,8 @@ import quorumbook.labs.workload.TreeWalk;
  * cluster not reusable.
  */
 public final class BrokerRecovery {
-    private static final Duration STARTING = Duration.ofSeconds(60);
-    private static final Duration DELETING = Duration.ofSeconds(10);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(10);
 
     private final Bench bench;
     private final Cluster cluster;
@@ -42,7 +42,7 @@ public final class BrokerRecovery {
     /** Records the initial state of the znodes. Call it before the learner's first line. Empty unless Kafka runs in ZooKeeper mode. */
     public static Optional<BrokerRecovery> from(Bench bench) throws KeeperException, InterruptedException {
         return bench.cluster().spec() instanceof KafkaOnZooKeeper
-                ? Optional.of(new BrokerRecovery(bench, tree(bench)))
+                ? Optional.of(new BrokerRecovery(bench, readZnodes(bench)))
                 : Optional.empty();
     }
 
@@ -53,14 +53,14 @@ public final class BrokerRecovery {
     public ResetResult recover() throws InterruptedException {
         // Closing the bench's clients removes the attempt's watches, so no more events are added to its history.
         bench.close();
-        try (Bench own = new Bench(cluster, bench.given(), bench.clock())) {
-            Optional<String> blocker = ReuseBlockers.beyondEndedBrokers(bench);
+        try (Bench recoveryBench = new Bench(cluster, bench.given(), bench.clock())) {
+            Optional<String> blocker = ReuseBlockers.firstExceptStoppedBrokers(bench);
             if (blocker.isEmpty()) {
-                blocker = tree(own).blockerSince(before, runningBrokers());
+                blocker = readZnodes(recoveryBench).blockerSince(before, runningBrokers());
             }
             return blocker.isPresent()
                     ? new ResetResult.NotReusable(blocker.get())
-                    : new ResetResult.Clean(startAndEmpty(own));
+                    : new ResetResult.Clean(startAndEmpty(recoveryBench));
         } catch (NotEmptyException | ClusterException | KeeperException e) {
             return new ResetResult.NotReusable(String.valueOf(e.getMessage()));
         } catch (ExecutionException e) {
@@ -72,25 +72,26 @@ public final class BrokerRecovery {
      * Starts the stopped brokers, and then deletes the topics. A controller completes a deletion only after every broker with a replica has
      * deleted that replica (TopicDeletionManager).
      */
-    private List<String> startAndEmpty(Bench own) throws ExecutionException, InterruptedException, NotEmptyException {
+    private List<String> startAndEmpty(Bench recoveryBench)
+            throws ExecutionException, InterruptedException, NotEmptyException {
         brokers(Condition.STOPPED).forEach(broker -> cluster.start(broker.id()));
-        Readiness.confirm(cluster, STARTING);
+        Readiness.confirm(cluster, START_TIMEOUT);
         Set<Integer> brokers = runningBrokers();
-        Levels levels = Levels.of(own.admin(), brokers);
+        FeatureAndLoggerLevels levels = FeatureAndLoggerLevels.of(recoveryBench.admin(), brokers);
         // Use the topics from ZooKeeper, because a broker that has just started does not list any.
-        KafkaCleaner.dropTopics(own.admin(), before.topics());
-        if (!Eventually.holds(DELETING, () -> hasNoTopic(own.zooKeeper()))) {
-            throw new NotEmptyException("a topic was still in the tree after " + DELETING.toSeconds() + " s");
+        KafkaCleaner.dropTopics(recoveryBench.admin(), before.topics());
+        if (!Eventually.holds(DELETION_TIMEOUT, () -> hasNoTopic(recoveryBench.zooKeeper()))) {
+            throw new NotEmptyException("a topic was still in the tree after " + DELETION_TIMEOUT.toSeconds() + " s");
         }
-        KafkaCleaner.proveNoReplicas(own.admin(), brokers);
-        levels.proveUntouched();
+        KafkaCleaner.verifyNoReplicas(recoveryBench.admin(), brokers);
+        levels.verifyUnchanged();
         return List.of(
                 "the tree told of nothing but elections and brokers that ended",
                 "all " + brokers.size() + " brokers are registered, and hold no replica");
     }
 
     private static boolean hasNoTopic(ZooKeeper client) throws KeeperException, InterruptedException {
-        for (String parent : KafkaZnodes.OF_TOPICS) {
+        for (String parent : KafkaZnodes.TOPIC_PARENTS) {
             if (!client.getChildren(parent, false).isEmpty()) {
                 return false;
             }
@@ -108,7 +109,7 @@ public final class BrokerRecovery {
                 .toList();
     }
 
-    private static KafkaZnodes tree(Bench bench) throws KeeperException, InterruptedException {
+    private static KafkaZnodes readZnodes(Bench bench) throws KeeperException, InterruptedException {
         return KafkaZnodes.of(
                 TreeWalk.see(bench.zooKeeper(), "/", bench.clock()).znodes());
     }

@@ -38,10 +38,10 @@ import quorumbook.labs.reset.Reset.NotEmptyException;
  * Removes the topics, groups, open transactions, settings and quotas that a learner created. Kafka's internal topics stay.
  */
 final class KafkaCleaner {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final int REHEARSALS = 3;
-    private static final String LATEST = "quorumbook-reset";
-    private static final Set<String> KAFKAS_OWN =
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int WARM_UP_ROUNDS = 3;
+    private static final String MARKER_TOPIC = "quorumbook-reset";
+    private static final Set<String> INTERNAL_TOPICS =
             Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
 
     private KafkaCleaner() {}
@@ -51,7 +51,7 @@ final class KafkaCleaner {
      *
      * @param faulted whether any action was applied to a server. If so, each broker must show that it replicates again.
      */
-    static List<String> make(Admin admin, Cluster cluster, boolean faulted)
+    static List<String> clean(Admin admin, Cluster cluster, boolean faulted)
             throws ExecutionException, InterruptedException, NotEmptyException {
         Set<Integer> brokers = brokers(cluster);
         awaitEveryBroker(admin, brokers);
@@ -65,7 +65,7 @@ final class KafkaCleaner {
             letEveryBrokerCatchUp(admin, brokers);
             topics = topics(admin);
         }
-        Levels levels = Levels.of(admin, brokers);
+        FeatureAndLoggerLevels levels = FeatureAndLoggerLevels.of(admin, brokers);
         var quotas = admin.describeClientQuotas(ClientQuotaFilter.all()).entities();
         dropGroupSettings(admin);
         dropTopics(admin, topics);
@@ -73,21 +73,21 @@ final class KafkaCleaner {
         // A broker reports a change before it applies it. When it reports our last change, it has applied all of the
         // learner's.
         awaitMetadata(admin, brokers);
-        Settings settings = Settings.of(admin, brokers);
-        proveNoReplicas(admin, brokers);
-        levels.proveUntouched();
-        settings.drop(PATIENCE);
+        DynamicBrokerSettings settings = DynamicBrokerSettings.of(admin, brokers);
+        verifyNoReplicas(admin, brokers);
+        levels.verifyUnchanged();
+        settings.drop(TIMEOUT);
         return List.of(
                 "no broker of " + brokers.size() + " holds a replica of a topic of the learner's",
                 "no groups, no open transactions, no quotas, no changed settings, features or loggers");
     }
 
-    /** Sends the queries of {@link #make} only as a warm-up, because a new broker takes ten times as long to describe its settings. */
-    static void rehearse(Admin admin, Cluster cluster) {
+    /** Sends the queries of {@link #clean} only as a warm-up, because a new broker takes ten times as long to describe its settings. */
+    static void warmUp(Admin admin, Cluster cluster) {
         Set<Integer> brokers = brokers(cluster);
-        for (int i = 0; i < REHEARSALS; i++) {
-            Settings.of(admin, brokers);
-            Levels.of(admin, brokers);
+        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
+            DynamicBrokerSettings.of(admin, brokers);
+            FeatureAndLoggerLevels.of(admin, brokers);
             admin.listGroups();
             admin.listTransactions();
             admin.describeClientQuotas(ClientQuotaFilter.all());
@@ -110,14 +110,14 @@ final class KafkaCleaner {
      */
     private static void awaitEveryBroker(Admin admin, Set<Integer> brokers)
             throws InterruptedException, NotEmptyException {
-        boolean there = Eventually.holds(
-                PATIENCE,
+        boolean registered = Eventually.holds(
+                TIMEOUT,
                 () -> admin.describeCluster().nodes().get().stream()
                         .map(Node::id)
                         .collect(Collectors.toSet())
                         .containsAll(brokers));
-        if (!there) {
-            throw new NotEmptyException("a broker was not back after " + PATIENCE.toSeconds() + " s");
+        if (!registered) {
+            throw new NotEmptyException("a broker was not back after " + TIMEOUT.toSeconds() + " s");
         }
     }
 
@@ -130,7 +130,7 @@ final class KafkaCleaner {
         ListTransactionsOptions ongoing = new ListTransactionsOptions().filterStates(Set.of(TransactionState.ONGOING));
         // If its cached metadata lacks a restarted broker, the client (4.4.0) fails with "Unexpected key set".
         Eventually.Sight<Collection<TransactionListing>> listed = Eventually.look(
-                PATIENCE, () -> admin.listTransactions(ongoing).all().get(), any -> true);
+                TIMEOUT, () -> admin.listTransactions(ongoing).all().get(), any -> true);
         if (!listed.satisfied()) {
             throw new NotEmptyException(
                     "the transactions could not be listed: " + listed.failure().orElseThrow());
@@ -160,31 +160,32 @@ final class KafkaCleaner {
      */
     private static void letEveryBrokerCatchUp(Admin admin, Set<Integer> brokers)
             throws ExecutionException, InterruptedException, NotEmptyException {
-        NewTopic latest = new NewTopic(LATEST, Map.of(0, List.copyOf(brokers)));
-        admin.createTopics(List.of(latest)).all().get();
+        NewTopic marker = new NewTopic(MARKER_TOPIC, Map.of(0, List.copyOf(brokers)));
+        admin.createTopics(List.of(marker)).all().get();
         boolean caughtUp = Eventually.holds(
-                PATIENCE, () -> holders(admin, brokers).containsAll(brokers) && inSync(admin) == brokers.size());
+                TIMEOUT,
+                () -> brokersWithMarkerReplica(admin, brokers).containsAll(brokers) && inSync(admin) == brokers.size());
         if (!caughtUp) {
             throw new NotEmptyException(
-                    "a broker did not take part in a new topic after " + PATIENCE.toSeconds() + " s");
+                    "a broker did not take part in a new topic after " + TIMEOUT.toSeconds() + " s");
         }
     }
 
-    private static Set<Integer> holders(Admin admin, Set<Integer> brokers)
+    private static Set<Integer> brokersWithMarkerReplica(Admin admin, Set<Integer> brokers)
             throws ExecutionException, InterruptedException {
         return admin.describeLogDirs(brokers).allDescriptions().get().entrySet().stream()
                 .filter(broker -> broker.getValue().values().stream()
                         .flatMap(folder -> folder.replicaInfos().keySet().stream())
-                        .anyMatch(partition -> partition.topic().equals(LATEST)))
+                        .anyMatch(partition -> partition.topic().equals(MARKER_TOPIC)))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     private static int inSync(Admin admin) throws ExecutionException, InterruptedException {
-        return Objects.requireNonNull(admin.describeTopics(List.of(LATEST))
+        return Objects.requireNonNull(admin.describeTopics(List.of(MARKER_TOPIC))
                         .allTopicNames()
                         .get()
-                        .get(LATEST))
+                        .get(MARKER_TOPIC))
                 .partitions()
                 .get(0)
                 .isr()
@@ -193,9 +194,9 @@ final class KafkaCleaner {
 
     private static void awaitMetadata(Admin admin, Set<Integer> brokers)
             throws InterruptedException, NotEmptyException {
-        if (!MetadataLog.isKnownTo(brokers, admin, PATIENCE)) {
+        if (!MetadataLog.isKnownTo(brokers, admin, TIMEOUT)) {
             throw new NotEmptyException(
-                    "a broker had not heard of the last change after " + PATIENCE.toSeconds() + " s");
+                    "a broker had not heard of the last change after " + TIMEOUT.toSeconds() + " s");
         }
     }
 
@@ -212,14 +213,14 @@ final class KafkaCleaner {
 
     private static Set<String> topics(Admin admin) throws ExecutionException, InterruptedException {
         return admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get().stream()
-                .filter(topic -> !KAFKAS_OWN.contains(topic))
+                .filter(topic -> !INTERNAL_TOPICS.contains(topic))
                 .collect(Collectors.toSet());
     }
 
-    static void dropTopics(Admin admin, Set<String> learners) throws ExecutionException, InterruptedException {
-        dropTopicSettings(admin, learners);
+    static void dropTopics(Admin admin, Set<String> learnerTopics) throws ExecutionException, InterruptedException {
+        dropTopicSettings(admin, learnerTopics);
         for (KafkaFuture<Void> deletion :
-                admin.deleteTopics(learners).topicNameValues().values()) {
+                admin.deleteTopics(learnerTopics).topicNameValues().values()) {
             try {
                 deletion.get();
             } catch (ExecutionException e) {
@@ -292,8 +293,8 @@ final class KafkaCleaner {
     }
 
     /** Queries each broker's log directories, because a broker removes a deleted topic only after it has learned of the deletion. */
-    static void proveNoReplicas(Admin admin, Set<Integer> brokers) throws InterruptedException, NotEmptyException {
-        Eventually.Sight<Set<String>> left = Eventually.look(PATIENCE, () -> replicas(admin, brokers), Set::isEmpty);
+    static void verifyNoReplicas(Admin admin, Set<Integer> brokers) throws InterruptedException, NotEmptyException {
+        Eventually.Sight<Set<String>> left = Eventually.look(TIMEOUT, () -> replicas(admin, brokers), Set::isEmpty);
         if (!left.satisfied()) {
             throw new NotEmptyException(left.last()
                     .map(topics -> "replicas left of " + String.join(", ", topics))
@@ -309,7 +310,7 @@ final class KafkaCleaner {
             folders.values()
                     .forEach(folder -> folder.replicaInfos().keySet().stream()
                             .map(partition -> partition.topic())
-                            .filter(topic -> !KAFKAS_OWN.contains(topic))
+                            .filter(topic -> !INTERNAL_TOPICS.contains(topic))
                             .forEach(topics::add));
         }
         return topics;

@@ -19,14 +19,14 @@ import quorumbook.labs.history.Znode;
  */
 record KafkaZnodes(SortedMap<String, Znode> znodes) {
     /** The parents of a topic's znodes, which exist until the topic is completely deleted. */
-    static final List<String> OF_TOPICS = List.of("/brokers/topics", "/config/topics", "/admin/delete_topics");
+    static final List<String> TOPIC_PARENTS = List.of("/brokers/topics", "/config/topics", "/admin/delete_topics");
 
     private static final String CONTROLLER = "/controller";
     private static final String EPOCH = "/controller_epoch";
     private static final String BROKERS = "/brokers/ids";
 
     /** The ephemeral znodes, which are deleted when a broker's session ends. */
-    private static final Pattern OF_A_SESSION = Pattern.compile("/controller|/brokers/ids/\\d+");
+    private static final Pattern EPHEMERAL = Pattern.compile("/controller|/brokers/ids/\\d+");
     /** The parents of the ephemeral znodes. Their lists of children may change. */
     private static final Set<String> PARENTS = Set.of("/", BROKERS);
     /** The znodes that a controller updates during its normal work. */
@@ -50,12 +50,12 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
         Set<String> paths = new TreeSet<>(znodes.keySet());
         paths.addAll(before.znodes.keySet());
         return paths.stream()
-                .filter(path -> !OF_A_SESSION.matcher(path).matches())
-                .filter(path -> !before.kept(path).equals(kept(path)))
+                .filter(path -> !EPHEMERAL.matcher(path).matches())
+                .filter(path -> !before.fingerprint(path).equals(fingerprint(path)))
                 .findFirst()
                 .map(path -> path + " was changed")
-                .or(() -> amongBrokers(running))
-                .or(this::ofTheController);
+                .or(() -> registrationProblem(running))
+                .or(this::controllerProblem);
     }
 
     Set<String> topics() {
@@ -67,7 +67,7 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
     }
 
     /** The versions and zxids of a znode that must not change; empty if the znode does not exist. */
-    private List<Number> kept(String path) {
+    private List<Number> fingerprint(String path) {
         Znode znode = znodes.get(path);
         if (znode == null) {
             return List.of();
@@ -79,10 +79,10 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
                 PARENTS.contains(path) ? 0 : znode.pzxid());
     }
 
-    private Optional<String> amongBrokers(Set<Integer> running) {
-        Set<String> due = new TreeSet<>();
-        running.forEach(broker -> due.add(BROKERS + "/" + broker));
-        if (!registrations().keySet().equals(due)) {
+    private Optional<String> registrationProblem(Set<Integer> running) {
+        Set<String> expected = new TreeSet<>();
+        running.forEach(broker -> expected.add(BROKERS + "/" + broker));
+        if (!registrations().keySet().equals(expected)) {
             return Optional.of("those who are registered are not the brokers that run");
         }
         return registrations().values().stream()
@@ -92,7 +92,7 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
     }
 
     /** A controller creates its znode and raises the epoch by one in one transaction (KafkaZkClient). */
-    private Optional<String> ofTheController() {
+    private Optional<String> controllerProblem() {
         Znode controller = znodes.get(CONTROLLER);
         Znode epoch = znodes.get(EPOCH);
         if (controller == null || epoch == null) {

@@ -30,11 +30,11 @@ public final class Reset {
         try {
             List<String> evidence = new ArrayList<>();
             if (!bench.cluster().connectString().isEmpty()) {
-                evidence.addAll(ZooKeeperCleaner.make(bench.zooKeeper(), bench.cluster()));
+                evidence.addAll(ZooKeeperCleaner.clean(bench.zooKeeper(), bench.cluster()));
             }
             if (!bench.cluster().bootstrapServers().isEmpty()) {
                 evidence.addAll(
-                        KafkaCleaner.make(bench.admin(), bench.cluster(), ReuseBlockers.wasFaulted(bench.history())));
+                        KafkaCleaner.clean(bench.admin(), bench.cluster(), ReuseBlockers.wasFaulted(bench.history())));
             }
             return new ResetResult.Clean(evidence);
         } catch (NotEmptyException | ClusterException e) {
@@ -47,9 +47,9 @@ public final class Reset {
     }
 
     /** Warms new brokers up for their first reset while the attempt is running. It changes nothing, and does not wait. */
-    public static void rehearse(Bench bench) {
+    public static void warmUp(Bench bench) {
         if (!bench.cluster().bootstrapServers().isEmpty() && blocker(bench).isEmpty()) {
-            KafkaCleaner.rehearse(bench.admin(), bench.cluster());
+            KafkaCleaner.warmUp(bench.admin(), bench.cluster());
         }
     }
 
@@ -61,8 +61,8 @@ public final class Reset {
     /**
      * The reason why no cluster with this spec can be reset, as a clause without a full stop. If present, each attempt gets a new cluster.
      */
-    public static Optional<String> blocker(ClusterSpec shape) {
-        return ReuseBlockers.inborn(shape);
+    public static Optional<String> blocker(ClusterSpec spec) {
+        return ReuseBlockers.ofSpec(spec);
     }
 
     /** Thrown when something remains in the cluster after a reset. The message says what remains. */

@@ -23,32 +23,33 @@ final class ReuseBlockers {
      * The actions after which a server runs again with the data that it had. Everything that remains of the attempt is in that data, and
      * can be removed. For other actions this has not been shown.
      */
-    private static final Set<Verb> GOT_OVER =
+    private static final Set<Verb> RECOVERABLE =
             Set.of(Verb.KILLED, Verb.STOPPED, Verb.PAUSED, Verb.STARTED, Verb.RESTARTED, Verb.RESUMED);
 
-    private static final Set<Verb> ENDS_AND_STARTS = Set.of(Verb.KILLED, Verb.STOPPED, Verb.STARTED, Verb.RESTARTED);
+    private static final Set<Verb> STOPS_AND_STARTS = Set.of(Verb.KILLED, Verb.STOPPED, Verb.STARTED, Verb.RESTARTED);
 
     private ReuseBlockers() {}
 
     /** The first known reason against reuse, as a clause without a full stop. */
     static Optional<String> first(Bench bench) {
-        return inborn(bench.cluster().spec())
+        return ofSpec(bench.cluster().spec())
                 .or(() -> changedFiles(bench))
                 .or(() -> unproved(bench.history()))
-                .or(() -> lasting(bench.history(), ReuseBlockers::isTemporary))
-                .or(() -> down(bench, node -> false));
+                .or(() -> lastingAction(bench.history(), ReuseBlockers::isTemporary))
+                .or(() -> nodeNotRunning(bench, node -> false));
     }
 
     /**
      * The first reason against reuse that remains after the stopped brokers are started again. Any action other than stopping or starting a
      * broker may have brought a broker's session close to its timeout, so that it would expire during the next attempt.
      */
-    static Optional<String> beyondEndedBrokers(Bench bench) {
+    static Optional<String> firstExceptStoppedBrokers(Bench bench) {
         return unproved(bench.history())
                 .or(() -> changedFiles(bench))
-                .or(() -> lasting(
-                        bench.history(), proof -> isBroker(proof.node()) && ENDS_AND_STARTS.contains(Verb.of(proof))))
-                .or(() -> down(bench, node -> isBroker(node) && bench.cluster().condition(node) == Condition.STOPPED));
+                .or(() -> lastingAction(
+                        bench.history(), proof -> isBroker(proof.node()) && STOPS_AND_STARTS.contains(Verb.of(proof))))
+                .or(() -> nodeNotRunning(
+                        bench, node -> isBroker(node) && bench.cluster().condition(node) == Condition.STOPPED));
     }
 
     private static Optional<String> changedFiles(Bench bench) {
@@ -56,7 +57,7 @@ final class ReuseBlockers {
     }
 
     private static boolean isTemporary(Proof proof) {
-        return GOT_OVER.contains(Verb.of(proof))
+        return RECOVERABLE.contains(Verb.of(proof))
                 || LinkVerb.of(proof).filter(LinkVerb::affectsOnlyClients).isPresent();
     }
 
@@ -65,14 +66,14 @@ final class ReuseBlockers {
     }
 
     /** The reason why no cluster with this spec can be reset, regardless of what the attempt did. */
-    static Optional<String> inborn(ClusterSpec shape) {
-        if (shape.isReconfigurable()) {
+    static Optional<String> ofSpec(ClusterSpec spec) {
+        if (spec.isReconfigurable()) {
             return Optional.of("the members of the ensemble can change");
         }
-        if (shape instanceof KafkaOnZooKeeper) {
+        if (spec instanceof KafkaOnZooKeeper) {
             return Optional.of("in ZooKeeper mode Kafka keeps its own znodes in the tree");
         }
-        return shape.nodes().stream().allMatch(node -> shape.runsAtFirst(node.id()))
+        return spec.nodes().stream().allMatch(node -> spec.runsAtFirst(node.id()))
                 ? Optional.empty()
                 : Optional.of("the exercise begins with servers that were never started");
     }
@@ -98,14 +99,17 @@ final class ReuseBlockers {
                 .flatMap(proofs -> proofs);
     }
 
-    private static Optional<String> lasting(History history, Predicate<Proof> gotOver) {
-        return proofs(history).filter(gotOver.negate()).findFirst().map(proof -> proof.node() + " was " + proof.verb());
+    private static Optional<String> lastingAction(History history, Predicate<Proof> recoverable) {
+        return proofs(history)
+                .filter(recoverable.negate())
+                .findFirst()
+                .map(proof -> proof.node() + " was " + proof.verb());
     }
 
-    private static Optional<String> down(Bench bench, Predicate<NodeId> excused) {
+    private static Optional<String> nodeNotRunning(Bench bench, Predicate<NodeId> mayBeDown) {
         return bench.cluster().spec().nodes().stream()
                 .map(NodeSpec::id)
-                .filter(node -> bench.cluster().condition(node) != Condition.RUNNING && !excused.test(node))
+                .filter(node -> bench.cluster().condition(node) != Condition.RUNNING && !mayBeDown.test(node))
                 .map(NodeId::toString)
                 .findFirst()
                 .map(node -> node + " does not run as it should");

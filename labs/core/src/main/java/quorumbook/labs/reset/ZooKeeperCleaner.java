@@ -23,29 +23,29 @@ final class ZooKeeperCleaner {
     private static final String SYSTEM = "/zookeeper";
     private static final String QUOTA = "/zookeeper/quota";
     private static final String ROOT = "/";
-    private static final List<String> OWN = List.of(ROOT, SYSTEM, QUOTA);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final Duration RECONNECTING = Duration.ofSeconds(10);
-    private static final Duration ANSWER = Duration.ofMillis(500);
+    private static final List<String> BUILT_IN = List.of(ROOT, SYSTEM, QUOTA);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REPLY_TIMEOUT = Duration.ofMillis(500);
 
     /** The count that a new server reports: the root under its two names, /zookeeper, /zookeeper/config and /zookeeper/quota. */
     private static final int ZNODES_OF_A_NEW_SERVER = 5;
 
     private ZooKeeperCleaner() {}
 
-    static List<String> make(ZooKeeper client, Cluster cluster)
+    static List<String> clean(ZooKeeper client, Cluster cluster)
             throws KeeperException, InterruptedException, NotEmptyException {
-        List<String> doomed = new ArrayList<>();
+        List<String> toDelete = new ArrayList<>();
         for (String child : children(client)) {
             if (!SYSTEM.equals("/" + child)) {
-                listChildrenFirst(client, "/" + child, doomed);
+                listChildrenFirst(client, "/" + child, toDelete);
             }
         }
-        listChildrenFirst(client, QUOTA, doomed);
-        doomed.remove(QUOTA);
-        delete(client, doomed);
-        provePristine(client);
-        return List.of("every server counts " + proveCounts(cluster) + " znodes, as a new one does");
+        listChildrenFirst(client, QUOTA, toDelete);
+        toDelete.remove(QUOTA);
+        delete(client, toDelete);
+        verifyEmptyTree(client);
+        return List.of("every server counts " + verifyZnodeCounts(cluster) + " znodes, as a new one does");
     }
 
     /** Deletes a subtree, and skips the znodes that cannot be deleted. */
@@ -58,7 +58,7 @@ final class ZooKeeperCleaner {
     /** Lists the root's children with retries: the client may not have noticed yet that its server was killed and restarted. */
     private static List<String> children(ZooKeeper client) throws InterruptedException, NotEmptyException {
         Eventually.Sight<List<String>> children =
-                Eventually.look(RECONNECTING, () -> client.getChildren(ROOT, false), seen -> true);
+                Eventually.look(RECONNECT_TIMEOUT, () -> client.getChildren(ROOT, false), seen -> true);
         if (!children.satisfied()) {
             throw new NotEmptyException(
                     "the tree could not be read: " + children.failure().orElseThrow());
@@ -67,21 +67,22 @@ final class ZooKeeperCleaner {
     }
 
     /** Deletes the znodes in one transaction, or separately if the transaction fails. */
-    private static void delete(ZooKeeper client, List<String> doomed) throws KeeperException, InterruptedException {
+    private static void delete(ZooKeeper client, List<String> toDelete) throws KeeperException, InterruptedException {
         try {
-            client.multi(doomed.stream().map(each -> Op.delete(each, -1)).toList());
+            client.multi(toDelete.stream().map(each -> Op.delete(each, -1)).toList());
         } catch (KeeperException refused) {
             // One of the znodes is already deleted or cannot be deleted. The others must still be deleted.
-            deleteEach(client, doomed);
+            deleteEach(client, toDelete);
         }
     }
 
     /** Sends all delete requests at once, and then waits for the replies. */
-    private static void deleteEach(ZooKeeper client, List<String> doomed) throws KeeperException, InterruptedException {
-        CountDownLatch deleted = new CountDownLatch(doomed.size());
-        doomed.forEach(each -> client.delete(each, -1, (code, gone, context) -> deleted.countDown(), null));
+    private static void deleteEach(ZooKeeper client, List<String> toDelete)
+            throws KeeperException, InterruptedException {
+        CountDownLatch deleted = new CountDownLatch(toDelete.size());
+        toDelete.forEach(each -> client.delete(each, -1, (code, gone, context) -> deleted.countDown(), null));
         // Errors are ignored here, because the verification afterwards finds the znodes that remain.
-        boolean inTime = deleted.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        boolean inTime = deleted.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         if (!inTime) {
             throw new KeeperException.OperationTimeoutException();
         }
@@ -103,17 +104,17 @@ final class ZooKeeperCleaner {
     }
 
     /** Verifies in one request that the server's built-in znodes are unchanged (their czxid is 0), and that the root has no other child. */
-    private static void provePristine(ZooKeeper client)
+    private static void verifyEmptyTree(ZooKeeper client)
             throws KeeperException, InterruptedException, NotEmptyException {
-        List<Op> looks = OWN.stream().map(Op::getData).collect(Collectors.toCollection(ArrayList::new));
-        looks.add(Op.getChildren(ROOT));
-        List<OpResult> seen = client.multi(looks);
-        for (int at = 0; at < OWN.size(); at++) {
-            if (!(seen.get(at) instanceof OpResult.GetDataResult own) || !isUntouched(own)) {
-                throw new NotEmptyException(OWN.get(at) + " was written to");
+        List<Op> reads = BUILT_IN.stream().map(Op::getData).collect(Collectors.toCollection(ArrayList::new));
+        reads.add(Op.getChildren(ROOT));
+        List<OpResult> seen = client.multi(reads);
+        for (int at = 0; at < BUILT_IN.size(); at++) {
+            if (!(seen.get(at) instanceof OpResult.GetDataResult builtIn) || !isUntouched(builtIn)) {
+                throw new NotEmptyException(BUILT_IN.get(at) + " was written to");
             }
         }
-        List<String> left = seen.get(OWN.size()) instanceof OpResult.GetChildrenResult children
+        List<String> left = seen.get(BUILT_IN.size()) instanceof OpResult.GetChildrenResult children
                 ? children.getChildren()
                 : List.of("nobody knows what");
         if (!left.equals(List.of("zookeeper"))) {
@@ -121,18 +122,18 @@ final class ZooKeeperCleaner {
         }
     }
 
-    private static boolean isUntouched(OpResult.GetDataResult own) {
-        Stat stat = own.getStat();
-        boolean empty = own.getData() == null || own.getData().length == 0;
+    private static boolean isUntouched(OpResult.GetDataResult builtIn) {
+        Stat stat = builtIn.getStat();
+        boolean empty = builtIn.getData() == null || builtIn.getData().length == 0;
         return empty && stat.getCzxid() == 0 && stat.getVersion() == 0 && stat.getAversion() == 0;
     }
 
-    private static int proveCounts(Cluster cluster) throws InterruptedException, NotEmptyException {
+    private static int verifyZnodeCounts(Cluster cluster) throws InterruptedException, NotEmptyException {
         long servers = cluster.spec().nodes().stream()
                 .filter(node -> node.id().kind() == NodeId.Kind.ZK)
                 .count();
         Eventually.Sight<List<Integer>> counts =
-                Eventually.look(PATIENCE, () -> counts(cluster), seen -> isNew(seen, servers));
+                Eventually.look(TIMEOUT, () -> counts(cluster), seen -> isNew(seen, servers));
         if (!counts.satisfied()) {
             throw new NotEmptyException("servers count " + counts.last().orElse(List.of()) + " znodes, not "
                     + ZNODES_OF_A_NEW_SERVER + " each");
@@ -141,7 +142,7 @@ final class ZooKeeperCleaner {
     }
 
     private static List<Integer> counts(Cluster cluster) {
-        return FourLetterWords.ask("srvr", cluster, ANSWER).values().stream()
+        return FourLetterWords.ask("srvr", cluster, REPLY_TIMEOUT).values().stream()
                 .flatMap(answer -> Srvr.parse(answer).nodeCount().stream())
                 .toList();
     }

@@ -112,7 +112,7 @@ public final class Clusters implements AutoCloseable {
         ZooKeeperPreload.awaitFor(shape, progress);
         progress.phase("preparing the exercise");
         Attempt attempt = remembered(Attempt.begin(lab, live.orElseThrow().cluster(), seed));
-        Reset.rehearse(attempt.bench());
+        Reset.warmUp(attempt.bench());
         return attempt;
     }
 

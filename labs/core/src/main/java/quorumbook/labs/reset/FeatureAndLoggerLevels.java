@@ -19,25 +19,25 @@ import quorumbook.labs.reset.Reset.NotEmptyException;
  * groups and commits, and possibly the voters. A verbose logger makes a broker slow. It is not proven that restoring a level undoes all its
  * effects, so a cluster with a changed level is not reused.
  */
-record Levels(KafkaFuture<FeatureMetadata> features, KafkaFuture<Map<ConfigResource, Config>> loggers) {
+record FeatureAndLoggerLevels(KafkaFuture<FeatureMetadata> features, KafkaFuture<Map<ConfigResource, Config>> loggers) {
     /** This feature is at level 0 while the voters are listed in the configuration. A new cluster has all others at their highest level. */
-    private static final String OF_THE_QUORUM = "kraft.version";
+    private static final String KRAFT_VERSION = "kraft.version";
 
     /** The levels that occur in the log configuration with which brokers start. */
-    private static final Set<String> OF_LOGGERS = Set.of("INFO", "WARN");
+    private static final Set<String> DEFAULT_LOGGER_LEVELS = Set.of("INFO", "WARN");
 
     /** Sends the requests for the levels, without waiting for the replies. */
-    static Levels of(Admin admin, Set<Integer> brokers) {
+    static FeatureAndLoggerLevels of(Admin admin, Set<Integer> brokers) {
         List<ConfigResource> loggers = brokers.stream()
                 .map(id -> new ConfigResource(ConfigResource.Type.BROKER_LOGGER, Integer.toString(id)))
                 .toList();
-        return new Levels(
+        return new FeatureAndLoggerLevels(
                 admin.describeFeatures().featureMetadata(),
                 admin.describeConfigs(loggers).all());
     }
 
     /** @throws NotEmptyException if a level differs from that of a new cluster */
-    void proveUntouched() throws ExecutionException, InterruptedException, NotEmptyException {
+    void verifyUnchanged() throws ExecutionException, InterruptedException, NotEmptyException {
         Optional<String> feature = changed(features.get());
         Optional<String> logger = changed(loggers.get().values());
         Optional<String> first = feature.or(() -> logger);
@@ -49,7 +49,7 @@ record Levels(KafkaFuture<FeatureMetadata> features, KafkaFuture<Map<ConfigResou
     private static Optional<String> changed(FeatureMetadata features) {
         return features.supportedFeatures().entrySet().stream()
                 .filter(each -> level(features, each.getKey())
-                        != (each.getKey().equals(OF_THE_QUORUM)
+                        != (each.getKey().equals(KRAFT_VERSION)
                                 ? 0
                                 : each.getValue().maxVersion()))
                 .map(Map.Entry::getKey)
@@ -66,7 +66,7 @@ record Levels(KafkaFuture<FeatureMetadata> features, KafkaFuture<Map<ConfigResou
     private static Optional<String> changed(Collection<Config> loggers) {
         return loggers.stream()
                 .flatMap(each -> each.entries().stream())
-                .filter(each -> !OF_LOGGERS.contains(each.value()))
+                .filter(each -> !DEFAULT_LOGGER_LEVELS.contains(each.value()))
                 .map(each -> "logger " + each.name() + " is at level " + each.value())
                 .findFirst();
     }

@@ -18,21 +18,22 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.reset.Reset.NotEmptyException;
 
 /** The dynamic broker settings that were changed while the cluster ran: both the cluster-wide defaults and those of each broker. */
-record Settings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResource, Config>> described) {
+record DynamicBrokerSettings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResource, Config>> described) {
     /** Kafka 4 sets this value at cluster level when the cluster is created (KIP-966). */
-    private static final Map<String, String> FROM_THE_BEGINNING = Map.of("min.insync.replicas", "1");
+    private static final Map<String, String> INITIAL_CLUSTER_SETTINGS = Map.of("min.insync.replicas", "1");
 
     /** Sends the request for the settings, without waiting for the reply. */
-    static Settings of(Admin admin, Set<Integer> brokers) {
+    static DynamicBrokerSettings of(Admin admin, Set<Integer> brokers) {
         Set<ConfigResource> resources = brokers.stream()
                 .map(id -> new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)))
                 .collect(Collectors.toSet());
         resources.add(new ConfigResource(ConfigResource.Type.BROKER, ""));
-        return new Settings(admin, brokers, admin.describeConfigs(resources).all());
+        return new DynamicBrokerSettings(
+                admin, brokers, admin.describeConfigs(resources).all());
     }
 
     /** @throws NotEmptyException if a changed setting still exists after the timeout */
-    void drop(Duration patience) throws ExecutionException, InterruptedException, NotEmptyException {
+    void drop(Duration timeout) throws ExecutionException, InterruptedException, NotEmptyException {
         Map<ConfigResource, Collection<AlterConfigOp>> removals = new HashMap<>();
         changed()
                 .forEach((resource, names) -> removals.put(
@@ -45,7 +46,7 @@ record Settings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResourc
         }
         admin.incrementalAlterConfigs(removals).all().get();
         boolean gone =
-                Eventually.holds(patience, () -> of(admin, brokers).changed().isEmpty());
+                Eventually.holds(timeout, () -> of(admin, brokers).changed().isEmpty());
         if (!gone) {
             throw new NotEmptyException(
                     "changed settings: " + of(admin, brokers).changed());
@@ -61,7 +62,7 @@ record Settings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResourc
             List<String> names = config.entries().stream()
                     .filter(entry -> entry.source() == source)
                     .filter(entry -> !(resource.isDefault()
-                            && String.valueOf(entry.value()).equals(FROM_THE_BEGINNING.get(entry.name()))))
+                            && String.valueOf(entry.value()).equals(INITIAL_CLUSTER_SETTINGS.get(entry.name()))))
                     .map(ConfigEntry::name)
                     .toList();
             if (!names.isEmpty()) {
