@@ -14,7 +14,7 @@ final class Sandboxes {
     /** Why there is none here, if there is none. Tests pull no images, so a missing image is a reason too. */
     static Optional<String> missing() {
         try {
-            SandboxProvider.need();
+            SandboxProvider.requireAvailable();
             return Runtimes.missing(Runtimes.CONTAINERS);
         } catch (ClusterException e) {
             return Optional.of(String.valueOf(e.getMessage()));

@@ -19,20 +19,20 @@ public enum ResourceLimit {
     ENVIRONMENT("read environment variables, but a sandbox has none of this machine's variables"),
     MODULES("used a module of the JDK that the JRE in a sandbox may lack");
 
-    private final String words;
+    private final String description;
 
-    ResourceLimit(String words) {
-        this.words = words;
+    ResourceLimit(String description) {
+        this.description = description;
     }
 
     /** Describes what the program did, as a phrase that follows the program's name. */
-    public String words() {
-        return words;
+    public String description() {
+        return description;
     }
 
     /** The limit, followed by what the program did. */
     public String note() {
-        return Texts.of("{0} ({1})", this, words);
+        return Texts.of("{0} ({1})", this, description);
     }
 
     /** The form that appears in a result, such as {@code "limit: memory"}. */

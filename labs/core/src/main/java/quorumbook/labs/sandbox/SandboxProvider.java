@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.Run;
  */
 public interface SandboxProvider {
     /** Explains in a sentence or two why sandboxes cannot run on this machine, and what to do about it. Empty if they can run. */
-    Optional<String> missing();
+    Optional<String> unavailableReason();
 
     /**
      * Pulls the sandbox image if it is missing. The first use of a sandbox also does that, but shows no progress.
@@ -24,7 +24,7 @@ public interface SandboxProvider {
     void pull(Progress progress);
 
     /** The Java release that runs in a sandbox. The first call may take a second. */
-    int java(Run run);
+    int javaRelease(Run run);
 
     /**
      * Starts a JVM and returns at once. If the start fails, the returned JVM ends, with the reason on its standard error. The JVM exits
@@ -37,16 +37,16 @@ public interface SandboxProvider {
      *
      * @throws ClusterException if the folder cannot be created
      */
-    Shelf shelf(Path folder, Run run);
+    Shelf createSharedFolder(Path folder, Run run);
 
     /**
      * Returns the installed provider, after checking that its sandboxes can run on this machine.
      *
      * @throws ClusterException if no provider is installed, or its sandboxes cannot run
      */
-    static SandboxProvider need() {
+    static SandboxProvider requireAvailable() {
         SandboxProvider provider = installed();
-        provider.missing().ifPresent(why -> {
+        provider.unavailableReason().ifPresent(why -> {
             throw new ClusterException(why);
         });
         return provider;

@@ -11,10 +11,10 @@ import quorumbook.labs.cell.Shelf;
  * @param jars the class path: jars on this machine, with distinct file names. They are copied for the sandbox only once.
  * @param options the options of {@code java}, without the class path
  * @param heapMegabytes the heap limit. The sandbox's memory limit is higher, because a JVM also needs memory outside its heap.
- * @param shelf the folder that this sandbox shares with other sandboxes
+ * @param sharedFolder the folder that this sandbox shares with other sandboxes
  */
 public record SandboxSpec(
-        List<Path> jars, List<String> options, String mainClass, int heapMegabytes, Optional<Shelf> shelf) {
+        List<Path> jars, List<String> options, String mainClass, int heapMegabytes, Optional<Shelf> sharedFolder) {
     /** The limit of a JVM's direct buffers. */
     public static final int DIRECT_MEGABYTES = 64;
 

@@ -66,7 +66,7 @@ final class SandboxOption {
     void require(Program program, Screen screen) {
         if (isContainer()) {
             try {
-                SandboxProvider.need().pull(screen::busy);
+                SandboxProvider.requireAvailable().pull(screen::busy);
                 program.sandbox().tryOut();
             } catch (ClusterException e) {
                 throw orTrust(e);

@@ -90,7 +90,7 @@ public final class Program implements AutoCloseable {
      */
     public synchronized Sandbox sandbox() {
         if (provider.isEmpty()) {
-            provider = Optional.of(SandboxProvider.need());
+            provider = Optional.of(SandboxProvider.requireAvailable());
         }
         return new Sandbox(provider.get(), run);
     }
@@ -140,7 +140,7 @@ public final class Program implements AutoCloseable {
     /** Whether servers can be started now, and also sandboxes if any was requested earlier. May take some seconds. */
     public boolean isServed() {
         return chosen().backend().availability() instanceof Availability.Available
-                && wantedProvider().flatMap(SandboxProvider::missing).isEmpty();
+                && wantedProvider().flatMap(SandboxProvider::unavailableReason).isEmpty();
     }
 
     private synchronized Optional<SandboxProvider> wantedProvider() {

@@ -51,7 +51,7 @@ public final class ContainerSandbox implements SandboxProvider {
     }
 
     @Override
-    public Optional<String> missing() {
+    public Optional<String> unavailableReason() {
         return new EngineCheck(EngineAddress.find(environment), images()).sandboxObstacle();
     }
 
@@ -61,7 +61,7 @@ public final class ContainerSandbox implements SandboxProvider {
     }
 
     @Override
-    public int java(Run run) {
+    public int javaRelease(Run run) {
         try {
             return java(ready(run)).release();
         } catch (DockerException e) {
@@ -113,7 +113,7 @@ public final class ContainerSandbox implements SandboxProvider {
     }
 
     @Override
-    public Shelf shelf(Path folder, Run run) {
+    public Shelf createSharedFolder(Path folder, Run run) {
         Ready at = ready(run);
         return ContainerShelf.make(at.engine(), at.image().name(), at.labels(), folder);
     }

@@ -81,7 +81,7 @@ record SandboxImage(String image, String jars, Labels labels) {
     }
 
     private HostConfig host(SandboxSpec spec) {
-        long longest = spec.shelf().isPresent() ? LONGEST_ON_A_SHELF : LONGEST_FILE;
+        long longest = spec.sharedFolder().isPresent() ? LONGEST_ON_A_SHELF : LONGEST_FILE;
         long memory = (spec.heapMegabytes() + BESIDE_THE_HEAP) * MEGABYTE;
         return HostConfig.newHostConfig()
                 // The program's connections to the servers are tunnelled through its standard streams.
@@ -105,7 +105,7 @@ record SandboxImage(String image, String jars, Labels labels) {
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
                 .withOomScoreAdj(500)
                 .withBinds(Bind.parse(jars + ":" + JARS + ":ro"))
-                .withVolumesFrom(spec.shelf().map(Shelf::id).map(VolumesFrom::new).stream()
+                .withVolumesFrom(spec.sharedFolder().map(Shelf::id).map(VolumesFrom::new).stream()
                         .toList());
     }
 }

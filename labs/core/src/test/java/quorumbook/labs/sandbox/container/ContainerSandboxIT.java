@@ -165,7 +165,7 @@ class ContainerSandboxIT {
             relay.cut();
 
             assertThat(lost.awaitEnd(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(lost.end().seen()).isFalse();
+            assertThat(lost.end().observed()).isFalse();
             assertThat(words.readLine()).isNull();
         } finally {
             containers()
@@ -186,7 +186,7 @@ class ContainerSandboxIT {
 
             SandboxedJvm refused = openThrough(relay);
 
-            assertThat(refused.end().seen()).isFalse();
+            assertThat(refused.end().observed()).isFalse();
             assertThat(refused.errors()).hasContent("The Docker engine refused a request (no " + verb + " today).");
         }
     }

@@ -44,7 +44,7 @@ class ContainerShelfIT {
     void make() {
         engine = Engine.connect(EngineAddress.find(System.getenv()));
         run = Run.begin(temporary.resolve("state"));
-        shelf = new ContainerSandbox().shelf(Path.of(FOLDER), run);
+        shelf = new ContainerSandbox().createSharedFolder(Path.of(FOLDER), run);
     }
 
     @AfterEach

@@ -57,14 +57,17 @@ public final class GradeProcess {
 
     /** Skips the test where there is no sandbox or its image would have to be pulled, unless containers are required. */
     public static void assumeSandbox() {
-        SandboxProvider.installed().missing().or(GradeProcess::missingImages).ifPresent(why -> {
-            if (Required.is("containers")) {
-                fail("containers are required, but: " + why);
-            }
-            // Failsafe does not print the reason of a skipped test.
-            System.err.println("SKIPPED, the sandbox: " + why);
-            Assumptions.abort(why);
-        });
+        SandboxProvider.installed()
+                .unavailableReason()
+                .or(GradeProcess::missingImages)
+                .ifPresent(why -> {
+                    if (Required.is("containers")) {
+                        fail("containers are required, but: " + why);
+                    }
+                    // Failsafe does not print the reason of a skipped test.
+                    System.err.println("SKIPPED, the sandbox: " + why);
+                    Assumptions.abort(why);
+                });
     }
 
     private static Optional<String> missingImages() {

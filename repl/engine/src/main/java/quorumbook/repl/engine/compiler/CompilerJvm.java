@@ -92,7 +92,7 @@ final class CompilerJvm {
     private boolean wasKilled() {
         try {
             return jvm.awaitEnd(EXIT_MILLIS, TimeUnit.MILLISECONDS)
-                    && !jvm.end().seen();
+                    && !jvm.end().observed();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

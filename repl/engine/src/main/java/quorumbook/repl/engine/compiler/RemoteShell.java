@@ -205,7 +205,7 @@ final class RemoteShell implements Shell {
     private static String sentence() {
         return Texts.of(
                 "What was to be compiled {0} ({1}); nothing more of this submission is compiled.",
-                ResourceLimit.COMPILATION.words(), ResourceLimit.COMPILATION);
+                ResourceLimit.COMPILATION.description(), ResourceLimit.COMPILATION);
     }
 
     private <T> Optional<T> text(CompilerRequest request, String text, Wire.Reader<T> reader) {

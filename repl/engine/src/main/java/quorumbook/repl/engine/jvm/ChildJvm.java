@@ -310,7 +310,7 @@ public final class ChildJvm implements AutoCloseable {
         gateway.close();
         Optional<ResourceLimit> reached = enforcer.reached().or(end::limit);
         reached.ifPresent(launcher::limitReached);
-        boolean killedExternally = !end.seen() && reached.isEmpty();
+        boolean killedExternally = !end.observed() && reached.isEmpty();
         JvmExit ending = new JvmExit(
                 end.status(),
                 exchange.hasGreeted(),

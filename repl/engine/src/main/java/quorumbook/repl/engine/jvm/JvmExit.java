@@ -41,7 +41,7 @@ public record JvmExit(
     /** Describes the exit as the rest of a sentence whose subject is the JVM, such as "ran out of memory". */
     public String inWords() {
         if (limit.isPresent()) {
-            return Texts.of("{0} and was ended ({1})", limit.get().words(), limit.get());
+            return Texts.of("{0} and was ended ({1})", limit.get().description(), limit.get());
         }
         if (!started) {
             return Texts.of("did not start (exit status {0}): {1}", status, stderr.strip());

@@ -82,7 +82,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
     /** Mounts one shared folder at the given path in every sandbox that is started later. */
     public Shelf share(Path folder) {
         close();
-        Shelf shared = provider.shelf(folder, run);
+        Shelf shared = provider.createSharedFolder(folder, run);
         shelf = Optional.of(shared);
         return shared;
     }
