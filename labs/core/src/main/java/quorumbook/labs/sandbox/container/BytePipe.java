@@ -11,10 +11,10 @@ import java.util.function.BooleanSupplier;
  * last writing thread as the end of the data.
  */
 final class BytePipe {
-    private static final int ROOM = 1 << 16;
+    private static final int CAPACITY = 1 << 16;
 
     // Guarded by this.
-    private final byte[] ring = new byte[ROOM];
+    private final byte[] ring = new byte[CAPACITY];
     private int from;
     private int filled;
     private boolean ended;
@@ -27,7 +27,7 @@ final class BytePipe {
     }
 
     /** Closes the reading side and discards the buffer. Writers get an {@code IOException}. */
-    synchronized void breakOff() {
+    synchronized void abort() {
         ended = true;
         broken = true;
         filled = 0;
@@ -49,7 +49,7 @@ final class BytePipe {
 
             @Override
             public void close() {
-                breakOff();
+                abort();
             }
         };
     }
@@ -78,26 +78,26 @@ final class BytePipe {
         if (filled == 0) {
             return -1;
         }
-        int some = Math.min(Math.min(length, filled), ROOM - from);
-        System.arraycopy(ring, from, bytes, at, some);
-        from = (from + some) % ROOM;
-        filled -= some;
+        int count = Math.min(Math.min(length, filled), CAPACITY - from);
+        System.arraycopy(ring, from, bytes, at, count);
+        from = (from + count) % CAPACITY;
+        filled -= count;
         notifyAll();
-        return some;
+        return count;
     }
 
     private synchronized void put(byte[] bytes, int at, int length) throws IOException {
         int done = 0;
         while (done < length) {
-            awaitWhile(() -> filled == ROOM && !ended);
+            awaitWhile(() -> filled == CAPACITY && !ended);
             if (ended) {
                 throw new IOException(broken ? "nobody reads any more" : "closed");
             }
-            int to = (from + filled) % ROOM;
-            int some = Math.min(Math.min(length - done, ROOM - filled), ROOM - to);
-            System.arraycopy(bytes, at + done, ring, to, some);
-            filled += some;
-            done += some;
+            int to = (from + filled) % CAPACITY;
+            int count = Math.min(Math.min(length - done, CAPACITY - filled), CAPACITY - to);
+            System.arraycopy(bytes, at + done, ring, to, count);
+            filled += count;
+            done += count;
             notifyAll();
         }
     }

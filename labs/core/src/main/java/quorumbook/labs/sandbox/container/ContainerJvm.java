@@ -31,7 +31,7 @@ import quorumbook.labs.sandbox.SandboxedJvm;
  */
 final class ContainerJvm implements SandboxedJvm {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerJvm.class);
-    private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+    private static final Duration FINAL_OUTPUT_TIMEOUT = Duration.ofSeconds(2);
     private static final int NOT_STARTED = 125;
     private static final int KILLED = 137;
     private static final int ATTEMPTS = 3;
@@ -41,8 +41,8 @@ final class ContainerJvm implements SandboxedJvm {
     private final CompletableFuture<End> end = new CompletableFuture<>();
     // Guarded by this.
     private Optional<SandboxContainer> running = Optional.empty();
-    private Optional<SandboxStreams.Attached> heard = Optional.empty();
-    private boolean unwanted;
+    private Optional<SandboxStreams.Attached> attachment = Optional.empty();
+    private boolean killRequested;
     private boolean paused;
     private volatile long pid;
 
@@ -53,50 +53,50 @@ final class ContainerJvm implements SandboxedJvm {
     /** @param creation supplies the command that creates the container. It is called on the sandbox's background thread. */
     static ContainerJvm open(Engine engine, Supplier<Function<DockerClient, CreateContainerCmd>> creation) {
         ContainerJvm jvm = new ContainerJvm(engine);
-        DaemonThreads.start("quorumbook-cell", () -> jvm.live(creation));
+        DaemonThreads.start("quorumbook-cell", () -> jvm.runContainer(creation));
         return jvm;
     }
 
-    private void live(Supplier<Function<DockerClient, CreateContainerCmd>> creation) {
+    private void runContainer(Supplier<Function<DockerClient, CreateContainerCmd>> creation) {
         long killsBefore = KernelKills.soFar();
-        End how = new End(NOT_STARTED, Optional.empty(), false);
+        End result = new End(NOT_STARTED, Optional.empty(), false);
         SandboxStreams.Attached attached = streams.new Attached();
         try {
             SandboxContainer container = SandboxContainer.create(engine, creation.get());
             try {
-                if (begin(container, attached)) {
+                if (attachAndStart(container, attached)) {
                     pid = container.pid();
-                    how = await(container, killsBefore);
-                    attached.awaitCompletion(LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS);
+                    result = await(container, killsBefore);
+                    attached.awaitCompletion(FINAL_OUTPUT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 }
             } finally {
                 remove(container);
             }
         } catch (DockerException e) {
-            streams.say(String.valueOf(Engine.refusal(e).getMessage()));
+            streams.writeError(String.valueOf(Engine.refusal(e).getMessage()));
         } catch (ClusterException e) {
-            streams.say(String.valueOf(e.getMessage()));
+            streams.writeError(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             attached.detach();
             streams.end();
-            end.complete(how);
+            end.complete(result);
         }
     }
 
     /** Attaches the streams and then starts the container. Returns false if the JVM was killed before it started. */
-    private boolean begin(SandboxContainer container, SandboxStreams.Attached attached) {
-        if (isUnwanted()) {
+    private boolean attachAndStart(SandboxContainer container, SandboxStreams.Attached attached) {
+        if (isKillRequested()) {
             return false;
         }
         container.attach(attached);
         synchronized (this) {
-            if (unwanted) {
+            if (killRequested) {
                 return false;
             }
             running = Optional.of(container);
-            heard = Optional.of(attached);
+            attachment = Optional.of(attached);
             container.start();
         }
         return true;
@@ -109,14 +109,15 @@ final class ContainerJvm implements SandboxedJvm {
     private End await(SandboxContainer container, long killsBefore) throws InterruptedException {
         ContainerState state = container.awaitEnd();
         long status = Optional.ofNullable(state.getExitCodeLong()).orElse((long) KILLED);
-        boolean killed = status == KILLED && !isUnwanted();
+        boolean killed = status == KILLED && !isKillRequested();
         boolean outOfMemory = killed && Boolean.TRUE.equals(state.getOOMKilled());
-        boolean taken = killed && !outOfMemory && KernelKills.soFar() > killsBefore;
-        return new End((int) status, outOfMemory ? Optional.of(ResourceLimit.MEMORY) : Optional.empty(), !taken);
+        boolean killedByKernel = killed && !outOfMemory && KernelKills.soFar() > killsBefore;
+        return new End(
+                (int) status, outOfMemory ? Optional.of(ResourceLimit.MEMORY) : Optional.empty(), !killedByKernel);
     }
 
-    private synchronized boolean isUnwanted() {
-        return unwanted;
+    private synchronized boolean isKillRequested() {
+        return killRequested;
     }
 
     private void remove(SandboxContainer container) {
@@ -145,15 +146,15 @@ final class ContainerJvm implements SandboxedJvm {
     /** Closing this stream detaches from the container, because docker-java has no other way to close a container's standard input. */
     @Override
     public OutputStream input() {
-        return streams.input(this::letGo);
+        return streams.input(this::closeInput);
     }
 
-    private void letGo() {
+    private void closeInput() {
         Optional<SandboxStreams.Attached> attached;
         synchronized (this) {
-            attached = heard;
+            attached = attachment;
         }
-        if (attached.filter(SandboxStreams.Attached::hasSpoken).isPresent()) {
+        if (attached.filter(SandboxStreams.Attached::hasReceivedOutput).isPresent()) {
             attached.get().detach();
         } else {
             // docker-java cannot close a connection that is not fully established yet.
@@ -170,15 +171,15 @@ final class ContainerJvm implements SandboxedJvm {
     public void kill() {
         Optional<SandboxContainer> container;
         synchronized (this) {
-            if (unwanted) {
+            if (killRequested) {
                 return;
             }
-            unwanted = true;
+            killRequested = true;
             paused = false;
             container = running;
         }
         // Discard any further output of the JVM.
-        streams.breakOff();
+        streams.abort();
         container.ifPresent(each -> {
             DaemonThreads.start("quorumbook-cell-kill", () -> killNow(each));
         });
@@ -207,7 +208,7 @@ final class ContainerJvm implements SandboxedJvm {
     @Override
     public synchronized void pause() throws IOException {
         if (running.isPresent() && !paused) {
-            verb("pausing a cell", running.get()::pause);
+            runAction("pausing a cell", running.get()::pause);
             paused = true;
         }
     }
@@ -215,16 +216,16 @@ final class ContainerJvm implements SandboxedJvm {
     @Override
     public synchronized void resume() throws IOException {
         if (running.isPresent() && paused) {
-            verb("resuming a cell", running.get()::resume);
+            runAction("resuming a cell", running.get()::resume);
         }
         paused = false;
     }
 
-    private static void verb(String doing, Runnable verb) throws IOException {
+    private static void runAction(String description, Runnable action) throws IOException {
         try {
-            verb.run();
+            action.run();
         } catch (ClusterException | DockerException e) {
-            throw new IOException(doing + " failed: " + e.getMessage(), e);
+            throw new IOException(description + " failed: " + e.getMessage(), e);
         }
     }
 

@@ -35,10 +35,10 @@ public final class ContainerSandbox implements SandboxProvider {
 
     private final Map<String, String> environment;
     // Guarded by this.
-    private Optional<Ready> ready = Optional.empty();
+    private Optional<Connection> connection = Optional.empty();
 
     /** The objects that are created on the first connection to the engine. */
-    private record Ready(
+    private record Connection(
             Engine engine, Labels labels, ImageInfoCache cache, SandboxJars jars, ImageStore.LocalImage image) {}
 
     /** Configured by this program's environment and system properties. */
@@ -57,69 +57,74 @@ public final class ContainerSandbox implements SandboxProvider {
 
     @Override
     public void pull(Progress progress) {
-        new ImageStore(Engine.connect(EngineAddress.find(environment))).require(name(), SETTING, progress);
+        new ImageStore(Engine.connect(EngineAddress.find(environment))).require(imageName(), SETTING, progress);
     }
 
     @Override
     public int javaRelease(Run run) {
         try {
-            return java(ready(run)).release();
+            return java(connect(run)).release();
         } catch (DockerException e) {
             throw new ClusterException(
                     Texts.of(
                             "The sandbox cannot run java in the image {0}. {1} To use another image, set {2}.",
-                            name(), Engine.refusal(e).getMessage(), SETTING),
+                            imageName(), Engine.refusal(e).getMessage(), SETTING),
                     e);
         }
     }
 
-    private static ImageJava java(Ready at) {
-        String mark = "jvm-of-" + at.image().shortId();
-        Optional<ImageJava> known =
-                at.cache().read(mark).flatMap(bytes -> ImageJava.read(new String(bytes, StandardCharsets.UTF_8)));
+    private static ImageJava java(Connection connected) {
+        String cacheKey = "jvm-of-" + connected.image().shortId();
+        Optional<ImageJava> known = connected
+                .cache()
+                .read(cacheKey)
+                .flatMap(bytes -> ImageJava.read(new String(bytes, StandardCharsets.UTF_8)));
         if (known.isPresent()) {
             return known.get();
         }
-        String said = String.join(
+        String output = String.join(
                 "\n",
                 OneShotContainer.run(
-                                at.engine(),
-                                "asking the image " + at.image().name() + " for its Java",
+                                connected.engine(),
+                                "asking the image " + connected.image().name() + " for its Java",
                                 "",
                                 Map.of(),
-                                docker -> docker.createContainerCmd(at.image().name())
+                                docker -> docker.createContainerCmd(
+                                                connected.image().name())
                                         .withEntrypoint("java")
-                                        .withCmd(ImageJava.QUESTION)
-                                        .withLabels(at.labels().ofRun())
+                                        .withCmd(ImageJava.VERSION_OPTION)
+                                        .withLabels(connected.labels().ofRun())
                                         .withHostConfig(
                                                 HostConfig.newHostConfig().withNetworkMode("none")))
                         .output());
-        ImageJava java = ImageJava.read(said)
-                .orElseThrow(
-                        () -> new ClusterException("The image " + at.image().name()
+        ImageJava java = ImageJava.read(output)
+                .orElseThrow(() ->
+                        new ClusterException("The image " + connected.image().name()
                                 + " has no Java that says its version. Set " + SETTING + " to another image."));
-        at.cache().write(mark, said.getBytes(StandardCharsets.UTF_8));
+        connected.cache().write(cacheKey, output.getBytes(StandardCharsets.UTF_8));
         return java;
     }
 
     @Override
     public SandboxedJvm open(SandboxSpec spec, Run run) {
-        Ready at = ready(run);
-        return ContainerJvm.open(at.engine(), () -> {
-            String volume = at.jars().of(spec.jars(), at.image().name(), java(at).natives());
-            SandboxImage image = new SandboxImage(at.image().name(), volume, at.labels());
+        Connection connected = connect(run);
+        return ContainerJvm.open(connected.engine(), () -> {
+            String volume = connected
+                    .jars()
+                    .of(spec.jars(), connected.image().name(), java(connected).natives());
+            SandboxImage image = new SandboxImage(connected.image().name(), volume, connected.labels());
             return docker -> image.command(docker, spec);
         });
     }
 
     @Override
     public Shelf createSharedFolder(Path folder, Run run) {
-        Ready at = ready(run);
-        return ContainerShelf.make(at.engine(), at.image().name(), at.labels(), folder);
+        Connection connected = connect(run);
+        return ContainerSharedFolder.make(connected.engine(), connected.image().name(), connected.labels(), folder);
     }
 
-    private synchronized Ready ready(Run run) {
-        if (ready.isEmpty()) {
+    private synchronized Connection connect(Run run) {
+        if (connection.isEmpty()) {
             EngineAddress address = EngineAddress.find(environment);
             Engine engine = Engine.connect(address);
             Labels labels = Labels.of(run);
@@ -127,13 +132,14 @@ public final class ContainerSandbox implements SandboxProvider {
             // Remove the leftovers of killed runs here too, because a standalone command, such as prove, may not have
             // done that.
             new ContainerLeftovers(engine, labels, run).removeOfDeadRuns().forEach(LOG::info);
-            ImageStore.LocalImage image = new ImageStore(engine).require(name(), SETTING, Progress.silent());
-            ready = Optional.of(new Ready(engine, labels, cache, new SandboxJars(engine, labels, cache), image));
+            ImageStore.LocalImage image = new ImageStore(engine).require(imageName(), SETTING, Progress.silent());
+            connection =
+                    Optional.of(new Connection(engine, labels, cache, new SandboxJars(engine, labels, cache), image));
         }
-        return ready.get();
+        return connection.get();
     }
 
-    private String name() {
+    private String imageName() {
         return Optional.ofNullable(environment.get(SETTING))
                 .filter(image -> !image.isBlank())
                 .map(image -> Images.tagged(image.strip()))

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 /** The Java of a sandbox's image. Its architecture and C library need not be this machine's. */
 record ImageJava(int release, NativeLibraries natives) {
     /** Makes HotSpot print one line, such as {@code OpenJDK 64-Bit Server VM (17.0.15+6) for linux-amd64-musl JRE (…)}. */
-    static final String QUESTION = "-Xinternalversion";
+    static final String VERSION_OPTION = "-Xinternalversion";
 
-    private static final Pattern ANSWER = Pattern.compile("\\((\\d{1,3})[^)]*\\) for linux-(\\w+)(-musl)?");
+    private static final Pattern VERSION_LINE = Pattern.compile("\\((\\d{1,3})[^)]*\\) for linux-(\\w+)(-musl)?");
 
     static Optional<ImageJava> read(String answer) {
-        Matcher found = ANSWER.matcher(answer);
+        Matcher found = VERSION_LINE.matcher(answer);
         return found.find()
                 ? Optional.of(new ImageJava(
                         Integer.parseInt(found.group(1)), new NativeLibraries(found.group(2), found.group(3) != null)))

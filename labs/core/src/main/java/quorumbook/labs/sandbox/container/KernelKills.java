@@ -16,13 +16,13 @@ final class KernelKills {
     /** The count since the machine started; always 0 if the kernel does not report it. */
     static long soFar() {
         try {
-            return Files.isReadable(COUNTS) ? in(Files.readString(COUNTS)) : 0;
+            return Files.isReadable(COUNTS) ? parse(Files.readString(COUNTS)) : 0;
         } catch (IOException e) {
             return 0;
         }
     }
 
-    static long in(String counts) {
+    static long parse(String counts) {
         Matcher found = KILLS.matcher(counts);
         return found.find() ? Long.parseLong(found.group(1)) : 0;
     }

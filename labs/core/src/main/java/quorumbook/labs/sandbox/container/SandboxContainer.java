@@ -56,15 +56,15 @@ record SandboxContainer(Engine engine, String id) {
     }
 
     private void attach(SandboxStreams.Attached attached, UnaryOperator<AttachContainerCmd> input) {
-        String doing = "attaching to a cell";
+        String description = "attaching to a cell";
         engine.call(
-                doing,
+                description,
                 docker -> input.apply(docker.attachContainerCmd(id))
                         .withStdOut(true)
                         .withStdErr(true)
                         .withFollowStream(true)
                         .exec(attached));
-        Engine.await(doing, attached.connected());
+        Engine.await(description, attached.connected());
     }
 
     void start() {

@@ -27,15 +27,15 @@ record SandboxImage(String image, String jars, Labels labels) {
     static final String JARS = "/quorumbook-jars";
     private static final long MEGABYTE = 1L << 20;
     /** The memory that a JVM needs outside its heap, in megabytes. */
-    private static final int BESIDE_THE_HEAP = 256;
+    private static final int NON_HEAP_MEGABYTES = 256;
 
-    private static final long PROCESSES = 200;
-    private static final long FILES = 1024;
-    private static final long LONGEST_FILE = 32 * MEGABYTE;
+    private static final long MAX_PROCESSES = 200;
+    private static final long MAX_OPEN_FILES = 1024;
+    private static final long MAX_FILE_BYTES = 32 * MEGABYTE;
     /**
      * The file size limit with a shared folder. Its reader must read every file completely, and even a sparse file can have this length.
      */
-    private static final long LONGEST_ON_A_SHELF = MEGABYTE;
+    private static final long MAX_SHARED_FILE_BYTES = MEGABYTE;
 
     private static final long ONE_CPU = 1_000_000_000L;
     static final String USER = ImageLayout.NOBODY + ":" + ImageLayout.NOBODY;
@@ -81,15 +81,15 @@ record SandboxImage(String image, String jars, Labels labels) {
     }
 
     private HostConfig host(SandboxSpec spec) {
-        long longest = spec.sharedFolder().isPresent() ? LONGEST_ON_A_SHELF : LONGEST_FILE;
-        long memory = (spec.heapMegabytes() + BESIDE_THE_HEAP) * MEGABYTE;
+        long maxFileBytes = spec.sharedFolder().isPresent() ? MAX_SHARED_FILE_BYTES : MAX_FILE_BYTES;
+        long memory = (spec.heapMegabytes() + NON_HEAP_MEGABYTES) * MEGABYTE;
         return HostConfig.newHostConfig()
                 // The program's connections to the servers are tunnelled through its standard streams.
                 .withNetworkMode("none")
                 .withReadonlyRootfs(true)
                 .withCapDrop(Capability.ALL)
                 .withSecurityOpts(List.of("no-new-privileges"))
-                .withPidsLimit(PROCESSES)
+                .withPidsLimit(MAX_PROCESSES)
                 .withMemory(memory)
                 .withMemorySwap(memory)
                 .withNanoCPUs(ONE_CPU)
@@ -97,9 +97,9 @@ record SandboxImage(String image, String jars, Labels labels) {
                 .withShmSize(MEGABYTE)
                 .withIpcMode("private")
                 .withUlimits(new Ulimit[] {
-                    new Ulimit("nofile", FILES, FILES),
+                    new Ulimit("nofile", MAX_OPEN_FILES, MAX_OPEN_FILES),
                     new Ulimit("core", 0L, 0L),
-                    new Ulimit("fsize", longest, longest)
+                    new Ulimit("fsize", maxFileBytes, maxFileBytes)
                 })
                 // The engine must not store the program's output.
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))

@@ -32,12 +32,12 @@ import quorumbook.labs.cluster.container.Tar;
  */
 final class SandboxJars {
     private static final String LABEL = "quorumbook.cell";
-    private static final Duration COPYING = Duration.ofSeconds(120);
+    private static final Duration COPY_TIMEOUT = Duration.ofSeconds(120);
 
     private final Engine engine;
     private final Labels labels;
     private final ImageInfoCache cache;
-    private final Map<List<Path>, String> made = new ConcurrentHashMap<>();
+    private final Map<List<Path>, String> volumes = new ConcurrentHashMap<>();
 
     SandboxJars(Engine engine, Labels labels, ImageInfoCache cache) {
         this.engine = engine;
@@ -47,14 +47,14 @@ final class SandboxJars {
 
     /** Returns the name of the volume with these jars, and creates the volume if necessary. */
     String of(List<Path> jars, String image, NativeLibraries natives) {
-        return made.computeIfAbsent(List.copyOf(jars), all -> make(all, image, natives));
+        return volumes.computeIfAbsent(List.copyOf(jars), all -> createIfMissing(all, image, natives));
     }
 
-    private String make(List<Path> jars, String image, NativeLibraries natives) {
+    private String createIfMissing(List<Path> jars, String image, NativeLibraries natives) {
         String digest = digest(jars) + "-" + natives.architecture() + (natives.musl() ? "-musl" : "");
         String volume = "quorumbook-cell-" + labels.home().substring(0, 8) + "-" + digest;
-        String mark = "cell-" + digest;
-        if (cache.read(mark).isPresent() && exists(volume)) {
+        String cacheKey = "cell-" + digest;
+        if (cache.read(cacheKey).isPresent() && exists(volume)) {
             return volume;
         }
         engine.call(
@@ -64,12 +64,12 @@ final class SandboxJars {
                         .withLabels(Map.of(LABEL, labels.home()))
                         .exec());
         fill(volume, jars, image, natives);
-        cache.write(mark, new byte[0]);
+        cache.write(cacheKey, new byte[0]);
         return volume;
     }
 
     private void fill(String volume, List<Path> jars, String image, NativeLibraries natives) {
-        String carrier = engine.call(
+        String helperContainer = engine.call(
                 "creating a carrier",
                 docker -> docker.createContainerCmd(image)
                         .withEntrypoint("java")
@@ -81,8 +81,8 @@ final class SandboxJars {
                         .exec()
                         .getId());
         try (InputStream archive = archive(jars, natives)) {
-            engine.call("copying jars to a volume", COPYING, docker -> {
-                docker.copyArchiveToContainerCmd(carrier)
+            engine.call("copying jars to a volume", COPY_TIMEOUT, docker -> {
+                docker.copyArchiveToContainerCmd(helperContainer)
                         .withRemotePath("/")
                         .withTarInputStream(archive)
                         .exec();
@@ -92,7 +92,7 @@ final class SandboxJars {
             throw new ClusterException(
                     "The jars for strangers' programs cannot be copied (" + e.getMessage() + ").", e);
         } finally {
-            ContainerNode.remove(engine, carrier);
+            ContainerNode.remove(engine, helperContainer);
         }
     }
 

@@ -31,8 +31,8 @@ final class SandboxStreams {
         return err.output();
     }
 
-    /** @param closed runs after the stream has been closed */
-    OutputStream input(Runnable closed) {
+    /** @param onClose runs after the stream has been closed */
+    OutputStream input(Runnable onClose) {
         return new FilterOutputStream(in.input()) {
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
@@ -42,13 +42,13 @@ final class SandboxStreams {
             @Override
             public void close() throws IOException {
                 out.close();
-                closed.run();
+                onClose.run();
             }
         };
     }
 
     /** Writes a message from Quorumbook to the standard error stream, where readers expect the JVM's error messages. */
-    void say(String sentence) {
+    void writeError(String sentence) {
         try {
             err.input().write((sentence + "\n").getBytes(UTF_8));
         } catch (IOException e) {
@@ -58,7 +58,7 @@ final class SandboxStreams {
 
     /** Called when the sandbox has exited. Its buffered output can still be read, and writes to its input fail. */
     void end() {
-        in.breakOff();
+        in.abort();
         endOutput();
     }
 
@@ -69,16 +69,16 @@ final class SandboxStreams {
     }
 
     /** Discards all further data in both directions. Otherwise the engine would block until the unread output is consumed. */
-    void breakOff() {
-        in.breakOff();
-        out.breakOff();
-        err.breakOff();
+    void abort() {
+        in.abort();
+        out.abort();
+        err.abort();
     }
 
     /** The docker-java callback that connects these streams to one container. */
     final class Attached extends ResultCallback.Adapter<Frame> {
         private final CompletableFuture<Closeable> connected = new CompletableFuture<>();
-        private volatile boolean spoken;
+        private volatile boolean receivedOutput;
 
         @Override
         public void onStart(Closeable stream) {
@@ -101,13 +101,13 @@ final class SandboxStreams {
             return in.output();
         }
 
-        boolean hasSpoken() {
-            return spoken;
+        boolean hasReceivedOutput() {
+            return receivedOutput;
         }
 
         @Override
         public void onNext(Frame frame) {
-            spoken = true;
+            receivedOutput = true;
             try {
                 (frame.getStreamType() == StreamType.STDERR ? err : out).input().write(frame.getPayload());
             } catch (IOException e) {

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 class KernelKillsTest {
     @Test
     void areReadFromTheKernelsCounts() {
-        assertThat(KernelKills.in("nr_free_pages 12\noom_kill 3\ndrop_pagecache 0\n"))
+        assertThat(KernelKills.parse("nr_free_pages 12\noom_kill 3\ndrop_pagecache 0\n"))
                 .isEqualTo(3);
     }
 
     @Test
     void areNoneWhereTheKernelDoesNotCountThem() {
-        assertThat(KernelKills.in("nr_free_pages 12\n")).isZero();
+        assertThat(KernelKills.parse("nr_free_pages 12\n")).isZero();
     }
 }

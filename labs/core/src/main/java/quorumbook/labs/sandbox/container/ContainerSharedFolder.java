@@ -31,28 +31,30 @@ import quorumbook.labs.cluster.container.Tar;
  *
  * @param id the id of the holder container
  */
-record ContainerShelf(Engine engine, String id, String folder) implements Shelf {
+record ContainerSharedFolder(Engine engine, String id, String folder) implements Shelf {
     /** The volume's options. The volume is mounted at the folder's parent, so that a program can delete and recreate the folder. */
     private static final Map<String, String> IN_MEMORY =
             Map.of("type", "tmpfs", "device", "tmpfs", "o", "size=8m,nr_inodes=200,mode=0777,noexec,nosuid,nodev");
 
     /** The lifetime of the holder container: longer than any submission runs. If this process dies, the holder exits after this time. */
-    private static final Duration HELD = Duration.ofHours(2);
+    private static final Duration HOLDER_LIFETIME = Duration.ofHours(2);
 
-    private static final int READINGS = 5;
+    private static final int MAX_READS = 5;
 
-    static ContainerShelf make(Engine engine, String image, Labels labels, Path folder) {
+    static ContainerSharedFolder make(Engine engine, String image, Labels labels, Path folder) {
         String path = inSandbox(folder);
         try {
             String holder = engine.call(
                     "making a shelf",
-                    docker -> command(docker, image, labels, above(path)).exec().getId());
-            ContainerShelf shelf = new ContainerShelf(engine, holder, path);
+                    docker -> command(docker, image, labels, parentOf(path))
+                            .exec()
+                            .getId());
+            ContainerSharedFolder sharedFolder = new ContainerSharedFolder(engine, holder, path);
             try {
-                shelf.begin();
-                return shelf;
+                sharedFolder.startHolder();
+                return sharedFolder;
             } catch (RuntimeException e) {
-                shelf.close();
+                sharedFolder.close();
                 throw e;
             }
         } catch (DockerException e) {
@@ -67,19 +69,19 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
         return path.startsWith("/") ? path : SandboxImage.HOME + "/" + path;
     }
 
-    private static String above(String path) {
+    private static String parentOf(String path) {
         return path.substring(0, path.lastIndexOf('/'));
     }
 
-    private static CreateContainerCmd command(DockerClient docker, String image, Labels labels, String place) {
+    private static CreateContainerCmd command(DockerClient docker, String image, Labels labels, String mountPoint) {
         Mount memory = new Mount()
                 .withType(MountType.VOLUME)
-                .withTarget(place)
+                .withTarget(mountPoint)
                 .withVolumeOptions(new VolumeOptions()
                         .withDriverConfig(new Driver().withName("local").withOptions(IN_MEMORY)));
         return docker.createContainerCmd(image)
                 .withEntrypoint("sleep")
-                .withCmd(Long.toString(HELD.toSeconds()))
+                .withCmd(Long.toString(HOLDER_LIFETIME.toSeconds()))
                 .withUser(SandboxImage.USER)
                 .withLabels(labels.ofRun())
                 .withHostConfig(HostConfig.newHostConfig()
@@ -89,12 +91,12 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
                         .withMounts(List.of(memory)));
     }
 
-    private void begin() {
+    private void startHolder() {
         engine.call("making a shelf", docker -> docker.startContainerCmd(id).exec());
         engine.call(
                 "making a shelf",
                 docker -> docker.copyArchiveToContainerCmd(id)
-                        .withRemotePath(above(folder))
+                        .withRemotePath(parentOf(folder))
                         .withTarInputStream(Tar.ofFolder(folder.substring(folder.lastIndexOf('/') + 1)))
                         .exec());
     }
@@ -103,7 +105,7 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
     @Override
     public Map<String, byte[]> files() {
         Map<String, byte[]> before = read();
-        for (int reading = 1; reading < READINGS; reading++) {
+        for (int reading = 1; reading < MAX_READS; reading++) {
             Map<String, byte[]> now = read();
             if (isSame(before, now)) {
                 return now;

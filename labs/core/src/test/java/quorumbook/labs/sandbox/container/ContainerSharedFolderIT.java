@@ -24,7 +24,7 @@ import quorumbook.labs.cluster.container.OneShotContainer;
 
 /** What is written on a shelf outlives who wrote it, and is looked at with suspicion. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-class ContainerShelfIT {
+class ContainerSharedFolderIT {
     private static final String FOLDER = "/tmp/quorumbook-it/install-7";
 
     @TempDir
