@@ -36,7 +36,7 @@ final class CommitFindings {
         return outsideATransaction()
                 .or(this::pastALostRecord)
                 .or(this::backBeforeAProcessedRecord)
-                .or(this::ignoredRefusal)
+                .or(this::ignoredCommitFailure)
                 .or(this::shortOfAProcessedRecord);
     }
 
@@ -77,7 +77,7 @@ final class CommitFindings {
     }
 
     /** Finds a failed commit directly after which the worker processed a record, if that record was processed more than once. */
-    private Optional<Cause> ignoredRefusal() {
+    private Optional<Cause> ignoredCommitFailure() {
         return IntStream.range(0, steps.size() - 1)
                 .filter(index -> steps.get(index).isCallOf("commitSync")
                         && steps.get(index).isFailedCall())

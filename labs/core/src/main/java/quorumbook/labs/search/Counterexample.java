@@ -90,7 +90,7 @@ public record Counterexample(List<Step> steps) {
             return new Step(kind, nth, worker, thread, text, answer, source, event, at, role, note);
         }
 
-        Step saying(String other) {
+        Step withText(String other) {
             return new Step(kind, number, worker, thread, other, reply, source, event, at, role, note);
         }
 

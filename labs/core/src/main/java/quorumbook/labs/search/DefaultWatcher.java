@@ -44,7 +44,7 @@ final class DefaultWatcher {
                                 .isPresent())) {
             return step;
         }
-        return step.saying(Texts.of("the default watcher gets {0} {1}", event.type(), event.path()))
+        return step.withText(Texts.of("the default watcher gets {0} {1}", event.type(), event.path()))
                 .from(fired.get(fired.size() - 1).source());
     }
 

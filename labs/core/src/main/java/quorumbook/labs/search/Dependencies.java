@@ -56,8 +56,8 @@ final class Dependencies {
 
     /** The call of the learner's code that the scenario makes in this step, such as {@code put(r2, x, 1)}; empty if it makes none. */
     static String callIn(Step step) {
-        return step.event() instanceof Event.Intervened lab
-                ? lab.what().arguments().stream()
+        return step.event() instanceof Event.Intervened intervention
+                ? intervention.what().arguments().stream()
                         .filter(argument -> argument.endsWith(")"))
                         .findFirst()
                         .orElse("")
@@ -80,13 +80,13 @@ final class Dependencies {
     IntStream of(int index) {
         Step step = steps.get(index);
         Stream<Integer> found = step.event() instanceof Event.Intervened
-                ? affectedBy(step).stream().flatMap(worker -> ofLab(index, worker))
+                ? affectedBy(step).stream().flatMap(worker -> ofScenarioStep(index, worker))
                 : Stream.of(ofZnodes(index), ofRecords(index), ofWrite(index)).flatMap(each -> each);
         return found.mapToInt(Integer::intValue).filter(each -> each >= 0);
     }
 
     /** The dependencies of a scenario's step: for a call, its result; for a fault, the worker's steps directly before and after it. */
-    private Stream<Integer> ofLab(int index, String worker) {
+    private Stream<Integer> ofScenarioStep(int index, String worker) {
         Predicate<Step> own = other -> other.worker().equals(worker) && !isNotification(other);
         return callIn(steps.get(index)).isEmpty()
                 ? Stream.of(before(index, own), after(index, own))

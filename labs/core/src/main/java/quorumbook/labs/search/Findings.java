@@ -148,46 +148,46 @@ final class Findings {
      */
     private Optional<Cause> missingRead() {
         for (int index = steps.size() - 1; index >= 0; index--) {
-            Step sign = steps.get(index);
-            int read = lastRead(sign);
+            Step indication = steps.get(index);
+            int read = lastRead(indication);
             if (read >= 0
                     && read < index
                     && isOutdated(steps.get(read))
                     && steps.subList(read, index).stream()
                             .anyMatch(step -> step.kind() == Kind.SCENARIO
                                     || step.kind() == Kind.DISTURBANCE
-                                    || sign.event() instanceof Event.Notified)) {
-                return Optional.of(new Cause(index, whyNotRead(sign, read)));
+                                    || indication.event() instanceof Event.Notified)) {
+                return Optional.of(new Cause(index, whyNotRead(indication, read)));
             }
         }
         return Optional.empty();
     }
 
-    private String whyNotRead(Step sign, int read) {
-        if (DefaultWatcher.got(sign)) {
+    private String whyNotRead(Step indication, int read) {
+        if (DefaultWatcher.got(indication)) {
             return Texts.of(Causes.DEFAULT_WATCHER);
         }
         boolean wasNotified = steps.stream()
                 .skip(read)
                 .anyMatch(step -> step.event() instanceof Event.Notified && lastRead(step) == read);
         int number = steps.get(read).number();
-        return sign.event() instanceof Event.Requested exists && exists.watch() && !wasNotified
+        return indication.event() instanceof Event.Requested exists && exists.watch() && !wasNotified
                 ? Texts.of(Causes.LATE_WATCH, number)
                 : Texts.of(Causes.MISSING_READ, number);
     }
 
     /** The index of the worker's last getData of the znode that a watch event or an exists is about; else -1. */
-    private int lastRead(Step sign) {
-        String path = sign.event() instanceof Event.Notified watch
+    private int lastRead(Step indication) {
+        String path = indication.event() instanceof Event.Notified watch
                 ? watch.path()
-                : sign.event() instanceof Event.Requested request
+                : indication.event() instanceof Event.Requested request
                                 && request.operation().equals("exists")
                         ? request.path()
                         : "";
         return IntStream.range(0, path.isEmpty() ? 0 : steps.size())
                 .filter(index -> steps.get(index).event() instanceof Event.Requested read
                         && read.operation().equals("getData")
-                        && read.worker().equals(sign.worker())
+                        && read.worker().equals(indication.worker())
                         && read.path().equals(path))
                 .reduce(-1, Math::max);
     }

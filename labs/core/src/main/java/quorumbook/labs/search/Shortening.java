@@ -49,7 +49,7 @@ final class Shortening {
         Step first = run.get(0);
         int more = run.size() - 1;
         if (!isComparedByText(first)) {
-            return List.of(more == 0 ? first : first.saying(Texts.of("{0} and {1} more", first.text(), more)));
+            return List.of(more == 0 ? first : first.withText(Texts.of("{0} and {1} more", first.text(), more)));
         }
         return more < MIN_REPEATS
                 ? run

@@ -28,7 +28,7 @@ public final class Steps {
                         .answered(++requests, request.reply())
                         .from(request.source()));
             } else {
-                ofProgram(event).or(() -> ofLab(event)).ifPresent(steps::add);
+                ofProgram(event).or(() -> ofIntervention(event)).ifPresent(steps::add);
             }
         }
         return steps;
@@ -52,16 +52,16 @@ public final class Steps {
             while (!waiting.isEmpty() && !waiting.element().at().isAfter(step.at())) {
                 steps.add(waiting.remove());
             }
-            steps.add(located(step, calls));
+            steps.add(withSource(step, calls));
         }
         steps.addAll(waiting);
         return steps.stream()
                 .map(step -> step.isExpiry() && !isFollowedByRequest(step, steps)
-                        ? step.saying(Texts.of("watch event Expired; no request follows"))
+                        ? step.withText(Texts.of("watch event Expired; no request follows"))
                         : step)
                 .map(step -> step.event() instanceof Event.Notified watch
                                 && watch.type().equals(Event.Notified.CLOSED)
-                        ? step.saying(Texts.of("the client closes its session"))
+                        ? step.withText(Texts.of("the client closes its session"))
                         : step)
                 .toList();
     }
@@ -73,7 +73,7 @@ public final class Steps {
                         && other.at().isAfter(step.at()));
     }
 
-    private static Step located(Step step, ClientCalls calls) {
+    private static Step withSource(Step step, ClientCalls calls) {
         if (step.event() instanceof Event.Reported report) {
             return step.from(calls.callOf(report).flatMap(ClientCall::source));
         }
@@ -81,10 +81,10 @@ public final class Steps {
             return step;
         }
         if (calls.isAutomatic(request)) {
-            return step.saying(Texts.of("auto commit {0}", request.details()));
+            return step.withText(Texts.of("auto commit {0}", request.details()));
         }
         return calls.senderOf(request)
-                .map(call -> step.saying(nameOf(request, call)).from(call.source()))
+                .map(call -> step.withText(nameOf(request, call)).from(call.source()))
                 .orElse(step);
     }
 
@@ -128,10 +128,11 @@ public final class Steps {
         };
     }
 
-    private static Optional<Step> ofLab(Event event) {
-        if (event instanceof Event.Intervened lab) {
-            Kind kind = lab.cause() == Event.Intervention.SCENARIO ? Kind.SCENARIO : Kind.DISTURBANCE;
-            return Optional.of(Step.of(kind, event, "", lab.what().toString().strip()));
+    private static Optional<Step> ofIntervention(Event event) {
+        if (event instanceof Event.Intervened intervention) {
+            Kind kind = intervention.cause() == Event.Intervention.SCENARIO ? Kind.SCENARIO : Kind.DISTURBANCE;
+            return Optional.of(
+                    Step.of(kind, event, "", intervention.what().toString().strip()));
         }
         return Optional.empty();
     }

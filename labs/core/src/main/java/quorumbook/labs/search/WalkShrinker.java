@@ -20,7 +20,7 @@ public final class WalkShrinker {
 
     public static WalkPlan shrink(WalkPlan walk, Runner runner) throws Exception {
         List<WalkPlan> failing = walk.steps().size() > 1
-                ? runner.failing(Stream.concat(endings(walk), withoutFrequentActions(walk))
+                ? runner.failing(Stream.concat(suffixes(walk), withoutFrequentActions(walk))
                         .toList())
                 : List.of();
         if (failing.isEmpty()) {
@@ -41,7 +41,7 @@ public final class WalkShrinker {
     }
 
     /** Suffixes of the walk, as the cause is usually near its end. They include the whole walk: if that passes, shrinking is useless. */
-    private static Stream<WalkPlan> endings(WalkPlan walk) {
+    private static Stream<WalkPlan> suffixes(WalkPlan walk) {
         int size = walk.steps().size();
         return IntStream.iterate(size, kept -> kept > 1, kept -> kept / 2)
                 .limit(CHUNKS / 2)
@@ -81,10 +81,10 @@ public final class WalkShrinker {
         return walk.without(walk.steps().subList(from, to)::contains);
     }
 
-    private static WalkPlan shortest(WalkPlan sofar, List<WalkPlan> others) {
+    private static WalkPlan shortest(WalkPlan best, List<WalkPlan> others) {
         return others.stream()
-                .filter(each -> each.steps().size() < sofar.steps().size())
+                .filter(each -> each.steps().size() < best.steps().size())
                 .min(Comparator.comparingInt(each -> each.steps().size()))
-                .orElse(sofar);
+                .orElse(best);
     }
 }

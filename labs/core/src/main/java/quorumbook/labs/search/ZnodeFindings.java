@@ -40,8 +40,8 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
         int first =
                 lastBefore(index, create.worker(), each -> each.operation().equals("create") && isNamed(each.reply()));
         boolean replyWasLost = first >= 0
-                && steps.get(first + 1).event() instanceof Event.Intervened lab
-                && lab.cause() == Event.Intervention.DISCONNECTION;
+                && steps.get(first + 1).event() instanceof Event.Intervened intervention
+                && intervention.cause() == Event.Intervention.DISCONNECTION;
         return replyWasLost && isNamed(create.reply())
                 ? Optional.of(Texts.of(Causes.SECOND_CREATE, steps.get(first).number(), create.worker()))
                 : Optional.empty();
@@ -82,7 +82,8 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
                 ? Dependencies.isWrite(step)
                         && other.path().equals(write.path())
                         && !other.worker().equals(write.worker())
-                : step.event() instanceof Event.Intervened lab && lab.cause() == Event.Intervention.DISTURBANCE;
+                : step.event() instanceof Event.Intervened intervention
+                        && intervention.cause() == Event.Intervention.DISTURBANCE;
     }
 
     /** A failure may abbreviate a sequential znode to its number. */
