@@ -200,7 +200,7 @@ public final class Case extends Trial {
     /** @deprecated use {@link #charge(Claim, Trial.Action)} */
     @Deprecated
     public void charge(String check, Action action) throws Exception {
-        context.charge(check, action::run);
+        context.attributeTo(check, action::run);
     }
 
     /** Records a result for a claim's judge. What {@link #note} records is dropped when the case passes. */

@@ -29,7 +29,7 @@ public final class CaseContext extends ScenarioContext {
     private volatile Duration minimumTimeout = Duration.ZERO;
     private final CaseData data = new CaseData(bench());
     private final Thread scenarioThread = Thread.currentThread();
-    private final Map<Thread, String> charged = new ConcurrentHashMap<>();
+    private final Map<Thread, String> checkOfThread = new ConcurrentHashMap<>();
     private final Set<Thread> intervening = ConcurrentHashMap.newKeySet();
 
     CaseContext(Bench trial, CaseSetting setting, Injector injector, CaseEnd end) {
@@ -64,19 +64,19 @@ public final class CaseContext extends ScenarioContext {
     }
 
     /** A failure on this thread during the action counts against that check. */
-    public void charge(String check, LabAction action) throws Exception {
-        String outer = charged.put(Thread.currentThread(), check);
+    public void attributeTo(String check, LabAction action) throws Exception {
+        String outer = checkOfThread.put(Thread.currentThread(), check);
         try {
             action.run();
         } finally {
-            charged.compute(Thread.currentThread(), (thread, inner) -> outer);
+            checkOfThread.compute(Thread.currentThread(), (thread, inner) -> outer);
         }
     }
 
     @Override
     public void continueIf(boolean condition) {
         if (!condition) {
-            end.fail(bench().history().events(), Optional.ofNullable(charged.get(Thread.currentThread())));
+            end.fail(bench().history().events(), Optional.ofNullable(checkOfThread.get(Thread.currentThread())));
         }
         super.continueIf(condition);
     }
@@ -108,7 +108,7 @@ public final class CaseContext extends ScenarioContext {
     public <T> Eventually.Sight<T> look(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
-        Eventually.Sight<Optional<T>> seen = lookInParts(
+        Eventually.Sight<Optional<T>> seen = pollInParts(
                 patience,
                 Collections.max(List.of(timeout, minimumTimeout)),
                 () -> exceptionScopes.readUnlessLeaving(value),
@@ -120,14 +120,14 @@ public final class CaseContext extends ScenarioContext {
         return new Eventually.Sight<>(seen.last().flatMap(last -> last), seen.satisfied(), seen.failure());
     }
 
-    private <T> Eventually.Sight<T> lookInParts(
+    private <T> Eventually.Sight<T> pollInParts(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
         Duration part = timeout.dividedBy(timeoutDivisor);
-        Eventually.Sight<T> seen = lookSinceDisturbance(patience, part, value, condition);
+        Eventually.Sight<T> seen = pollSinceDisturbance(patience, part, value, condition);
         // On a busy machine, waiting longer is cheaper than repeating the case in new JVMs.
         for (int parts = 1; parts < timeoutDivisor && !seen.satisfied() && wasBusy(patience.waited(), part); parts++) {
-            seen = lookSinceDisturbance(patience, part, value, condition);
+            seen = pollSinceDisturbance(patience, part, value, condition);
         }
         return seen;
     }
@@ -137,7 +137,7 @@ public final class CaseContext extends ScenarioContext {
         return waited.sparedMillis() < timeout.toMillis() / 2 || waited.ownMillis() > waited.millis() / 3;
     }
 
-    <T> Eventually.Sight<T> lookSinceDisturbance(
+    <T> Eventually.Sight<T> pollSinceDisturbance(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
         Eventually.Sight<T> seen = patience.look(timeout, value, condition);

@@ -42,11 +42,11 @@ public final class CaseData {
     private final Map<Long, String> workers = new ConcurrentHashMap<>();
 
     /** How far the bench's clock is ahead of the servers' system clock, which may have been adjusted since the attempt began. */
-    private final Duration ahead;
+    private final Duration clockOffset;
 
     CaseData(Bench bench) {
         this.bench = bench;
-        this.ahead = Duration.between(Instant.now(), bench.clock().instant());
+        this.clockOffset = Duration.between(Instant.now(), bench.clock().instant());
     }
 
     /** Registers a znode's path, or a name that the case may use for a topic. */
@@ -93,8 +93,8 @@ public final class CaseData {
         List<Write> writes = new ArrayList<>();
         try {
             writes.addAll(times.ofZooKeeper(
-                    transactions().stream().map(this::onOurClock).toList()));
-            writes.addAll(times.ofKafka(onOurClock(records())));
+                    transactions().stream().map(this::onBenchClock).toList()));
+            writes.addAll(times.ofKafka(onBenchClock(records())));
         } catch (RuntimeException e) {
             LOG.warn("The writes of the failed case were not read.", e);
             writes.clear();
@@ -148,7 +148,9 @@ public final class CaseData {
                 .toList();
     }
 
-    private List<Write> onOurClock(List<Write> writes) {
-        return writes.stream().map(write -> write.at(write.at().plus(ahead))).toList();
+    private List<Write> onBenchClock(List<Write> writes) {
+        return writes.stream()
+                .map(write -> write.at(write.at().plus(clockOffset)))
+                .toList();
     }
 }

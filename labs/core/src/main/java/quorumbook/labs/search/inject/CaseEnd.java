@@ -24,7 +24,7 @@ final class CaseEnd {
     }
 
     /** Cuts the events off after the one that shows the failure, because other threads may have recorded more since then. */
-    synchronized void fail(List<Event> events, Optional<String> charged) {
+    synchronized void fail(List<Event> events, Optional<String> failedCheck) {
         int end = events.size();
         while (end > 0 && !showsFailure(events.get(end - 1))) {
             end--;
@@ -34,7 +34,7 @@ final class CaseEnd {
                     "A case ended without a failure. Use expect(…) instead of continueIf(…) in a search."));
         } else if (!over) {
             failure = Optional.of(events.subList(0, end));
-            check = charged;
+            check = failedCheck;
             over = true;
         }
     }

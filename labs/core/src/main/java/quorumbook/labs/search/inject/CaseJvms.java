@@ -29,9 +29,9 @@ public final class CaseJvms implements AutoCloseable {
         private final AtomicInteger workers = new AtomicInteger();
         private volatile Optional<Programs> common = Optional.empty();
 
-        /** @param most the number of JVMs over which the case's workers are distributed */
-        Programs next(int most) {
-            int index = workers.getAndIncrement() % most;
+        /** @param jvmCount the number of JVMs over which the case's workers are distributed */
+        Programs next(int jvmCount) {
+            int index = workers.getAndIncrement() % jvmCount;
             return common.orElse((client, reach, call, sink) -> jvm(index).start(client, reach, call, sink));
         }
 

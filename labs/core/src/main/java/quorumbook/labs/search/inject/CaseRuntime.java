@@ -169,7 +169,7 @@ public final class CaseRuntime {
         } else {
             Eventually.pause(quiet, "the workers send their next requests");
         }
-        context.lookSinceDisturbance(patience, MAX_SETTLING, () -> isQuietFor(quiet), Boolean::booleanValue);
+        context.pollSinceDisturbance(patience, MAX_SETTLING, () -> isQuietFor(quiet), Boolean::booleanValue);
     }
 
     boolean isQuietFor(Duration quiet) {

@@ -12,7 +12,7 @@ import quorumbook.labs.worker.WorkerExpectations;
 /** Waits until a worker's result is correct and stays correct. Each disturbance may change the expected result. */
 public record Convergence(CaseRuntime run) {
     public static final String STAYS = "the result becomes {0} and keeps that value";
-    private static final int MAX_RELAPSES = 5;
+    private static final int MAX_REGRESSIONS = 5;
 
     public void ofReport(WorkerDriver worker, String what, Callable<?> expected) throws Exception {
         repeat(expected, () -> {
@@ -34,10 +34,10 @@ public record Convergence(CaseRuntime run) {
         });
     }
 
-    private void repeat(Callable<?> expected, Callable<Boolean> comesAndStays) throws Exception {
+    private void repeat(Callable<?> expected, Callable<Boolean> becomesAndStaysCorrect) throws Exception {
         Patience patience = run.context().bench().patience();
-        for (int relapses = 0; relapses < MAX_RELAPSES + run.injector().applied(); relapses++) {
-            if (comesAndStays.call()) {
+        for (int regressions = 0; regressions < MAX_REGRESSIONS + run.injector().applied(); regressions++) {
+            if (becomesAndStaysCorrect.call()) {
                 return;
             }
             patience.goesOn();

@@ -100,7 +100,7 @@ class CaseRuntimeTest {
     @Test
     void theFirstFailureCountsWithTheCheckThatItWasChargedTo() {
         CaseResult result = run(AT_FIRST_READ, () -> {
-            disturb(Effect.Kind.CHANGE, () -> runtime.context().charge("inner", () -> violate("first")));
+            disturb(Effect.Kind.CHANGE, () -> runtime.context().attributeTo("inner", () -> violate("first")));
             read();
             violate("second");
         });
