@@ -228,7 +228,7 @@ public sealed class Trial permits Case {
 
     <T> Eventually.Sight<T> poll(Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
-        return context.look(patience, timeout, value, condition);
+        return context.poll(patience, timeout, value, condition);
     }
 
     /**

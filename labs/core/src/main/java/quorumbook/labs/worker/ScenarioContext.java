@@ -45,7 +45,7 @@ public class ScenarioContext {
     public void describe(String template, Object... arguments) {}
 
     /** Every wait for the program whose timeout is a failure goes through here, since a case adjusts such timeouts. */
-    public <T> Eventually.Sight<T> look(
+    public <T> Eventually.Sight<T> poll(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
         return patience.look(timeout, value, condition);

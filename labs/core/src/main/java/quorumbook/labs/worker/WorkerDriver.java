@@ -138,7 +138,7 @@ public final class WorkerDriver implements AutoCloseable {
     public Event.Called awaitUnrecorded() throws InterruptedException {
         Invocation awaited = call;
         Patience patience = context.bench().patience();
-        context.look(patience, Timeouts.CALL, this::hasEnded, Boolean::booleanValue);
+        context.poll(patience, Timeouts.CALL, this::hasEnded, Boolean::booleanValue);
         return endOfCurrentCall()
                 .get()
                 .orElseGet(

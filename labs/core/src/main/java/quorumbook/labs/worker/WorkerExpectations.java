@@ -35,7 +35,7 @@ public final class WorkerExpectations {
                 called.end() != Event.CallEnd.RETURNED || called.value().equals(expected.toString());
         Event.Called called = worker.start(next).awaitUnrecorded();
         if (!isFinal.test(called)) {
-            called = valueOf(context.look(
+            called = valueOf(context.poll(
                     patience,
                     Timeouts.REACTION,
                     () -> {
@@ -52,7 +52,7 @@ public final class WorkerExpectations {
     public void awaitEqual(String subject, Callable<?> expected, Callable<?> actual, Duration timeout)
             throws InterruptedException {
         Patience patience = context.bench().patience();
-        Map.Entry<String, String> seen = valueOf(context.look(
+        Map.Entry<String, String> seen = valueOf(context.poll(
                 patience,
                 timeout,
                 () -> Map.entry(expected.call().toString(), actual.call().toString()),

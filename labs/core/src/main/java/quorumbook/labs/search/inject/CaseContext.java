@@ -105,7 +105,7 @@ public final class CaseContext extends ScenarioContext {
     }
 
     @Override
-    public <T> Eventually.Sight<T> look(
+    public <T> Eventually.Sight<T> poll(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
         Eventually.Sight<Optional<T>> seen = pollInParts(

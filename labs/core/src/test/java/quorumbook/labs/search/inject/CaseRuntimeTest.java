@@ -76,9 +76,9 @@ class CaseRuntimeTest {
             CaseContext context = runtime.context();
             Patience patience = context.bench().patience();
             Duration timeout = Duration.ofSeconds(20);
-            Callable<Object> call = () -> context.look(patience, timeout, () -> done.add("threw"), any -> true);
+            Callable<Object> call = () -> context.poll(patience, timeout, () -> done.add("threw"), any -> true);
             context.exceptionScopes()
-                    .run(() -> context.look(patience, timeout, call, any -> false), () -> done.contains("threw"));
+                    .run(() -> context.poll(patience, timeout, call, any -> false), () -> done.contains("threw"));
         });
 
         assertThat(result.passed()).isTrue();
