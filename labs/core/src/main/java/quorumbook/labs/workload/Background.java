@@ -8,7 +8,7 @@ import quorumbook.labs.io.DaemonThreads;
 
 /** Repeats a step on a background thread until it is closed, for example while a trial injects a fault. */
 public final class Background implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(15);
 
     private final AtomicInteger done = new AtomicInteger();
     private final Thread thread;
@@ -52,9 +52,9 @@ public final class Background implements AutoCloseable {
     }
 
     /** Waits until {@code steps} further steps have completed. Returns false if the timeout passes or the thread ends first. */
-    public boolean awaitMore(int steps, Duration deadline) throws InterruptedException {
+    public boolean awaitMore(int steps, Duration timeout) throws InterruptedException {
         int wanted = done.get() + steps;
-        return Eventually.holds(deadline, () -> done.get() >= wanted || !thread.isAlive()) && done.get() >= wanted;
+        return Eventually.holds(timeout, () -> done.get() >= wanted || !thread.isAlive()) && done.get() >= wanted;
     }
 
     /**
@@ -65,10 +65,11 @@ public final class Background implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         stopping = true;
-        thread.join(PATIENCE.toMillis());
+        thread.join(CLOSE_TIMEOUT.toMillis());
         if (thread.isAlive()) {
             thread.interrupt();
-            throw new IllegalStateException(thread.getName() + " did not end within " + PATIENCE.toSeconds() + " s");
+            throw new IllegalStateException(
+                    thread.getName() + " did not end within " + CLOSE_TIMEOUT.toSeconds() + " s");
         }
         if (failure.isPresent()) {
             throw new IllegalStateException(

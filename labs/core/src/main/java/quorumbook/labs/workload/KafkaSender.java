@@ -35,7 +35,7 @@ public final class KafkaSender implements AutoCloseable {
             6_000,
             "enable.metrics.push",
             false);
-    private static final int NOT_TOLD = -1;
+    private static final int UNKNOWN_OFFSET = -1;
 
     private final String name;
     private final String acks;
@@ -102,7 +102,7 @@ public final class KafkaSender implements AutoCloseable {
         if (failure != null) {
             return triesOnce ? ErrorClasses.ofOnlyAttempt(failure) : new Outcome.Unknown(ErrorClasses.name(failure));
         }
-        return metadata == null || metadata.offset() == NOT_TOLD
+        return metadata == null || metadata.offset() == UNKNOWN_OFFSET
                 ? Outcome.ok()
                 : new Outcome.Ok(
                         Optional.empty(),

@@ -21,7 +21,7 @@ import quorumbook.labs.text.Texts;
 public final class TreeWalk {
     private final ZooKeeper client;
     private final List<Znode> znodes = new ArrayList<>();
-    private final Room room = new Room();
+    private final Room sizeLimit = new Room();
 
     private TreeWalk(ZooKeeper client) {
         this.client = client;
@@ -38,7 +38,7 @@ public final class TreeWalk {
         // need to wait for the reply, because a session's requests are answered in order.
         client.sync(root, (code, path, context) -> {}, null);
         TreeWalk walk = new TreeWalk(client);
-        if (!walk.from(root)) {
+        if (!walk.readSubtree(root)) {
             throw new ClusterException(Texts.of(
                     "Znode {0} and those below it hold more than {1} MB, and we read no more. Delete what is"
                             + " not needed (deleteall) or /reset, and begin again.",
@@ -48,7 +48,7 @@ public final class TreeWalk {
     }
 
     /** Reads a subtree with one request for each znode. Returns false if it exceeds the size limit. */
-    private boolean from(String path) throws KeeperException, InterruptedException {
+    private boolean readSubtree(String path) throws KeeperException, InterruptedException {
         List<OpResult> seen = client.multi(List.of(Op.getData(path), Op.getChildren(path)));
         for (OpResult each : seen) {
             if (each instanceof OpResult.ErrorResult refused) {
@@ -60,14 +60,14 @@ public final class TreeWalk {
                 throw KeeperException.create(why, path);
             }
         }
-        OpResult.GetDataResult own = (OpResult.GetDataResult) seen.get(0);
-        if (!room.holds(path.length() + own.getStat().getDataLength())) {
+        OpResult.GetDataResult result = (OpResult.GetDataResult) seen.get(0);
+        if (!sizeLimit.holds(path.length() + result.getStat().getDataLength())) {
             return false;
         }
-        znodes.add(znode(path, own.getData(), own.getStat()));
+        znodes.add(znode(path, result.getData(), result.getStat()));
         List<String> children = ((OpResult.GetChildrenResult) seen.get(1)).getChildren();
         for (String child : children.stream().sorted().toList()) {
-            if (!from((path.equals("/") ? "" : path) + "/" + child)) {
+            if (!readSubtree((path.equals("/") ? "" : path) + "/" + child)) {
                 return false;
             }
         }

@@ -9,7 +9,7 @@ import quorumbook.labs.text.Texts;
 
 /** Waits for a ZooKeeper client's event thread, which delivers events to watchers in the order in which the server sent them. */
 public final class WatchQueue {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private WatchQueue() {}
 
@@ -21,10 +21,10 @@ public final class WatchQueue {
     public static void drain(ZooKeeper client) throws InterruptedException {
         CountDownLatch handled = new CountDownLatch(1);
         client.exists("/", false, (code, path, context, stat) -> handled.countDown(), null);
-        if (!handled.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!handled.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new ClusterException(Texts.of(
                     "ZooKeeper has not answered for {0} s. Look at /cluster: does a majority run?",
-                    PATIENCE.toSeconds()));
+                    TIMEOUT.toSeconds()));
         }
     }
 }

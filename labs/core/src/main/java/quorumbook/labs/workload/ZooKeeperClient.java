@@ -68,7 +68,7 @@ public final class ZooKeeperClient implements AutoCloseable {
 
     /** Creates a znode with an open ACL. A successful outcome has the created path and the zxid of the creation. */
     public Outcome create(String path, String data, CreateMode mode) throws InterruptedException {
-        return noted(Request.create(path, data), () -> {
+        return callAndRecord(Request.create(path, data), () -> {
             Stat stat = new Stat();
             String created = client.create(path, data.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, mode, stat);
             return new Outcome.Ok(Optional.of(created), Optional.of(Position.zxid(stat.getCzxid())));
@@ -77,7 +77,7 @@ public final class ZooKeeperClient implements AutoCloseable {
 
     /** Sets the znode's data, regardless of its version. */
     public Outcome set(String path, String data) throws InterruptedException {
-        return noted(
+        return callAndRecord(
                 Request.set(path, data),
                 () -> Outcome.ok(Position.zxid(
                         client.setData(path, data.getBytes(UTF_8), -1).getMzxid())));
@@ -85,7 +85,7 @@ public final class ZooKeeperClient implements AutoCloseable {
 
     /** Deletes the znode, regardless of its version. */
     public Outcome delete(String path) throws InterruptedException {
-        return noted(Request.delete(path), () -> {
+        return callAndRecord(Request.delete(path), () -> {
             client.delete(path, -1);
             return Outcome.ok();
         });
@@ -93,13 +93,13 @@ public final class ZooKeeperClient implements AutoCloseable {
 
     /** Reads the znode's data from the client's server, without a sync. A successful outcome has the data as UTF-8 text. */
     public Outcome read(String path) throws InterruptedException {
-        return noted(
+        return callAndRecord(
                 Request.read(path),
                 () -> new Outcome.Ok(
                         Optional.of(new String(client.getData(path, false, null), UTF_8)), Optional.empty()));
     }
 
-    private Outcome noted(Request request, Call call) throws InterruptedException {
+    private Outcome callAndRecord(Request request, Call call) throws InterruptedException {
         long operation = recorder.invoke(name, request);
         Outcome outcome = new Outcome.Unknown("interrupted");
         try {
