@@ -38,7 +38,9 @@ public final class Acks extends Exercise {
             .onFailure("The topic is missing, or is not set up as the task requires.");
     private static final Claim ACKNOWLEDGED = Claim.of(
                     "records-are-acknowledged",
-                    Message.of("while nothing fails, send reports {0} records as acknowledged", AcksScript.MANY),
+                    Message.of(
+                            "while nothing fails, send reports {0} records as acknowledged",
+                            AcksScript.RECORDS_WITHOUT_FAULTS),
                     e -> AcksChecks.allAreAcknowledged(e.lastTrial()))
             .onFailure("send did not report all 1000 records as acknowledged.")
             .calling("send(String topic, String stem, int count)")
@@ -58,7 +60,8 @@ public final class Acks extends Exercise {
     public Acks() {
         super(named("kafka/acks")
                 .on(KRaft.combined(3), Capability.PAUSE, Capability.KILL)
-                .given(draw -> draw.word("topic", "payments-").put("many", Integer.toString(AcksScript.MANY)))
+                .given(draw -> draw.word("topic", "payments-")
+                        .put("many", Integer.toString(AcksScript.RECORDS_WITHOUT_FAULTS)))
                 .asks(SETTINGS.stream().map(Acks::question).toArray(Question<?>[]::new))
                 .program(3, TOPIC, ACKNOWLEDGED, NONE_LOST, PREDICTED)
                 .onFailure(

@@ -39,10 +39,11 @@ final class AcksChecks {
     static Verdict allAreAcknowledged(Evidence trial) {
 
         long reported = trial.get(AcksScript.REPORTED_WITHOUT_FAULTS);
-        if (reported == AcksScript.MANY) {
+        if (reported == AcksScript.RECORDS_WITHOUT_FAULTS) {
             return pass("all {0} were reported while nothing was wrong", reported);
         }
-        Failure failure = trial.expected("{0} values reported as acknowledged while nothing is wrong", AcksScript.MANY)
+        Failure failure = trial.expected(
+                        "{0} values reported as acknowledged while nothing is wrong", AcksScript.RECORDS_WITHOUT_FAULTS)
                 .at(AcksScript.REPORTED_WITHOUT_FAULTS);
         String end = Message.of(trial.find(AcksScript.END_WITHOUT_FAULTS).orElse("went on"));
         return trial.find(Sender.OTHER_REPORT)
@@ -73,9 +74,9 @@ final class AcksChecks {
         for (String acks : Acks.SETTINGS) {
             for (Round round : rounds) {
                 if (round.within().satisfies(new NoAcknowledgedRecordLost(round.referenceTopic(acks), 1))
-                        instanceof Verdict.Unknown doubt) {
+                        instanceof Verdict.Unknown undecided) {
                     return unknown(
-                            "what acks={0} lost in round {1} is not known: {2}", acks, round.number(), doubt.why());
+                            "what acks={0} lost in round {1} is not known: {2}", acks, round.number(), undecided.why());
                 }
             }
             require(

@@ -30,7 +30,7 @@ import quorumbook.labs.program.Program;
 
 /** Runs the learner's program without faults. Then it kills the leader in several rounds, and stops if a reported record is lost. */
 final class AcksScript {
-    static final int MANY = 1000;
+    static final int RECORDS_WITHOUT_FAULTS = 1000;
 
     static final Note<String> MINIMUM = Note.text("min.insync.replicas");
     static final Note<Long> REPORTED_WITHOUT_FAULTS = Note.number("acknowledged in peace");
@@ -38,15 +38,15 @@ final class AcksScript {
 
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
-    private static final Duration RESTART = Duration.ofSeconds(90);
+    private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration PROPAGATION = Duration.ofSeconds(2);
     private static final int RECORDS_PER_ROUND = 300;
 
     /** Twice the producers' delivery timeout, since the records of a small buffer expire in two waves. */
-    private static final Duration STANDSTILL = Sender.DELIVERY_TIMEOUT.multipliedBy(2);
+    private static final Duration FOLLOWER_PAUSE = Sender.DELIVERY_TIMEOUT.multipliedBy(2);
 
     /** Time for a program that waits for the new leader. If it takes longer, the round does not count. */
-    private static final Duration LAST_REPORTS = Duration.ofSeconds(30);
+    private static final Duration LAST_REPORTS_TIMEOUT = Duration.ofSeconds(30);
 
     private final Trial trial;
     private final Bench bench;
@@ -79,7 +79,7 @@ final class AcksScript {
             bench.phase(Message.of("bringing back {0}", replicas.brokersDown()));
             Ensembles.repair(trial.cluster());
         }
-        if (!MetadataLog.isKnownTo(BROKERS, bench.admin(), RESTART)) {
+        if (!MetadataLog.isKnownTo(BROKERS, bench.admin(), RESTART_TIMEOUT)) {
             throw new ClusterException("The brokers are not ready yet. /cluster shows their state.");
         }
     }
@@ -99,7 +99,7 @@ final class AcksScript {
         Map<TopicPartition, Long> begins = TopicProbe.ends(bench.admin(), seen);
         trial.continueIf(sendsWithoutFaults());
         int effective = 0;
-        for (int number = 1; effective < Round.NEEDED && number - effective <= Round.MAX_IDLE + 1; number++) {
+        for (int number = 1; effective < Round.NEEDED && number - effective <= Round.MAX_INEFFECTIVE + 1; number++) {
             trial.phase(Message.of("round {0}, the leader dies", number));
             bench.phase(Message.of("round {0} begins", number));
             trial.note(Round.NUMBER, (long) number);
@@ -124,11 +124,11 @@ final class AcksScript {
     private boolean sendsWithoutFaults() throws NotRunnableException, InterruptedException {
         trial.phase("your program sends without faults");
         for (String letter : List.of("a", "d")) {
-            Sender sender = new Sender(trial, "sender 1", trial.number() + letter + "-", MANY);
+            Sender sender = new Sender(trial, "sender 1", trial.number() + letter + "-", RECORDS_WITHOUT_FAULTS);
             Patience patience = bench.patience();
             sender.send();
             boolean ended = sender.awaitEnd(patience, TIMEOUT);
-            boolean all = sender.acknowledged() == MANY;
+            boolean all = sender.acknowledged() == RECORDS_WITHOUT_FAULTS;
             trial.note(
                     END_WITHOUT_FAULTS,
                     sender.worker().end().map(Program.End::inBrief).orElse(Message.of("has not ended in time")));
@@ -154,15 +154,15 @@ final class AcksScript {
                 .toList();
         Sender survivor = sender("sender 2", "b", round);
         Sender victim = sender("sender 3", "c", round);
-        try (ReferenceProducers ours =
+        try (ReferenceProducers references =
                 new ReferenceProducers(bench, Trial.NUMBER.in(bench.history()).orElseThrow(), round)) {
-            List<String> topics =
-                    Stream.concat(ours.topics().stream(), Stream.of(topic)).toList();
+            List<String> topics = Stream.concat(references.topics().stream(), Stream.of(topic))
+                    .toList();
             survivor.prepare(NodeId.kafka(leader), smallBuffer);
             victim.prepare(NodeId.kafka(leader), smallBuffer);
-            ours.layTopics(brokers);
+            references.replaceTopics(brokers);
             awaitInSync(topics);
-            ours.open();
+            references.open();
             if (!Eventually.holds(
                     TIMEOUT, () -> survivor.worker().isHeld() && victim.worker().isHeld())) {
                 throw new ClusterException(Message.of(
@@ -172,13 +172,13 @@ final class AcksScript {
             crashWhileFollowersArePaused(brokers, () -> {
                 bench.phase(Message.of(
                         "round {0}: the followers are paused; only {1} gets records", round, NodeId.kafka(leader)));
-                ours.answerLastFetches();
+                references.answerLastFetches();
                 Patience patience = bench.patience();
                 survivor.worker().release();
                 victim.worker().release();
-                ours.send();
+                references.send();
                 patience.holds(
-                        STANDSTILL,
+                        FOLLOWER_PAUSE,
                         () -> survivor.worker().end().isPresent()
                                 && victim.worker().end().isPresent());
                 trial.note(Round.SENDING, Message.of("over"), Optional.of(patience.waited()));
@@ -187,8 +187,8 @@ final class AcksScript {
                         "round {0}: killing the leader {1}, resuming the followers", round, NodeId.kafka(leader)));
             });
             bench.phase(Message.of("round {0}: {1} was killed; a follower takes over", round, NodeId.kafka(leader)));
-            if (!survivor.awaitEnd(bench.patience(), LAST_REPORTS)) {
-                trial.note(Round.SILENT, Message.of("for {0} s", LAST_REPORTS.toSeconds()));
+            if (!survivor.awaitEnd(bench.patience(), LAST_REPORTS_TIMEOUT)) {
+                trial.note(Round.SILENT, Message.of("for {0} s", LAST_REPORTS_TIMEOUT.toSeconds()));
             }
             trial.closeWorkers();
             replicas.await(
@@ -197,7 +197,7 @@ final class AcksScript {
                     Message.of("round {0}: {1} restarts and copies the new leader's log", round, NodeId.kafka(leader)));
             // A leader with too few replicas in sync hides its newest records (KIP-966).
             awaitInSync(topics);
-            ours.noteLogs();
+            references.noteLogs();
         }
     }
 

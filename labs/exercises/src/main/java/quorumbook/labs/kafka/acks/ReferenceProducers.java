@@ -28,13 +28,13 @@ final class ReferenceProducers implements AutoCloseable {
     private static final int RECORDS = 100;
     private static final String PREFIX = "lab-acks-";
 
-    private static final Map<String, Object> SOON =
+    private static final Map<String, Object> SHORT_TIMEOUTS =
             Map.of("request.timeout.ms", 1500, "delivery.timeout.ms", 2000, "max.block.ms", 2000);
 
     /** The longest time for which a follower's fetch waits for new records (replica.fetch.wait.max.ms). */
-    static final Duration LAST_FETCH = Duration.ofMillis(500);
+    static final Duration FETCH_WAIT = Duration.ofMillis(500);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private final Bench bench;
     private final String trial;
@@ -61,7 +61,7 @@ final class ReferenceProducers implements AutoCloseable {
     }
 
     /** Deletes the topics of the previous round, and creates those of this round with the first of these brokers as the leader. */
-    void layTopics(List<Integer> brokers) throws ExecutionException, InterruptedException {
+    void replaceTopics(List<Integer> brokers) throws ExecutionException, InterruptedException {
         Admin admin = bench.admin();
         List<String> old = admin.listTopics().names().get().stream()
                 .filter(name -> name.startsWith(PREFIX))
@@ -83,18 +83,18 @@ final class ReferenceProducers implements AutoCloseable {
     void open() throws InterruptedException {
         String brokers = bench.cluster().bootstrapServers();
         for (String acks : Acks.SETTINGS) {
-            KafkaSender sender = KafkaSender.open("acks=" + acks, brokers, acks, SOON, bench.journal());
+            KafkaSender sender = KafkaSender.open("acks=" + acks, brokers, acks, SHORT_TIMEOUTS, bench.journal());
             byAcks.put(acks, sender);
             AtomicInteger attempt = new AtomicInteger();
             // On a busy machine, the first send may exceed the producer's timeout, so it is retried.
             if (!Eventually.holds(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> sender.send(topic(acks), "k", "first-" + attempt.incrementAndGet())
                                     .get()
                             instanceof Outcome.Ok)) {
                 throw new ClusterException(Message.of(
                         "No record with acks={0} was acknowledged within {1} s, while all brokers ran.",
-                        acks, PATIENCE.toSeconds()));
+                        acks, TIMEOUT.toSeconds()));
             }
         }
     }
@@ -107,7 +107,7 @@ final class ReferenceProducers implements AutoCloseable {
         KafkaSender sender = Objects.requireNonNull(byAcks.get("1"));
         Future<?> unused = sender.send(topic("1"), "k", "last fetch");
         sender.flush();
-        Eventually.pause(LAST_FETCH, "the leader answers the last fetches");
+        Eventually.pause(FETCH_WAIT, "the leader answers the last fetches");
     }
 
     /** Sends the round's records, and returns when the outcome of each is known. */

@@ -28,7 +28,7 @@ record Round(int number, Evidence until, Evidence within) {
     static final int NEEDED = 2;
 
     /** How many rounds may be without effect before the trial gives up. */
-    static final int MAX_IDLE = 2;
+    static final int MAX_INEFFECTIVE = 2;
 
     static final String LOSS =
             "In round {0}, the check paused both followers. Your program reported {1} of its records as acknowledged. {2} The new leader lacks {3} of the reported records";
@@ -39,15 +39,15 @@ record Round(int number, Evidence until, Evidence within) {
     /** Carries the processor time that was available while the followers were paused. */
     static final Note<String> SENDING = Note.text("sending under the fault");
 
-    static final Note<Fates> FATES = new Note<>("fates", Fates::parse, Fates::toString);
+    static final Note<SendOutcomes> SEND_OUTCOMES = new Note<>("fates", SendOutcomes::parse, SendOutcomes::toString);
 
     /** The outcomes that a worker's producers had delivered when {@code send} ended. {@code told} counts the records with an outcome. */
-    record Fates(String sender, int records, int told, int acknowledged) {
+    record SendOutcomes(String sender, int records, int told, int acknowledged) {
         private static final Pattern STORED = Pattern.compile("(.+): (\\d+) records, (\\d+) told, (\\d+) acknowledged");
 
-        private static Fates parse(String text) {
+        private static SendOutcomes parse(String text) {
             MatchResult found = STORED.matcher(text).results().findFirst().orElseThrow();
-            return new Fates(
+            return new SendOutcomes(
                     found.group(1),
                     Integer.parseInt(found.group(2)),
                     Integer.parseInt(found.group(3)),
@@ -76,7 +76,7 @@ record Round(int number, Evidence until, Evidence within) {
         String topic = until.given("topic");
         Verdict kept = SentRecords.of(within.history(), topic).isEmpty()
                 ? unknown("{0} was not read after the leader had died in round {1}", topic, number)
-                : until.satisfies(new NoAcknowledgedRecordLost(topic, AcksScript.MANY));
+                : until.satisfies(new NoAcknowledgedRecordLost(topic, AcksScript.RECORDS_WITHOUT_FAULTS));
         if (kept instanceof Verdict.Fail lost) {
             return new Verdict.Fail(
                     Message.of("every record that send reported is in {0}", topic),
@@ -85,16 +85,16 @@ record Round(int number, Evidence until, Evidence within) {
                     lost.events());
         }
         // This note is missing if the program uses transactions, or sends values that are neither strings nor bytes.
-        for (Event.Noted noted : within.events(FATES)) {
-            Fates fates = FATES.read(noted);
-            if (fates.told() < fates.records()) {
+        for (Event.Noted noted : within.events(SEND_OUTCOMES)) {
+            SendOutcomes outcomes = SEND_OUTCOMES.read(noted);
+            if (outcomes.told() < outcomes.records()) {
                 return within.expected("send sends every record, and returns when the outcome of each is known")
                         .at(noted)
                         .actual("it ended when some were still in flight, or not sent yet");
             }
-            if (fates.acknowledged()
+            if (outcomes.acknowledged()
                     > within.all(Event.Invoked.class).stream()
-                            .filter(send -> send.client().equals(fates.sender()))
+                            .filter(send -> send.client().equals(outcomes.sender()))
                             .count()) {
                 return within.expected("send reports every record that was acknowledged, also when the leader dies")
                         .at(noted)

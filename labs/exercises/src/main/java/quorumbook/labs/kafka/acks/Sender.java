@@ -44,15 +44,15 @@ final class Sender {
 
     private final Trial trial;
     private final Worker worker;
-    private final String stem;
-    private final String warmUpStem;
+    private final String prefix;
+    private final String warmUpPrefix;
     private final int count;
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
-    Sender(Trial trial, String name, String stem, int count) {
+    Sender(Trial trial, String name, String prefix, int count) {
         this.trial = trial;
-        this.stem = stem;
-        this.warmUpStem = stem.substring(0, stem.indexOf('-') + 1) + "warm-";
+        this.prefix = prefix;
+        this.warmUpPrefix = prefix.substring(0, prefix.indexOf('-') + 1) + "warm-";
         this.count = count;
         this.worker = trial.worker(name).onReport(this::record);
     }
@@ -68,7 +68,7 @@ final class Sender {
     /** Sends a single record first, so that a method that works only on its first call is detected before any fault. */
     void send() throws NotRunnableException, InterruptedException {
         worker.connectTo(new Reach("", trial.cluster().bootstrapServers()))
-                .start(new Call("send", Message.of("{ {0}; {1}; }", call(warmUpStem, 1), call(stem, count))));
+                .start(new Call("send", Message.of("{ {0}; {1}; }", call(warmUpPrefix, 1), call(prefix, count))));
     }
 
     /** Sends one record to load the classes, and then holds the worker. It bootstraps from the leader, as the followers will be paused. */
@@ -77,9 +77,9 @@ final class Sender {
                 UNDER_FAULT,
                 DELIVERY_TIMEOUT.toMillis(),
                 smallBuffer ? SMALL_BUFFER : "",
-                call(warmUpStem, 1),
-                call(stem, count),
-                stem);
+                call(warmUpPrefix, 1),
+                call(prefix, count),
+                prefix);
         worker.connectTo(new Reach("", trial.cluster().client(leader).toString()))
                 .holdAt(report -> report.what().equals("ready"))
                 .start(new Call("send", java));
@@ -93,15 +93,15 @@ final class Sender {
         String value = report.value();
         if (report.what().equals("fates") && value.matches("\\d{1,6} \\d{1,6}")) {
             trial.note(
-                    Round.FATES,
-                    new Round.Fates(
+                    Round.SEND_OUTCOMES,
+                    new Round.SendOutcomes(
                             worker.name(),
                             count,
                             Integer.parseInt(value.split(" ")[0]),
                             Integer.parseInt(value.split(" ")[1])));
         } else if (report.what().equals("acknowledged")
-                && value.matches(Pattern.quote(stem) + "\\d{1,6}")
-                && Integer.parseInt(value.substring(stem.length())) < count) {
+                && value.matches(Pattern.quote(prefix) + "\\d{1,6}")
+                && Integer.parseInt(value.substring(prefix.length())) < count) {
             if (acknowledged.add(value)) {
                 Recorder recorder = trial.bench().journal();
                 recorder.end(
@@ -115,7 +115,7 @@ final class Sender {
                                         Map.of())),
                         Outcome.ok());
             }
-        } else if (!report.what().equals("ready") && !value.startsWith(warmUpStem)) {
+        } else if (!report.what().equals("ready") && !value.startsWith(warmUpPrefix)) {
             trial.note(OTHER_REPORT, (report.what() + " " + value).strip());
         }
     }

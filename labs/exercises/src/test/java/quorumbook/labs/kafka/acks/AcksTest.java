@@ -80,7 +80,7 @@ class AcksTest {
         Proof kill = new Proof(NodeId.kafka(1), Verb.KILLED.id(), now(), List.of("the process is gone"));
         events.add(new Event.Inflicted(now(), "kafka1 crashed", List.of(kill)));
         send(topic, 2);
-        read(topic, AcksScript.MANY);
+        read(topic, AcksScript.RECORDS_WITHOUT_FAULTS);
 
         assertThat(fail(h -> judged("no-acknowledged-record-is-lost", h)).actual())
                 .containsSubsequence(
@@ -314,7 +314,7 @@ class AcksTest {
         note(History.TRIAL, "0");
         seen(1, 3);
         note("min.insync.replicas", "2");
-        send(topic, AcksScript.MANY);
+        send(topic, AcksScript.RECORDS_WITHOUT_FAULTS);
         note("acknowledged in peace", "1000");
         note("end in peace", "returned");
     }
@@ -324,7 +324,7 @@ class AcksTest {
         sendAndRead(ReferenceProducers.topic("0", "0", number), lost.withZero());
         sendAndRead(ReferenceProducers.topic("1", "0", number), lost.withOne());
         sendAndRead(ReferenceProducers.topic("all", "0", number), lost.withAll());
-        read(topic, AcksScript.MANY - lost.ofTheLearners());
+        read(topic, AcksScript.RECORDS_WITHOUT_FAULTS - lost.ofTheLearners());
     }
 
     private void sendAndRead(String where, int lost) {
