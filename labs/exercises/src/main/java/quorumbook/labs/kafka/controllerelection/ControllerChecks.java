@@ -28,11 +28,11 @@ final class ControllerChecks {
         if (!(verdict instanceof Verdict.Fail)) {
             return verdict;
         }
-        Reigns terms = Reigns.of(evidence.history());
+        ControllerTerms terms = ControllerTerms.of(evidence.history());
         boolean gap = terms.all().stream()
                 .limit(Math.max(0, terms.all().size() - 1))
                 .anyMatch(term -> term.end().isEmpty());
-        return terms.collapsed()
+        return terms.endedUnexpectedly()
                 .map(term -> unknownThen(
                         RESET, "the session of {0} ended by itself, as it does on a busy machine", broker(term)))
                 .orElse(
@@ -41,7 +41,7 @@ final class ControllerChecks {
                                 : verdict);
     }
 
-    private static NodeId broker(Reign term) {
+    private static NodeId broker(ControllerTerm term) {
         return NodeId.kafka(term.broker().orElseThrow());
     }
 
@@ -56,7 +56,7 @@ final class ControllerChecks {
     }
 
     static Verdict wasKilled(Evidence evidence) {
-        List<Reign> terms = Reigns.of(evidence.history()).all();
+        List<ControllerTerm> terms = ControllerTerms.of(evidence.history()).all();
         require(!terms.isEmpty(), "no controller was seen");
         Optional<Succession> succession = Succession.of(evidence.history());
         if (succession.isPresent()) {
@@ -70,7 +70,7 @@ final class ControllerChecks {
         Verdict verdict = evidence.actions()
                 .last()
                 .map(done -> failure.actual(
-                        instead(done, terms),
+                        wrongActionTemplate(done, terms),
                         Actions.node(done),
                         Message.of(done.proof().verb())))
                 .orElseGet(() -> failure.actual("nothing was done to any server"));
@@ -80,7 +80,7 @@ final class ControllerChecks {
                 : verdict;
     }
 
-    private static String instead(Event.Done done, List<Reign> terms) {
+    private static String wrongActionTemplate(Event.Done done, List<ControllerTerm> terms) {
         if (Actions.node(done).kind() == NodeId.Kind.ZK) {
             return "{0} was {1}: a server of ZooKeeper; the controller is a broker";
         }
@@ -93,14 +93,14 @@ final class ControllerChecks {
 
     static Verdict anotherTookOver(Evidence evidence) {
         Succession succession = succession(evidence);
-        Reign ended = succession.ended();
+        ControllerTerm ended = succession.ended();
         String expected = "/controller disappears when the session of kafka{0} ends, and another broker creates it";
-        if (ended.wasRemovedEarlier()) {
+        if (ended.endedBeforeItsSession()) {
             return expected(evidence, ended.end().orElseThrow().index(), expected, succession.broker())
                     .needsReset()
                     .actual("it was deleted while the session of kafka{0} had not ended yet", succession.broker());
         }
-        Reign next = require(
+        ControllerTerm next = require(
                 succession.successor().filter(term -> ended.end().isPresent()), "no other controller has come yet");
         if (next.broker().isEmpty()) {
             return expected(evidence, next.firstSeen(), expected, succession.broker())
@@ -115,7 +115,7 @@ final class ControllerChecks {
                 broker(next), millis, succession.broker(), requireNextEpoch(ended, next));
     }
 
-    private static long requireNextEpoch(Reign before, Reign after) {
+    private static long requireNextEpoch(ControllerTerm before, ControllerTerm after) {
         if (before.epoch().isEmpty() || after.epoch().isEmpty()) {
             throw stopWith(unknownThen(RESET, "the epoch of a controller was not seen"));
         }
@@ -133,7 +133,7 @@ final class ControllerChecks {
     static Verdict deletedByHand(Evidence evidence) {
         Succession succession = succession(evidence);
         if (succession.deleted().isEmpty()) {
-            Reign last = succession.reigns().last().orElseThrow();
+            ControllerTerm last = succession.terms().last().orElseThrow();
             Failure failure = expected(
                     evidence,
                     last.firstSeen(),
@@ -143,12 +143,16 @@ final class ControllerChecks {
                         "it was set, not deleted: the same owner, the same epoch, and nobody was elected");
             }
             return failure.actual(
-                    last.begun() > succession.successor().map(Reign::begun).orElse(Long.MAX_VALUE)
+                    last.creationZxid()
+                                    > succession
+                                            .successor()
+                                            .map(ControllerTerm::creationZxid)
+                                            .orElse(Long.MAX_VALUE)
                             ? "it went when its broker did, or was deleted after that"
                             : "it is still the one that was created after the kill");
         }
-        Reign deleted = succession.deleted().orElseThrow();
-        Reign next = succession
+        ControllerTerm deleted = succession.deleted().orElseThrow();
+        ControllerTerm next = succession
                 .afterDeletion()
                 .orElseThrow(
                         () -> stopWith(
@@ -164,12 +168,12 @@ final class ControllerChecks {
     }
 
     static Verdict isGenuine(Evidence evidence) {
-        if (Sights.of(evidence.history().events())
+        if (ZnodeObservations.of(evidence.history().events())
                 .last(ControllerZnodes.CONTROLLER)
                 .isEmpty()) {
             return unknownThen(Message.of("/cluster shows which brokers run; {0}", RESET), "there is no /controller");
         }
-        Reign last = Reigns.of(evidence.history()).last().orElseThrow();
+        ControllerTerm last = ControllerTerms.of(evidence.history()).last().orElseThrow();
         if (last.wasSet()) {
             return expected(evidence, last.firstSeen(), "/controller as its broker wrote it")
                     .actual(

@@ -37,16 +37,16 @@ final class ControllerZnodes {
     static final String BROKERS = "/brokers/ids";
     private static final Note<Boolean> SETTLED = Note.flag("brokers-settled");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
     /** The timeout during setup. It is long, because brokers that have just started are slow on a busy machine. */
-    private static final Duration PREPARING = Duration.ofSeconds(60);
+    private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Duration ANSWER = Duration.ofSeconds(2);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
     /** Much shorter than the session timeout of the paused brokers. */
     private static final Duration HEAD_START = Duration.ofMillis(500);
 
-    private static final int MOST_DELETIONS = 50;
-    private static final int NOBODY = -1;
+    private static final int MAX_DELETIONS = 50;
+    private static final int NO_CONTROLLER = -1;
 
     private final Bench bench;
 
@@ -91,30 +91,30 @@ final class ControllerZnodes {
      * observes. Without the pause, a broker that has just started keeps losing against brokers whose JVMs are warmed up.
      */
     void makeControllerByAHeadStart(int broker) throws KeeperException, InterruptedException {
-        List<NodeId> rivals = IntStream.rangeClosed(1, ControllerElection.BROKERS)
-                .filter(rival -> rival != broker)
+        List<NodeId> otherBrokers = IntStream.rangeClosed(1, ControllerElection.BROKERS)
+                .filter(other -> other != broker)
                 .mapToObj(NodeId::kafka)
                 .toList();
-        makeController(broker, bench.cluster().capabilities().contains(Capability.PAUSE) ? rivals : List.of());
+        makeController(broker, bench.cluster().capabilities().contains(Capability.PAUSE) ? otherBrokers : List.of());
     }
 
-    private void makeController(int broker, List<NodeId> heldBack) throws KeeperException, InterruptedException {
-        for (int deletions = 0; deletions < MOST_DELETIONS; deletions++) {
+    private void makeController(int broker, List<NodeId> toPause) throws KeeperException, InterruptedException {
+        for (int deletions = 0; deletions < MAX_DELETIONS; deletions++) {
             int controller = awaitController();
             if (controller == broker) {
                 return;
             }
-            electWithout(heldBack);
+            electWithout(toPause);
         }
         throw new ClusterException(
                 Message.of("The lab could not make kafka{0} the controller. /reset tries it again.", broker));
     }
 
-    private void electWithout(List<NodeId> heldBack) throws KeeperException, InterruptedException {
+    private void electWithout(List<NodeId> toPause) throws KeeperException, InterruptedException {
         Cluster cluster = bench.cluster();
         List<NodeId> paused = new ArrayList<>();
         try {
-            heldBack.forEach(rival -> paused.add(cluster.pause(rival).node()));
+            toPause.forEach(other -> paused.add(cluster.pause(other).node()));
             bench.zooKeeper().delete(CONTROLLER, -1);
             // If the broker has not won by then, it must race the resumed brokers, and the caller may force another
             // election.
@@ -126,21 +126,23 @@ final class ControllerZnodes {
 
     /** Returns the controller's id, once the brokers report the owner of the znode as the controller and all of them watch the znode. */
     private int awaitController() throws InterruptedException {
-        Eventually.Sight<Integer> sight = Eventually.look(
-                PREPARING,
+        Eventually.Sight<Integer> result = Eventually.look(
+                SETUP_TIMEOUT,
                 () -> {
-                    int said =
+                    int reported =
                             bench.admin().describeCluster().controller().get().id();
                     Optional<Znode> controller = read(CONTROLLER);
-                    return controller.isPresent() && isBy(controller.get(), said) && isWatchedByAll() ? said : NOBODY;
+                    return controller.isPresent() && isOwnedBy(controller.get(), reported) && isWatchedByAll()
+                            ? reported
+                            : NO_CONTROLLER;
                 },
-                said -> said != NOBODY);
-        if (!sight.satisfied()) {
+                reported -> reported != NO_CONTROLLER);
+        if (!result.satisfied()) {
             throw new ClusterException(Message.of(
                     "The brokers have not agreed on a controller within {0} s. /reset starts with fresh servers.",
-                    PREPARING.toSeconds()));
+                    SETUP_TIMEOUT.toSeconds()));
         }
-        return sight.value();
+        return result.value();
     }
 
     /** Whether there is a controller, and every running broker watches its znode and so would take part in the next election. */
@@ -149,7 +151,7 @@ final class ControllerZnodes {
     }
 
     private boolean isWatchedByAll() throws KeeperException, InterruptedException {
-        Set<Long> watchers = FourLetterWords.ask("wchp", bench.cluster(), ANSWER).values().stream()
+        Set<Long> watchers = FourLetterWords.ask("wchp", bench.cluster(), REPLY_TIMEOUT).values().stream()
                 .flatMap(answer -> Watches.of(answer).sessions().getOrDefault(CONTROLLER, List.of()).stream())
                 .collect(Collectors.toSet());
         for (int broker = 1; broker <= ControllerElection.BROKERS; broker++) {
@@ -164,7 +166,7 @@ final class ControllerZnodes {
         return true;
     }
 
-    private boolean isBy(Znode controller, int broker) throws KeeperException, InterruptedException {
+    private boolean isOwnedBy(Znode controller, int broker) throws KeeperException, InterruptedException {
         return read(registration(broker))
                 .filter(registered -> registered.ephemeralOwner() == controller.ephemeralOwner())
                 .isPresent();
@@ -177,7 +179,7 @@ final class ControllerZnodes {
             List<Integer> replicas = ControllerElection.replicas(partition);
             String path = state(topic, partition);
             boolean led = Eventually.holds(
-                    PREPARING,
+                    SETUP_TIMEOUT,
                     () -> read(path)
                             .flatMap(PartitionState::parse)
                             .filter(state -> state.isLedBy(replicas.get(0))
@@ -186,7 +188,7 @@ final class ControllerZnodes {
             if (!led) {
                 throw new ClusterException(Message.of(
                         "The brokers did not bring up topic {0} within {1} s. /reset starts with fresh servers.",
-                        topic, PREPARING.toSeconds()));
+                        topic, SETUP_TIMEOUT.toSeconds()));
             }
         }
     }
@@ -201,7 +203,7 @@ final class ControllerZnodes {
                 topic(bench.given().value("topic")),
                 event -> changed(client, event),
                 AddWatchMode.PERSISTENT_RECURSIVE);
-        for (Event seen : look()) {
+        for (Event seen : observe()) {
             bench.note(seen);
         }
     }
@@ -213,10 +215,10 @@ final class ControllerZnodes {
         }
         Znodes.recordChange(bench, event);
         List<String> unread = event.getPath().equals(CONTROLLER) ? paths() : List.of(event.getPath());
-        unread.forEach(path -> client.getData(path, false, this::noteSight, path));
+        unread.forEach(path -> client.getData(path, false, this::recordObservation, path));
     }
 
-    private void noteSight(int code, String path, Object context, byte @Nullable [] data, @Nullable Stat stat) {
+    private void recordObservation(int code, String path, Object context, byte @Nullable [] data, @Nullable Stat stat) {
         if (code == KeeperException.Code.NONODE.intValue()) {
             bench.journal().note(at -> new Event.TreeSeen(at, path, List.of()));
         } else if (code == KeeperException.Code.OK.intValue() && stat != null) {
@@ -228,34 +230,35 @@ final class ControllerZnodes {
 
     /** Observes the znodes once they match which brokers are running. A note says whether that happened before the timeout. */
     List<Event> settled() throws KeeperException, InterruptedException {
-        Eventually.Sight<List<Event>> sight = Eventually.look(PATIENCE, this::look, this::isSettled);
-        List<Event> seen = new ArrayList<>(sight.satisfied() ? sight.value() : look());
-        seen.add(SETTLED.event(bench.clock().instant(), sight.satisfied()));
+        Eventually.Sight<List<Event>> result = Eventually.look(SETTLE_TIMEOUT, this::observe, this::isSettled);
+        List<Event> seen = new ArrayList<>(result.satisfied() ? result.value() : observe());
+        seen.add(SETTLED.event(bench.clock().instant(), result.satisfied()));
         // Wait until the watchers have recorded all changes that precede this observation.
         WatchQueue.drain(bench.zooKeeper());
         return seen;
     }
 
     private boolean isSettled(List<Event> seen) {
-        Sights sights = Sights.of(seen);
+        ZnodeObservations observations = ZnodeObservations.of(seen);
         List<Integer> registered = IntStream.rangeClosed(1, ControllerElection.BROKERS)
-                .filter(broker -> sights.last(registration(broker)).isPresent())
+                .filter(broker -> observations.last(registration(broker)).isPresent())
                 .boxed()
                 .toList();
         boolean agreed = IntStream.rangeClosed(1, ControllerElection.BROKERS)
                 .allMatch(broker -> registered.contains(broker)
                         == (bench.cluster().condition(NodeId.kafka(broker)) == Condition.RUNNING));
         boolean led = IntStream.range(0, ControllerElection.BROKERS)
-                .allMatch(partition -> sights.last(state(bench.given().value("topic"), partition))
+                .allMatch(partition -> observations
+                        .last(state(bench.given().value("topic"), partition))
                         .flatMap(PartitionState::parse)
                         .filter(state -> registered.contains(state.leader()))
                         .isPresent());
         // Any owner will do: no election happens while the znode exists, and a dead broker's znode is deleted with its
         // registration.
-        return agreed && led && sights.last(CONTROLLER).isPresent();
+        return agreed && led && observations.last(CONTROLLER).isPresent();
     }
 
-    private List<Event> look() throws KeeperException, InterruptedException {
+    private List<Event> observe() throws KeeperException, InterruptedException {
         // A follower may lag behind what the learner has seen, and sync makes it catch up with the leader.
         bench.zooKeeper().sync(CONTROLLER);
         List<Event> seen = new ArrayList<>();

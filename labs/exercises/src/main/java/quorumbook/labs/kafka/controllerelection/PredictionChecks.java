@@ -62,7 +62,8 @@ final class PredictionChecks {
     static Verdict epoch(Evidence evidence) {
         Prediction<Long> prediction = answer(evidence, ControllerElection.EPOCH);
         Succession succession = ControllerChecks.succession(evidence);
-        OptionalLong after = succession.afterDeletion().map(Reign::epoch).orElse(OptionalLong.empty());
+        OptionalLong after =
+                succession.afterDeletion().map(ControllerTerm::epoch).orElse(OptionalLong.empty());
         require(after.isPresent() && succession.ended().epoch().isPresent(), "the last epoch was not seen");
         long more = after.orElseThrow() - succession.ended().epoch().orElseThrow();
         return prediction.compare(more, "{0} more: each new controller takes the next epoch", more);
@@ -71,7 +72,8 @@ final class PredictionChecks {
     static Verdict leader(Evidence evidence) {
         Prediction<Integer> prediction = answer(evidence, ControllerElection.NEW_LEADER);
         Succession succession = ControllerChecks.succession(evidence);
-        Sights before = Sights.of(evidence.history().events().subList(0, succession.killed()));
+        ZnodeObservations before =
+                ZnodeObservations.of(evidence.history().events().subList(0, succession.killed()));
         List<Verdict> verdicts = IntStream.range(0, ControllerElection.BROKERS)
                 .filter(partition -> before.last(ControllerZnodes.state(evidence.given("topic"), partition))
                         .flatMap(PartitionState::parse)
@@ -95,13 +97,14 @@ final class PredictionChecks {
     private static Verdict leader(Prediction<Integer> prediction, Succession succession, int partition) {
         String topic = prediction.evidence().given("topic");
         List<Event> events = succession.history().events();
-        Optional<Integer> leader = Sights.of(events.subList(succession.killed(), events.size())).all().stream()
-                .filter(seen -> seen.root().equals(ControllerZnodes.state(topic, partition)))
-                .flatMap(seen -> seen.znodes().stream())
-                .flatMap(znode -> PartitionState.parse(znode).stream())
-                .map(PartitionState::leader)
-                .filter(broker -> broker > 0 && broker != succession.broker())
-                .findFirst();
+        Optional<Integer> leader =
+                ZnodeObservations.of(events.subList(succession.killed(), events.size())).all().stream()
+                        .filter(seen -> seen.root().equals(ControllerZnodes.state(topic, partition)))
+                        .flatMap(seen -> seen.znodes().stream())
+                        .flatMap(znode -> PartitionState.parse(znode).stream())
+                        .map(PartitionState::leader)
+                        .filter(broker -> broker > 0 && broker != succession.broker())
+                        .findFirst();
         if (leader.isEmpty()) {
             return unknown("partition {0} has no other leader yet", partition);
         }

@@ -17,27 +17,27 @@ import quorumbook.labs.kit.Actions;
  *
  * @param killed the index of the kill in the history
  * @param broker the killed broker
- * @param place the position of the ended term among all terms
+ * @param termIndex the position of the ended term among all terms
  */
-record Succession(Reigns reigns, int killed, int broker, int place) {
+record Succession(ControllerTerms terms, int killed, int broker, int termIndex) {
     static Optional<Succession> of(History history) {
-        Reigns reigns = Reigns.of(history);
+        ControllerTerms terms = ControllerTerms.of(history);
         List<Succession> all = new ArrayList<>();
         for (int index = 0; index < history.events().size(); index++) {
-            OptionalInt controller = reigns.at(index);
+            OptionalInt controller = terms.at(index);
             if (controller.isPresent()
                     && history.events().get(index) instanceof Event.Done done
                     && Actions.verb(done) == Verb.KILLED
                     && done.proof().node().kind() == NodeId.Kind.KAFKA
-                    && reigns.all()
+                    && terms.all()
                             .get(controller.getAsInt())
                             .isBy(done.proof().node().number())) {
-                all.add(new Succession(reigns, index, done.proof().node().number(), controller.getAsInt()));
+                all.add(new Succession(terms, index, done.proof().node().number(), controller.getAsInt()));
             }
         }
         List<Succession> ended =
-                all.stream().filter(each -> each.cameToItsEnd(all)).toList();
-        return last(ended.stream().filter(each -> each.wasForetold(all)).toList())
+                all.stream().filter(each -> each.wasCompleted(all)).toList();
+        return last(ended.stream().filter(each -> each.wasPredicted(all)).toList())
                 .or(() -> last(ended))
                 .or(() -> last(all));
     }
@@ -47,15 +47,15 @@ record Succession(Reigns reigns, int killed, int broker, int place) {
     }
 
     /** Whether the learner deleted the znode and a new controller was elected, before the next controller was killed. */
-    private boolean cameToItsEnd(List<Succession> all) {
+    private boolean wasCompleted(List<Succession> all) {
         return afterDeletion().isPresent()
                 && all.stream()
-                        .noneMatch(other -> other.place > place
-                                && other.place < deletedPlace().orElseThrow());
+                        .noneMatch(other -> other.termIndex > termIndex
+                                && other.termIndex < deletedTermIndex().orElseThrow());
     }
 
     /** Whether the learner answered a question between the previous kill and this one. */
-    private boolean wasForetold(List<Succession> all) {
+    private boolean wasPredicted(List<Succession> all) {
         int before = all.stream()
                 .mapToInt(Succession::killed)
                 .filter(index -> index < killed)
@@ -65,36 +65,36 @@ record Succession(Reigns reigns, int killed, int broker, int place) {
     }
 
     History history() {
-        return reigns.history();
+        return terms.history();
     }
 
-    Reign ended() {
-        return reigns.all().get(place);
+    ControllerTerm ended() {
+        return terms.all().get(termIndex);
     }
 
     /** The term that followed the killed controller's. */
-    Optional<Reign> successor() {
-        return at(place + 1);
+    Optional<ControllerTerm> successor() {
+        return at(termIndex + 1);
     }
 
-    private Optional<Reign> at(int which) {
-        return which < reigns.all().size() ? Optional.of(reigns.all().get(which)) : Optional.empty();
+    private Optional<ControllerTerm> at(int which) {
+        return which < terms.all().size() ? Optional.of(terms.all().get(which)) : Optional.empty();
     }
 
     /** The first term after the kill that the learner ended by deleting the znode. */
-    Optional<Reign> deleted() {
-        return deletedPlace().stream().mapToObj(reigns.all()::get).findFirst();
+    Optional<ControllerTerm> deleted() {
+        return deletedTermIndex().stream().mapToObj(terms.all()::get).findFirst();
     }
 
     /** The term that followed the learner's deletion. */
-    Optional<Reign> afterDeletion() {
-        OptionalInt found = deletedPlace();
+    Optional<ControllerTerm> afterDeletion() {
+        OptionalInt found = deletedTermIndex();
         return found.isPresent() ? at(found.getAsInt() + 1) : Optional.empty();
     }
 
-    private OptionalInt deletedPlace() {
-        return IntStream.range(place + 1, reigns.all().size())
-                .filter(reigns::wasDeletedByHand)
+    private OptionalInt deletedTermIndex() {
+        return IntStream.range(termIndex + 1, terms.all().size())
+                .filter(terms::wasDeletedByHand)
                 .findFirst();
     }
 }

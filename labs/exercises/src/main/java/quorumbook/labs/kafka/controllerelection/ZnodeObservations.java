@@ -6,9 +6,9 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Znode;
 
 /** The observations of single znodes, in the order in which they were made. */
-record Sights(List<Event.TreeSeen> all) {
-    static Sights of(List<? extends Event> events) {
-        return new Sights(events.stream()
+record ZnodeObservations(List<Event.TreeSeen> all) {
+    static ZnodeObservations of(List<? extends Event> events) {
+        return new ZnodeObservations(events.stream()
                 .filter(Event.TreeSeen.class::isInstance)
                 .map(Event.TreeSeen.class::cast)
                 .toList());

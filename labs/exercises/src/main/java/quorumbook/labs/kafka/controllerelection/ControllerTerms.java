@@ -20,34 +20,34 @@ import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Actions;
 
 /** All controller terms that the exercise's watches have observed, in the order of the transactions that began them. */
-record Reigns(History history, List<Reign> all) {
+record ControllerTerms(History history, List<ControllerTerm> all) {
     private static final Pattern REGISTRATION = Pattern.compile("/brokers/ids/([1-9]\\d?)");
 
-    static Reigns of(History history) {
-        return new Gathering(history).reigns();
+    static ControllerTerms of(History history) {
+        return new TermCollector(history).terms();
     }
 
     /** The position in {@link #all} of the latest term that was observed before the event at this index. */
     OptionalInt at(int index) {
         int found = -1;
-        for (int place = 0; place < all.size(); place++) {
-            if (all.get(place).firstSeen() < index) {
-                found = place;
+        for (int termIndex = 0; termIndex < all.size(); termIndex++) {
+            if (all.get(termIndex).firstSeen() < index) {
+                found = termIndex;
             }
         }
         return found < 0 ? OptionalInt.empty() : OptionalInt.of(found);
     }
 
-    Optional<Reign> last() {
+    Optional<ControllerTerm> last() {
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get(all.size() - 1));
     }
 
     /** Whether another client deleted the term's znode while its broker was running, according to the recorded actions. */
-    boolean wasDeletedByHand(int place) {
-        Reign reign = all.get(place);
-        return reign.wasRemovedEarlier()
-                && reign.broker().isPresent()
-                && ranAt(reign.end().orElseThrow().index(), reign.broker().getAsInt());
+    boolean wasDeletedByHand(int termIndex) {
+        ControllerTerm term = all.get(termIndex);
+        return term.endedBeforeItsSession()
+                && term.broker().isPresent()
+                && ranAt(term.end().orElseThrow().index(), term.broker().getAsInt());
     }
 
     private boolean ranAt(int index, int broker) {
@@ -62,17 +62,17 @@ record Reigns(History history, List<Reign> all) {
     }
 
     /** The first term that ended with its broker's session, although no action had been applied to that broker. */
-    Optional<Reign> collapsed() {
+    Optional<ControllerTerm> endedUnexpectedly() {
         return all.stream()
-                .filter(Reign::endedWithItsSession)
-                .filter(reign -> !wasToEnd(
-                        NodeId.kafka(reign.broker().orElseThrow()),
-                        reign.end().orElseThrow().index()))
+                .filter(ControllerTerm::endedWithItsSession)
+                .filter(term -> !isExplainedByAction(
+                        NodeId.kafka(term.broker().orElseThrow()),
+                        term.end().orElseThrow().index()))
                 .findFirst();
     }
 
     /** Whether an action explains the session's end. A stop may be recorded later, because a broker closes its session before it exits. */
-    private boolean wasToEnd(NodeId broker, int index) {
+    private boolean isExplainedByAction(NodeId broker, int index) {
         List<Event> events = history.events();
         boolean before = events.subList(0, index).stream()
                 .anyMatch(event ->
@@ -88,17 +88,17 @@ record Reigns(History history, List<Reign> all) {
     }
 
     /** Reconstructs the terms from the observations of single znodes. */
-    private static final class Gathering {
+    private static final class TermCollector {
         private final History history;
         private final Map<Long, Integer> firstSeen = new TreeMap<>();
         private final TreeMap<Long, Znode> controllers = new TreeMap<>();
         private final Map<Long, Integer> brokers = new HashMap<>();
         private final Map<Long, Long> epochs = new HashMap<>();
         private final TreeMap<Long, Integer> removals = new TreeMap<>();
-        private final Map<Integer, Set<Long>> leavings = new HashMap<>();
+        private final Map<Integer, Set<Long>> deregistrations = new HashMap<>();
         private final Map<Long, Integer> lastAlive = new HashMap<>();
 
-        Gathering(History history) {
+        TermCollector(History history) {
             this.history = history;
             for (int index = 0; index < history.events().size(); index++) {
                 Event event = history.events().get(index);
@@ -128,21 +128,22 @@ record Reigns(History history, List<Reign> all) {
             if (changed.path().equals(ControllerZnodes.CONTROLLER)) {
                 removals.put(changed.zxid(), index);
             } else if (registration.matches()) {
-                leavings.computeIfAbsent(Integer.parseInt(registration.group(1)), each -> new HashSet<>())
+                deregistrations
+                        .computeIfAbsent(Integer.parseInt(registration.group(1)), each -> new HashSet<>())
                         .add(changed.zxid());
             }
         }
 
-        Reigns reigns() {
-            List<Reign> reigns = new ArrayList<>();
-            controllers.forEach((begun, znode) -> {
-                Long next = controllers.higherKey(begun);
-                reigns.add(reign(znode, next == null ? Long.MAX_VALUE : next));
+        ControllerTerms terms() {
+            List<ControllerTerm> terms = new ArrayList<>();
+            controllers.forEach((creationZxid, znode) -> {
+                Long next = controllers.higherKey(creationZxid);
+                terms.add(term(znode, next == null ? Long.MAX_VALUE : next));
             });
-            return new Reigns(history, List.copyOf(reigns));
+            return new ControllerTerms(history, List.copyOf(terms));
         }
 
-        private Reign reign(Znode znode, long next) {
+        private ControllerTerm term(Znode znode, long next) {
             int index = firstSeen.getOrDefault(znode.czxid(), 0);
             OptionalInt broker = brokers.containsKey(znode.ephemeralOwner())
                     ? OptionalInt.of(brokers.get(znode.ephemeralOwner()))
@@ -150,33 +151,35 @@ record Reigns(History history, List<Reign> all) {
             OptionalLong epoch = epochs.containsKey(znode.czxid())
                     ? OptionalLong.of(epochs.get(znode.czxid()))
                     : OptionalLong.empty();
-            return new Reign(
+            return new ControllerTerm(
                     history.events().get(index).at(),
                     index,
                     broker,
                     epoch,
                     znode,
-                    end(znode.czxid(), next, broker).or(() -> outlived(znode, next)));
+                    end(znode.czxid(), next, broker).or(() -> inferredEnd(znode, next)));
         }
 
         /** Infers an unobserved deletion: a later {@code /controller} exists, and this znode's session was seen alive after that. */
-        private Optional<Reign.End> outlived(Znode znode, long next) {
+        private Optional<ControllerTerm.End> inferredEnd(Znode znode, long next) {
             Integer index = firstSeen.get(next);
             return index != null && lastAlive.getOrDefault(znode.ephemeralOwner(), -1) > index
-                    ? Optional.of(new Reign.End(history.events().get(index).at(), index, next, false))
+                    ? Optional.of(
+                            new ControllerTerm.End(history.events().get(index).at(), index, next, false))
                     : Optional.empty();
         }
 
-        private Optional<Reign.End> end(long begun, long next, OptionalInt broker) {
-            Map.Entry<Long, Integer> removal = removals.higherEntry(begun);
+        private Optional<ControllerTerm.End> end(long creationZxid, long next, OptionalInt broker) {
+            Map.Entry<Long, Integer> removal = removals.higherEntry(creationZxid);
             if (removal == null || removal.getKey() > next) {
                 return Optional.empty();
             }
             long zxid = removal.getKey();
             int index = removal.getValue();
             boolean session = broker.isPresent()
-                    && leavings.getOrDefault(broker.getAsInt(), Set.of()).contains(zxid);
-            return Optional.of(new Reign.End(history.events().get(index).at(), index, zxid, session));
+                    && deregistrations.getOrDefault(broker.getAsInt(), Set.of()).contains(zxid);
+            return Optional.of(
+                    new ControllerTerm.End(history.events().get(index).at(), index, zxid, session));
         }
     }
 }

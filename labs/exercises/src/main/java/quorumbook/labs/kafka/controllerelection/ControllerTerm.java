@@ -15,7 +15,8 @@ import quorumbook.labs.history.Znode;
  * @param last the last observed state of the znode
  * @param end empty while the term lasts, or if its end was not observed
  */
-record Reign(Instant at, int firstSeen, OptionalInt broker, OptionalLong epoch, Znode last, Optional<End> end) {
+record ControllerTerm(
+        Instant at, int firstSeen, OptionalInt broker, OptionalLong epoch, Znode last, Optional<End> end) {
 
     /**
      * The deletion of the znode.
@@ -25,7 +26,7 @@ record Reign(Instant at, int firstSeen, OptionalInt broker, OptionalLong epoch, 
      */
     record End(Instant at, int index, long zxid, boolean withItsSession) {}
 
-    long begun() {
+    long creationZxid() {
         return last.czxid();
     }
 
@@ -42,7 +43,7 @@ record Reign(Instant at, int firstSeen, OptionalInt broker, OptionalLong epoch, 
         return end.filter(End::withItsSession).isPresent();
     }
 
-    boolean wasRemovedEarlier() {
+    boolean endedBeforeItsSession() {
         return end.filter(each -> !each.withItsSession()).isPresent();
     }
 }
