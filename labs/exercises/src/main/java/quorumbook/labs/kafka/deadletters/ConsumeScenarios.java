@@ -214,8 +214,8 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                 List::isEmpty,
                 "each record is processed or parked",
                 "these were neither, although their offsets are committed: {0}");
-        for (TopicRecord letter : TopicProbe.committed(run.bench(), deadLetters)) {
-            String value = letter.value().orElse("null");
+        for (TopicRecord deadLetter : TopicProbe.committed(run.bench(), deadLetters)) {
+            String value = deadLetter.value().orElse("null");
             // The task does not say whether an exception of another type is permanent.
             run.expect(
                     INVALID.contains(value) || group.hasThrownAt(value),
@@ -226,34 +226,34 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                 // The key and the headers are part of that claim, which has already failed.
                 continue;
             }
-            String key = letter.key().orElse("null");
+            String key = deadLetter.key().orElse("null");
             run.expect(
                     key.equals(key(value)), "{0} is parked with its key {1}", "its key is {2}", value, key(value), key);
-            expectHeader(letter, "origin-topic", topic);
-            expectHeader(letter, "origin-partition", VALUES.indexOf(value) % PARTITIONS);
-            expectHeader(letter, "origin-offset", VALUES.indexOf(value) / PARTITIONS);
+            expectHeader(deadLetter, "origin-topic", topic);
+            expectHeader(deadLetter, "origin-partition", VALUES.indexOf(value) % PARTITIONS);
+            expectHeader(deadLetter, "origin-offset", VALUES.indexOf(value) / PARTITIONS);
         }
         return this;
     }
 
     private List<String> lost() throws Exception {
         List<String> parked = TopicProbe.committed(run.bench(), deadLetters).stream()
-                .flatMap(letter -> letter.value().stream())
+                .flatMap(deadLetter -> deadLetter.value().stream())
                 .toList();
         return VALUES.subList(0, written).stream()
                 .filter(value -> !parked.contains(value) && !group.hasProcessed(List.of(value)))
                 .toList();
     }
 
-    private void expectHeader(TopicRecord letter, String name, Object expected) {
+    private void expectHeader(TopicRecord deadLetter, String name, Object expected) {
         run.expect(
-                expected.toString().equals(letter.headers().get(name)),
+                expected.toString().equals(deadLetter.headers().get(name)),
                 "{0} is parked with the header {1}={2}",
                 "its headers are: {3}",
-                letter.value().orElseThrow(),
+                deadLetter.value().orElseThrow(),
                 name,
                 expected,
-                new TreeMap<>(letter.headers()).entrySet());
+                new TreeMap<>(deadLetter.headers()).entrySet());
     }
 
     void expectOrder() {
