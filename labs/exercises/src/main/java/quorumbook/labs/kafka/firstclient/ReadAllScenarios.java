@@ -113,9 +113,10 @@ final class ReadAllScenarios {
     }
 
     /** In sorted order. */
-    static List<String> values(String stem, int count) {
+    static List<String> values(String prefix, int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> stem + "-" + Integer.toString(1000 + number).substring(1))
+                .mapToObj(
+                        number -> prefix + "-" + Integer.toString(1000 + number).substring(1))
                 .toList();
     }
 

@@ -67,9 +67,9 @@ final class TwoPartitionsScenario {
     }
 
     /** In sorted order. The default partitioner takes murmur2 of the key's bytes, modulo the number of partitions. */
-    private static Stream<String> keysOf(int partition, String stem) {
+    private static Stream<String> keysOf(int partition, String prefix) {
         return IntStream.range(10, 100)
-                .mapToObj(number -> stem + number)
+                .mapToObj(number -> prefix + number)
                 .filter(key -> Utils.toPositive(Utils.murmur2(key.getBytes(UTF_8))) % 2 == partition);
     }
 
