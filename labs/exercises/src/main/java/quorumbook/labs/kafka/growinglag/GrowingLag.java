@@ -69,7 +69,7 @@ public final class GrowingLag extends Drill {
         Topics.create(bench, bench.given().value("topic"), Shop.PARTITIONS);
         WorkerGroup.prepare(bench);
         Shop shop = new Shop(bench);
-        shop.writePast(10 + Math.floorMod(bench.given().seed(), 7));
+        shop.writeEarlierOrders(10 + Math.floorMod(bench.given().seed(), 7));
         CAUSES.stage(bench);
         shop.placeOrders(6);
         TopicService.launch(bench, shop);

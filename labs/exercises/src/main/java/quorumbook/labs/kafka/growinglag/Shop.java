@@ -59,7 +59,7 @@ final class Shop implements Application.Client {
     }
 
     /** Writes the orders from before the incident, and commits them as billed. */
-    void writePast(int perPartition) throws ExecutionException, InterruptedException {
+    void writeEarlierOrders(int perPartition) throws ExecutionException, InterruptedException {
         placeOrders(perPartition);
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
