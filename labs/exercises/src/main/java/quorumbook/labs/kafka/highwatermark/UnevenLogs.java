@@ -46,18 +46,18 @@ final class UnevenLogs {
     static void setUp(Bench bench) throws ExecutionException, InterruptedException {
         String topic = bench.given().value("trades");
         PartitionProbe partition = Replication.createTopic(bench, topic, List.of(1, 2, 3), 3);
-        try (KafkaSender all = Replication.producer(bench, LEADER, "all");
-                KafkaSender one = Replication.producer(bench, LEADER, "1")) {
-            Replication.write(all, topic, COMMITTED);
+        try (KafkaSender acksAll = Replication.producer(bench, LEADER, "all");
+                KafkaSender acksOne = Replication.producer(bench, LEADER, "1")) {
+            Replication.write(acksAll, topic, COMMITTED);
             Replication.inflict(bench, new Fault.Crash(NodeId.kafka(3)));
             partition.awaitLogEnd(COMMITTED);
-            Replication.write(one, topic, ON_KAFKA2 - COMMITTED);
+            Replication.write(acksOne, topic, ON_KAFKA2 - COMMITTED);
             bench.note(partition.awaitLogEnd(ON_KAFKA2));
             Replication.inflict(bench, new Fault.Pause(NodeId.kafka(2)));
             // By the time kafka2 has left the ISR, its last fetch has been answered, so the next records cannot reach
             // it.
             partition.awaitIsr();
-            Replication.write(one, topic, ON_KAFKA1 - ON_KAFKA2);
+            Replication.write(acksOne, topic, ON_KAFKA1 - ON_KAFKA2);
         }
         bench.note(partition.await(
                 "keep its high watermark",
