@@ -29,20 +29,21 @@ record MigrationProbe(Bench bench) {
     static final Note<List<String>> RUNNING = Note.words("nodes running", " ");
 
     /** A node that cannot reach ZooKeeper or the controller exits by itself within a minute. */
-    private static final Duration STARTING = Duration.ofSeconds(75);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(75);
 
-    private static final Duration CATCHING_UP = Duration.ofSeconds(15);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(15);
 
     boolean isAtRest() {
         return (!BROKERS.stream().allMatch(this::runs) || ReplicaWatch.isInSync(bench)) && haveStarted();
     }
 
     private boolean haveStarted() {
-        MigrationSight sight = new MigrationSight(bench.cluster());
+        MigrationSight observation = new MigrationSight(bench.cluster());
         return BROKERS.stream()
                         .filter(this::runs)
-                        .allMatch(broker -> sight.isInKRaftMode(broker).isPresent())
-                && (!runs(CONTROLLER) || (sight.controllerLeads() && !new MigrationLog(bench.cluster()).isChanging()));
+                        .allMatch(broker -> observation.isInKRaftMode(broker).isPresent())
+                && (!runs(CONTROLLER)
+                        || (observation.controllerLeads() && !new MigrationLog(bench.cluster()).isChanging()));
     }
 
     private boolean runs(NodeId node) {
@@ -51,11 +52,11 @@ record MigrationProbe(Bench bench) {
 
     /** Throws if the cluster cannot be judged, which makes every check unknown. */
     private void awaitRest() throws InterruptedException {
-        if (!Eventually.holds(STARTING, this::haveStarted)) {
+        if (!Eventually.holds(START_TIMEOUT, this::haveStarted)) {
             throw notStarted();
         }
-        Eventually.holds(CATCHING_UP, this::isAtRest);
-        if (!ReplicaWatch.awaitSample(bench, CATCHING_UP)) {
+        Eventually.holds(CATCH_UP_TIMEOUT, this::isAtRest);
+        if (!ReplicaWatch.awaitSample(bench, CATCH_UP_TIMEOUT)) {
             throw new ClusterException(Message.of("the lab has not watched the topic"));
         }
         List<NodeId> touched = Evidence.of(bench.history()).actions().nodes();
@@ -68,9 +69,10 @@ record MigrationProbe(Bench bench) {
 
     List<Event> inspect() throws InterruptedException {
         awaitRest();
-        MigrationSight sight = new MigrationSight(bench.cluster());
+        MigrationSight observation = new MigrationSight(bench.cluster());
         List<String> inZooKeeperMode = BROKERS.stream()
-                .filter(broker -> runs(broker) && !sight.isInKRaftMode(broker).orElseThrow(MigrationProbe::notStarted))
+                .filter(broker ->
+                        runs(broker) && !observation.isInKRaftMode(broker).orElseThrow(MigrationProbe::notStarted))
                 .map(NodeId::toString)
                 .toList();
         List<String> running = bench.cluster().spec().nodes().stream()

@@ -49,9 +49,9 @@ final class Orders {
                 topic,
                 1,
                 LongStream.rangeClosed(1, OFFSET).mapToObj(Orders::value).toList());
-        var patient = new AlterConsumerGroupOffsetsOptions().timeoutMs((int) TIMEOUT.toMillis());
+        var options = new AlterConsumerGroupOffsetsOptions().timeoutMs((int) TIMEOUT.toMillis());
         bench.admin()
-                .alterConsumerGroupOffsets(GROUP, Map.of(partition(bench), new OffsetAndMetadata(OFFSET)), patient)
+                .alterConsumerGroupOffsets(GROUP, Map.of(partition(bench), new OffsetAndMetadata(OFFSET)), options)
                 .all()
                 .get();
         String id = TopicProbe.current(bench, topic).id();
