@@ -104,13 +104,13 @@ final class QuorumScript {
                 Map.of(id, 0L), trial.cluster().client(broker).toString(), Map.of(id, 1L));
         trial.note(WRITTEN_AND_READ, !read.isEmpty());
         trial.during(new Fault.Crash(broker), () -> {
-            Eventually.Sight<Event.PartitionSeen> sight = Eventually.look(
+            Eventually.Sight<Event.PartitionSeen> result = Eventually.look(
                     FAILOVER_TIMEOUT,
                     INTERVAL,
                     () -> partition.current().orElseThrow(),
                     seen -> !seen.leader().equals(OptionalInt.of(leader)));
-            bench.note(sight.last().orElseThrow(() -> new Trouble("The surviving broker did not answer.")));
-            trial.note(LEADER_CHANGED, sight.satisfied());
+            bench.note(result.last().orElseThrow(() -> new Trouble("The surviving broker did not answer.")));
+            trial.note(LEADER_CHANGED, result.satisfied());
         });
     }
 
@@ -132,17 +132,17 @@ final class QuorumScript {
     }
 
     private QuorumInfo awaitQuorum(Predicate<QuorumInfo> condition) throws InterruptedException {
-        Eventually.Sight<QuorumInfo> sight = Eventually.look(
+        Eventually.Sight<QuorumInfo> result = Eventually.look(
                 TIMEOUT,
                 INTERVAL,
                 () -> admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(REQUEST_MILLIS))
                         .quorumInfo()
                         .get(),
                 condition);
-        if (!sight.satisfied()) {
+        if (!result.satisfied()) {
             throw new Trouble(Message.of("The controllers did not elect a leader within {0} s.", TIMEOUT.toSeconds()));
         }
-        return sight.value();
+        return result.value();
     }
 
     private NodeId recordActive(QuorumInfo quorum) {
