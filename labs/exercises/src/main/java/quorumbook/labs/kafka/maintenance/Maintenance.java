@@ -42,7 +42,7 @@ public final class Maintenance extends Exercise {
     private static final ServerSettings SETTINGS =
             Replication.SETTINGS.with("broker.session.timeout.ms", 9_000).with("auto.create.topics.enable", false);
 
-    private static final Duration CATCHING_UP = Duration.ofSeconds(45);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(45);
     private static final Note<List<String>> DOWN = Note.words("not running", " ");
     private static final Note<List<String>> DISPLACED = Note.words("not led by the preferred leader", " ");
 
@@ -64,7 +64,7 @@ public final class Maintenance extends Exercise {
     private static void setUp(Bench bench) throws ExecutionException, InterruptedException {
         Shop.createTopics(bench);
         new ReplicaProbe(bench)
-                .await(Shop.topics(bench.given()), CATCHING_UP, "get its leaders", ReplicaProbe::isFullyInSync);
+                .await(Shop.topics(bench.given()), CATCH_UP_TIMEOUT, "get its leaders", ReplicaProbe::isFullyInSync);
         Application.launch(bench, new Shop(bench));
         new IsrProbe(bench).observe();
     }
@@ -84,7 +84,7 @@ public final class Maintenance extends Exercise {
         IsrProbe probe = new IsrProbe(bench);
         List<String> down = Replication.nodesDown(bench);
         List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
-        if (down.isEmpty() && Eventually.holds(CATCHING_UP, probe::observe)) {
+        if (down.isEmpty() && Eventually.holds(CATCH_UP_TIMEOUT, probe::observe)) {
             seen.addAll(Shop.countRecords(bench));
             List<String> displaced = probe.partitionsKnownTo(NodeId.kafka(1)).stream()
                     .filter(each ->

@@ -135,11 +135,11 @@ final class ProcedureChecks {
     }
 
     static boolean wasRestartedCleanly(Evidence evidence, NodeId broker) {
-        List<Verb> verbs =
+        List<Verb> actions =
                 evidence.actions().on(broker).all().stream().map(Actions::verb).toList();
-        return !verbs.isEmpty()
-                && Collections.disjoint(verbs, FAULTS)
-                && verbs.get(verbs.size() - 1).bringsUp();
+        return !actions.isEmpty()
+                && Collections.disjoint(actions, FAULTS)
+                && actions.get(actions.size() - 1).bringsUp();
     }
 
     static Verdict diskWasReplaced(Evidence evidence) {
