@@ -50,10 +50,10 @@ public final class ManyClients extends Exercise {
 
     private static final long REQUIRED_QUOTA = 204_800;
     private static final long QUOTA_WINDOW_MILLIS = 8_000;
-    private static final List<Integer> CROWDS = List.of(20, 200, CLIENTS);
+    private static final List<Integer> CLIENT_COUNTS = List.of(20, 200, CLIENTS);
     private static final NodeId BROKER = NodeId.kafka(1);
-    private static final String BURST = "two clients send 3 MB each";
-    private static final String CROWD = "2,000 clients connect";
+    private static final String BURST_PHASE = "two clients send 3 MB each";
+    private static final String CONNECT_PHASE = "2,000 clients connect";
     private static final Note<Long> DELAY = Note.number("throttle time of ");
     private static final Note<Long> BURST_MILLIS = Note.number("duration of the noisy burst");
     private static final Note<Long> LIMIT = Note.number("connection limit");
@@ -85,13 +85,14 @@ public final class ManyClients extends Exercise {
         MetadataLog.isKnownToAll(admin, Duration.ofSeconds(10));
         Traffic traffic = new Traffic(topic, id);
         Endpoint broker = trial.cluster().client(BROKER);
-        try (Connections crowd = new Connections(broker, "app")) {
+        try (Connections clients = new Connections(broker, "app")) {
             // Write a first record for the reading clients. The new partition may need a moment before it accepts
             // writes.
             Eventually.holds(
                     Duration.ofSeconds(10),
-                    () -> crowd.growTo(1) == 1 && traffic.readAndWrite(crowd, 1).served() == 1);
-            trial.phase(BURST);
+                    () -> clients.growTo(1) == 1
+                            && traffic.readAndWrite(clients, 1).served() == 1);
+            trial.phase(BURST_PHASE);
             long delay = burst(traffic, broker, "app-" + trial.number());
             trial.note(DELAY.of("app"), delay);
             long begun = System.nanoTime();
@@ -107,10 +108,10 @@ public final class ManyClients extends Exercise {
                 return;
             }
 
-            trial.phase(CROWD);
+            trial.phase(CONNECT_PHASE);
             noteLimits(trial);
-            for (int size : CROWDS) {
-                Traffic.Result result = traffic.readAndWrite(crowd, crowd.growTo(size));
+            for (int size : CLIENT_COUNTS) {
+                Traffic.Result result = traffic.readAndWrite(clients, clients.growTo(size));
                 trial.note(SERVED, (long) result.served());
                 if (result.served() < size) {
                     return;
@@ -168,7 +169,7 @@ public final class ManyClients extends Exercise {
     public List<String> measurements(History history) {
         History trial = Evidence.of(history).lastTrial().history();
         Map<String, Measurement> runs = new LinkedHashMap<>();
-        CROWDS.forEach(size -> RUN.of(size)
+        CLIENT_COUNTS.forEach(size -> RUN.of(size)
                 .in(trial)
                 .ifPresent(run -> runs.put(Message.of("{0} clients", Measurement.grouped(size)), run)));
         List<String> lines = new ArrayList<>(Measurement.chart("half write, half read", runs, Measurement::p50Micros));
@@ -214,10 +215,10 @@ public final class ManyClients extends Exercise {
     }
 
     private static Verdict othersHaveNoQuota(Evidence evidence) {
-        Evidence phase = evidence.phase(BURST);
+        Evidence phase = evidence.phase(BURST_PHASE);
         long quota = phase.get(QUOTA.of("app"));
         return quota == WriteQuotas.NONE
-                ? othersAreFree(evidence)
+                ? othersAreNotThrottled(evidence)
                 : phase.expected("only {0} has a quota for writing", evidence.given("noisy"))
                         .see("kafka-configs --describe --entity-type clients")
                         .actual(
@@ -227,7 +228,7 @@ public final class ManyClients extends Exercise {
 
     private static Verdict allAreServedWithRoom(Evidence evidence) {
         Verdict served = allAreServed(evidence);
-        long limit = evidence.phase(CROWD).get(HIGHEST_LIMIT);
+        long limit = evidence.phase(CONNECT_PHASE).get(HIGHEST_LIMIT);
         return served instanceof Verdict.Pass && limit < SUFFICIENT_LIMIT
                 ? evidence.expected("the broker takes 2,000 connections, and has room for 100 more")
                         .see("kafka-configs --describe --entity-type brokers --entity-name 1")
@@ -237,7 +238,7 @@ public final class ManyClients extends Exercise {
 
     /** A somewhat lower quota, such as 200000, also meets the task. A far lower one is in the wrong unit. */
     private static Verdict noisyHasItsQuota(Evidence evidence) {
-        long quota = evidence.phase(BURST).get(QUOTA.of("noisy"));
+        long quota = evidence.phase(BURST_PHASE).get(QUOTA.of("noisy"));
         return quota == WriteQuotas.NONE || (quota >= REQUIRED_QUOTA / 2 && quota <= REQUIRED_QUOTA)
                 ? noisyIsThrottled(evidence)
                 : evidence.expected(
@@ -246,8 +247,8 @@ public final class ManyClients extends Exercise {
                         .actual("its quota is {0} bytes per second", quota);
     }
 
-    private static Verdict othersAreFree(Evidence evidence) {
-        Evidence phase = evidence.phase(BURST);
+    private static Verdict othersAreNotThrottled(Evidence evidence) {
+        Evidence phase = evidence.phase(BURST_PHASE);
         long delay = phase.get(DELAY.of("app"));
         return delay == 0
                 ? pass("an ordinary client sent 3 MB without a delay")
@@ -259,7 +260,7 @@ public final class ManyClients extends Exercise {
     }
 
     private static Verdict allAreServed(Evidence evidence) {
-        Evidence phase = evidence.phase(CROWD);
+        Evidence phase = evidence.phase(CONNECT_PHASE);
         long served = phase.get(SERVED);
         if (served < CLIENTS) {
             require(
@@ -279,7 +280,7 @@ public final class ManyClients extends Exercise {
     }
 
     private static Verdict noisyIsThrottled(Evidence evidence) {
-        Evidence phase = evidence.phase(BURST);
+        Evidence phase = evidence.phase(BURST_PHASE);
         long delay = phase.get(DELAY.of("noisy"));
         if (delay > 0) {
             return pass("the broker told {0} to wait {1} ms", evidence.given("noisy"), delay);
