@@ -23,7 +23,8 @@ import quorumbook.labs.workload.KafkaSender;
  *
  * @param reference a topic with a minimum of 2, so that the answers to the questions do not depend on the learner's setting
  */
-record PauseScript(Trial trial, PartitionProbe orders, PartitionProbe reference, KafkaSender all, KafkaSender one) {
+record PauseScript(
+        Trial trial, PartitionProbe orders, PartitionProbe reference, KafkaSender acksAll, KafkaSender acksOne) {
     static final String ONE_PAUSED = "one follower is paused";
     static final String BOTH_PAUSED = "both followers are paused";
 
@@ -49,27 +50,27 @@ record PauseScript(Trial trial, PartitionProbe orders, PartitionProbe reference,
                 Replication.createTopic(bench, orders.topic() + "-check-" + trial.number(), brokers, 2);
         trial.note(MINIMUM, Long.parseLong(TopicProbe.minimum(bench.admin(), orders.topic())));
         NodeId leader = NodeId.kafka(brokers.get(0));
-        try (KafkaSender all = Replication.producer(bench, leader, "all");
-                KafkaSender one = Replication.producer(bench, leader, "1")) {
-            new PauseScript(trial, orders, reference, all, one)
+        try (KafkaSender acksAll = Replication.producer(bench, leader, "all");
+                KafkaSender acksOne = Replication.producer(bench, leader, "1")) {
+            new PauseScript(trial, orders, reference, acksAll, acksOne)
                     .pause(NodeId.kafka(brokers.get(1)), NodeId.kafka(brokers.get(2)));
         }
     }
 
     private void pause(NodeId first, NodeId second) throws Exception {
         // The first write to a topic fetches metadata from any broker, so it must come before a pause.
-        for (KafkaSender producer : List.of(all, one)) {
+        for (KafkaSender producer : List.of(acksAll, acksOne)) {
             isAcknowledged(producer, orders);
             isAcknowledged(producer, reference);
         }
         trial.phase(ONE_PAUSED);
         trial.during(new Fault.Pause(first), () -> {
             long begun = System.nanoTime();
-            var unused = one.send(orders.topic(), "lab", "lets the follower fall behind");
-            Replication.write(all, reference.topic(), 1);
+            var unused = acksOne.send(orders.topic(), "lab", "lets the follower fall behind");
+            Replication.write(acksAll, reference.topic(), 1);
             trial.note(WAITED, Duration.ofNanos(System.nanoTime() - begun).toMillis());
             trial.bench().note(orders.awaitIsr());
-            trial.note(ACKNOWLEDGED.of(2), isAcknowledged(all, orders));
+            trial.note(ACKNOWLEDGED.of(2), isAcknowledged(acksAll, orders));
             trial.phase(BOTH_PAUSED);
             trial.during(new Fault.Pause(second), this::writeToTheLeaderAlone);
         });
@@ -79,27 +80,27 @@ record PauseScript(Trial trial, PartitionProbe orders, PartitionProbe reference,
 
     private void writeToTheLeaderAlone() throws InterruptedException {
         // Write first, because a follower of an idle partition does not fall behind.
-        Replication.write(one, orders.topic(), 1);
-        Replication.write(one, reference.topic(), 1);
+        Replication.write(acksOne, orders.topic(), 1);
+        Replication.write(acksOne, reference.topic(), 1);
         trial.bench().note(orders.awaitIsr());
         trial.bench().note(reference.awaitIsr());
-        trial.note(ACKNOWLEDGED.of(1), isAcknowledged(all, orders));
-        trial.note(ACKS_1_ACKNOWLEDGED, isAcknowledged(one, reference));
+        trial.note(ACKNOWLEDGED.of(1), isAcknowledged(acksAll, orders));
+        trial.note(ACKS_1_ACKNOWLEDGED, isAcknowledged(acksOne, reference));
     }
 
     /** False only for NotEnoughReplicas. A timeout is inconclusive, so the write is repeated after one. */
     private static boolean isAcknowledged(KafkaSender producer, PartitionProbe partition) throws InterruptedException {
-        Eventually.Sight<Outcome> sight = Eventually.look(
+        Eventually.Sight<Outcome> result = Eventually.look(
                 TIMEOUT,
                 Duration.ofMillis(500),
                 () -> producer.send(partition.topic(), "lab", "test").get(),
                 outcome -> outcome instanceof Outcome.Ok
                         || outcome.equals(new Outcome.Failed("NotEnoughReplicasException")));
-        if (!sight.satisfied()) {
+        if (!result.satisfied()) {
             throw new Trouble(Message.of(
                     "The lab could not write to topic {0}: {1}.",
-                    partition.topic(), sight.last().map(Outcome::toString).orElse("no answer")));
+                    partition.topic(), result.last().map(Outcome::toString).orElse("no answer")));
         }
-        return sight.value() instanceof Outcome.Ok;
+        return result.value() instanceof Outcome.Ok;
     }
 }
