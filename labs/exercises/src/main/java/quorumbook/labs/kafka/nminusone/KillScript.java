@@ -33,13 +33,13 @@ import quorumbook.labs.workload.KafkaSender;
  * advance its high watermark (KIP-966), so the last broker alive must already be the leader, or the newest records stay hidden.
  */
 final class KillScript {
-    /** The number of dead brokers during the events that follow this note, or {@link #ALL_BACK}. */
+    /** The number of dead brokers during the events that follow this note, or {@link #ALL_RESTARTED}. */
     static final Note<String> DEAD = Note.text("dead-brokers");
 
-    static final String ALL_BACK = "all";
+    static final String ALL_RESTARTED = "all";
     static final int RECORDS = 5;
 
-    private static final Duration ANSWER = Duration.ofSeconds(10);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
     private static final int NO_ANSWER_MILLIS = 2_000;
     private static final Map<String, Object> TIMEOUTS = Map.of(
             "request.timeout.ms",
@@ -72,7 +72,7 @@ final class KillScript {
         sender.close();
         trial.phase("all brokers come back");
         awaitInSync(all, Duration.ofSeconds(60));
-        trial.note(DEAD, ALL_BACK);
+        trial.note(DEAD, ALL_RESTARTED);
         for (String topic : topics) {
             read(topic);
         }
@@ -113,15 +113,15 @@ final class KillScript {
 
     /** Retries while the producer finds the leader. With enough brokers a refusal is retried too, since a busy broker can leave the ISR. */
     private void write(String topic, boolean enoughAlive) throws InterruptedException {
-        boolean taken = Eventually.look(
-                        ANSWER,
+        boolean accepted = Eventually.look(
+                        REPLY_TIMEOUT,
                         Duration.ofMillis(200),
-                        () -> send(topic).get(ANSWER.toMillis(), TimeUnit.MILLISECONDS),
+                        () -> send(topic).get(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
                         outcome -> outcome instanceof Outcome.Ok || (!enoughAlive && outcome instanceof Outcome.Failed))
                 .last()
                 .filter(Outcome.Ok.class::isInstance)
                 .isPresent();
-        for (int more = 1; taken && more < RECORDS; more++) {
+        for (int more = 1; accepted && more < RECORDS; more++) {
             Future<Outcome> unused = send(topic);
         }
         sender.flush();
@@ -135,7 +135,7 @@ final class KillScript {
     private void read(String topic) throws InterruptedException {
         long operation = bench.journal().invoke("reader", Request.read(topic));
         Eventually.Sight<Event.LogSeen> log =
-                Eventually.look(ANSWER, () -> TopicProbe.log(bench, topic), found -> true);
+                Eventually.look(REPLY_TIMEOUT, () -> TopicProbe.log(bench, topic), found -> true);
         log.last().ifPresent(bench::note);
         bench.journal()
                 .end(operation, log.satisfied() ? Outcome.ok() : new Outcome.Unknown(String.valueOf(log.failure())));

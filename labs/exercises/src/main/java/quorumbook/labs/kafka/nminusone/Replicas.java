@@ -28,7 +28,7 @@ record Replicas(Bench bench) {
     static final Note<List<String>> IN_SYNC = Note.words("in-sync-", " ");
 
     private static final Duration PROPAGATION = Duration.ofSeconds(2);
-    private static final Duration CATCHING_UP = Duration.ofSeconds(10);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(10);
 
     static List<String> alive(List<String> down) {
         return IntStream.rangeClosed(1, NMinusOne.BROKERS)
@@ -57,7 +57,7 @@ record Replicas(Bench bench) {
                 continue;
             }
             Eventually.look(
-                            CATCHING_UP,
+                            CATCH_UP_TIMEOUT,
                             () -> partitions(topic),
                             found -> !found.isEmpty() && found.stream().allMatch(ReplicaProbe::isFullyInSync))
                     .last()

@@ -102,8 +102,8 @@ record TableChecks(Evidence run) {
 
     private Optional<Boolean> cell(NMinusOne.Row row, int dead) {
         String topic = row.topic().in(run.given());
-        int begin = mark(Integer.toString(dead));
-        int end = mark(dead == NMinusOne.BROKERS ? KillScript.ALL_BACK : Integer.toString(dead + 1));
+        int begin = indexOfDeadNote(Integer.toString(dead));
+        int end = indexOfDeadNote(dead == NMinusOne.BROKERS ? KillScript.ALL_RESTARTED : Integer.toString(dead + 1));
         if (begin < 0 || end < 0 || !isProved(run.part(0, begin), topic, dead)) {
             return Optional.empty();
         }
@@ -138,7 +138,7 @@ record TableChecks(Evidence run) {
                                 .isPresent());
     }
 
-    private int mark(String dead) {
+    private int indexOfDeadNote(String dead) {
         return run.events(KillScript.DEAD).stream()
                 .filter(noted -> noted.value().equals(dead))
                 .findFirst()
@@ -147,7 +147,7 @@ record TableChecks(Evidence run) {
     }
 
     Verdict loss() {
-        require(mark(KillScript.ALL_BACK) >= 0, "not all brokers came back");
+        require(indexOfDeadNote(KillScript.ALL_RESTARTED) >= 0, "not all brokers came back");
         for (Topic topic : Topic.values()) {
             String name = topic.in(run.given());
             require(
