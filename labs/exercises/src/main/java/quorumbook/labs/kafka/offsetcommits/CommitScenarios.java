@@ -50,9 +50,9 @@ final class CommitScenarios {
         this.group = new WorkerGroup(run, topic);
         this.first = group.member("consumer 1");
         this.consume = Call.of(method, topic, group.id());
-        String stem = "order" + (10 + run.random().nextInt(90));
+        String prefix = "order" + (10 + run.random().nextInt(90));
         this.values = IntStream.rangeClosed(0, RECORDS)
-                .mapToObj(offset -> stem + "-" + offset)
+                .mapToObj(offset -> prefix + "-" + offset)
                 .toList();
     }
 

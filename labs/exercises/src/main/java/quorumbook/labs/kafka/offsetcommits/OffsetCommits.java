@@ -49,28 +49,29 @@ public final class OffsetCommits extends Exercise {
                 .program(2, PROCESSED, COMMITTED, NONE_LOST, NONE_REPEATED)
                 .independentSearches(
                         PROCESSED.holdsWhen(
-                                "atLeastOnce reads a topic", run -> least(run).process()),
+                                "atLeastOnce reads a topic",
+                                run -> atLeastOnce(run).process()),
                         COMMITTED
                                 .holdsWhen(
                                         "atLeastOnce has processed all records",
-                                        run -> least(run).process().expectNextOffsetCommitted())
+                                        run -> atLeastOnce(run).process().expectNextOffsetCommitted())
                                 .startedEarly(),
                         NONE_LOST
                                 .holdsWhen(
                                         "atLeastOnce crashes",
-                                        run -> least(run).crashAnywhere().expectNoneLost())
+                                        run -> atLeastOnce(run).crashAnywhere().expectNoneLost())
                                 .budget(12),
                         NONE_LOST
                                 .holdsWhen(
                                         "atLeastOnce crashes after a slow record",
-                                        run -> least(run)
+                                        run -> atLeastOnce(run)
                                                 .crashAfterASlowRecord()
                                                 .expectNoneLost())
                                 .startedEarly(),
                         NONE_REPEATED
                                 .holdsWhen(
                                         "atMostOnce reads a topic",
-                                        run -> most(run)
+                                        run -> atMostOnce(run)
                                                 .process()
                                                 .expectNextOffsetCommitted()
                                                 .expectNoneRepeated())
@@ -78,7 +79,7 @@ public final class OffsetCommits extends Exercise {
                         NONE_REPEATED
                                 .holdsWhen(
                                         "atMostOnce crashes",
-                                        run -> most(run).crashAnywhere().expectNoneRepeated())
+                                        run -> atMostOnce(run).crashAnywhere().expectNoneRepeated())
                                 .budget(12))
                 .extended(KafkaFaults.searches(
                         run -> new ReportingGroup(
@@ -95,7 +96,7 @@ public final class OffsetCommits extends Exercise {
                 .shares(2, PROCESSED, COMMITTED)
                 .onlyIf(
                         "atLeastOnce commits an offset",
-                        run -> least(run).process().expectAnyCommit(),
+                        run -> atLeastOnce(run).process().expectAnyCommit(),
                         NONE_LOST));
     }
 
@@ -115,11 +116,11 @@ public final class OffsetCommits extends Exercise {
                         Causes.IGNORED_COMMIT_FAILURE, "Your code processed records although their commit had failed.");
     }
 
-    private static CommitScenarios least(Case run) throws Exception {
+    private static CommitScenarios atLeastOnce(Case run) throws Exception {
         return new CommitScenarios(run, "atLeastOnce");
     }
 
-    private static CommitScenarios most(Case run) throws Exception {
+    private static CommitScenarios atMostOnce(Case run) throws Exception {
         return new CommitScenarios(run, "atMostOnce");
     }
 }
