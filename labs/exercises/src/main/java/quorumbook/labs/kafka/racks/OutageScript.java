@@ -56,17 +56,17 @@ final class OutageScript {
         try (var producer = TopicService.producer(trial.bench())) {
             for (Event.PartitionSeen partition : partitions) {
                 trial.bench().note(partition);
-                var sight = Eventually.look(
+                var result = Eventually.look(
                         Shop.TIMEOUT,
                         Duration.ofMillis(200),
                         () -> accepts(trial.bench(), producer, partition),
                         any -> true);
-                if (!sight.satisfied()) {
+                if (!result.satisfied()) {
                     throw new Trouble(Message.of(
                             "The lab could not write to topic {0}: {1}.",
-                            partition.topic(), sight.failure().orElseThrow()));
+                            partition.topic(), result.failure().orElseThrow()));
                 }
-                if (!sight.value()) {
+                if (!result.value()) {
                     blocked.add(name(partition));
                 }
             }
