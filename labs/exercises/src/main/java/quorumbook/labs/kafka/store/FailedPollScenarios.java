@@ -37,27 +37,27 @@ final class FailedPollScenarios {
     /** Injects the failure twice, because a wrong program may be able to recover only once. */
     private void whileIdle() throws Exception {
         for (String value : List.of("1", "2")) {
-            Lag.refuseNextFetch(run, store.copy(2));
-            store.call(store.copy(1), store.put("x", value));
-            expectNothingStale(store.copy(2), value);
+            Lag.refuseNextFetch(run, store.instance(2));
+            store.call(store.instance(1), store.put("x", value));
+            expectNothingStale(store.instance(2), value);
         }
     }
 
     private void duringACall() throws Exception {
-        Worker instance = store.copy(2);
+        Worker instance = store.instance(2);
         Lag.refuseNextFetch(run, instance);
         if (Recovery.attempt(run, instance, () -> store.expect(instance, store.compareAndSet("x", "0", "1"), "true"))) {
-            store.awaitValue(store.copy(1), "x", "1");
+            store.awaitValue(store.instance(1), "x", "1");
         }
-        store.call(store.copy(1), store.put("x", "2"));
+        store.call(store.instance(1), store.put("x", "2"));
         expectNothingStale(instance, "2");
     }
 
     private void atTheStart() throws Exception {
         if (stage == Stage.SNAPSHOTS) {
-            store.call(store.copy(1), StoreCall.SNAPSHOT);
+            store.call(store.instance(1), StoreCall.SNAPSHOT);
         }
-        Worker instance = store.newCopy();
+        Worker instance = store.newInstance();
         Lag.refuseNextFetch(run, instance);
         store.launch(instance);
         if (Recovery.attempt(run, instance, instance::awaitReturn)) {
@@ -68,7 +68,7 @@ final class FailedPollScenarios {
     /** One exception does not excuse the later calls, since they may come from other clients. */
     private void expectNothingStale(Worker instance, String x) throws Exception {
         expectValueOrException(instance, "x", x);
-        store.call(store.copy(1), store.put("y", "1"));
+        store.call(store.instance(1), store.put("y", "1"));
         expectValueOrException(instance, "y", "1");
         expectValueOrException(instance, "x", x);
     }

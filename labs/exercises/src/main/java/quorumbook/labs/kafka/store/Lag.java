@@ -14,30 +14,30 @@ final class Lag {
     static final Duration LONG = Duration.ofMillis(2500);
 
     private final Case run;
-    private final Worker copy;
+    private final Worker instance;
     private final List<ConsumerLag> links;
     private boolean ended;
 
-    private Lag(Case run, Worker copy) {
+    private Lag(Case run, Worker instance) {
         this.run = run;
-        this.copy = copy;
+        this.instance = instance;
         this.links = StoreProject.brokers(run.bench()).stream()
-                .map(broker -> copy.link(broker.id()).lag())
+                .map(broker -> instance.link(broker.id()).lag())
                 .toList();
     }
 
-    static Lag begin(Case run, Worker copy) throws Exception {
-        Lag lag = new Lag(run, copy);
+    static Lag begin(Case run, Worker instance) throws Exception {
+        Lag lag = new Lag(run, instance);
         run.faultStep(
-                "{0} lags: its consumers get no records", () -> lag.links.forEach(ConsumerLag::begin), copy.name());
+                "{0} lags: its consumers get no records", () -> lag.links.forEach(ConsumerLag::begin), instance.name());
         return lag;
     }
 
-    static void refuseNextFetch(Case run, Worker copy) throws Exception {
-        Lag lag = new Lag(run, copy);
+    static void refuseNextFetch(Case run, Worker instance) throws Exception {
+        Lag lag = new Lag(run, instance);
         run.faultStep(
                 "the broker refuses one fetch of {0}, so poll throws",
-                () -> lag.links.forEach(ConsumerLag::refuseNext), copy.name());
+                () -> lag.links.forEach(ConsumerLag::refuseNext), instance.name());
     }
 
     /** Waits until a fetch reply is held, so that later records need another fetch. A program that polls only in a call may not fetch. */
@@ -45,7 +45,9 @@ final class Lag {
         // An instance that is starting has to create its clients first.
         run.bench()
                 .patience()
-                .holds(Worker.REACTION_TIMEOUT, () -> hasFetched() || copy.end().isPresent());
+                .holds(
+                        Worker.REACTION_TIMEOUT,
+                        () -> hasFetched() || instance.end().isPresent());
         run.bench().patience().quiet(Store.HOLD, this::hasFetched);
     }
 
@@ -57,9 +59,9 @@ final class Lag {
      * Whether the current call ends within this time. Only the last moment is extended on a busy machine, since calls may have timeouts.
      */
     boolean callEndsWithin(Duration time) throws InterruptedException {
-        copy.awaitEnd(run.bench().patience(), time.minus(Idle.MOMENT));
-        run.bench().patience().quiet(Idle.MOMENT, () -> copy.end().isPresent());
-        return copy.end().isPresent();
+        instance.awaitEnd(run.bench().patience(), time.minus(Idle.MOMENT));
+        run.bench().patience().quiet(Idle.MOMENT, () -> instance.end().isPresent());
+        return instance.end().isPresent();
     }
 
     /** Returns the result of a call on the lagging instance. If the call waits for records, the lag ends. */
@@ -81,13 +83,13 @@ final class Lag {
     }
 
     void advance() throws Exception {
-        run.step("{0} gets the records of one fetch", () -> links.forEach(ConsumerLag::advance), copy.name());
+        run.step("{0} gets the records of one fetch", () -> links.forEach(ConsumerLag::advance), instance.name());
     }
 
     void end() throws Exception {
         if (!ended) {
             ended = true;
-            run.faultStep("{0} gets records again", () -> links.forEach(ConsumerLag::end), copy.name());
+            run.faultStep("{0} gets records again", () -> links.forEach(ConsumerLag::end), instance.name());
         }
     }
 }

@@ -14,22 +14,22 @@ final class OrderScenarios {
     private OrderScenarios() {}
 
     static void oneCallAtATime(Case run) throws Exception {
-        Store store = Store.of(run, StoreProject.COPIES);
-        store.expect(store.copy(2), store.compareAndSet("y", "0", "1"), "false");
-        store.expect(store.copy(2), get("y"), StoreCall.ABSENT);
-        store.expect(store.copy(2), store.compareAndSet("x", "0", "1"), "true");
+        Store store = Store.of(run, StoreProject.INSTANCES);
+        store.expect(store.instance(2), store.compareAndSet("y", "0", "1"), "false");
+        store.expect(store.instance(2), get("y"), StoreCall.ABSENT);
+        store.expect(store.instance(2), store.compareAndSet("x", "0", "1"), "true");
         store.awaitEverywhere("x", "1");
-        store.expect(store.copy(3), store.compareAndSet("x", "0", "1"), "false");
-        store.expect(store.copy(3), store.compareAndSet("x", "0", "2"), "false");
+        store.expect(store.instance(3), store.compareAndSet("x", "0", "1"), "false");
+        store.expect(store.instance(3), store.compareAndSet("x", "0", "2"), "false");
         expectFinalValue(store, 3, "1");
     }
 
     static void killedInPut(Case run) throws Exception {
         Store store = Store.of(run, 1);
-        boolean returned = store.killDuring(store.copy(1), store.put("y", "1"))
+        boolean returned = store.killDuring(store.instance(1), store.put("y", "1"))
                 .awaitEnd(Duration.ZERO)
                 .isPresent();
-        Worker next = store.addCopy();
+        Worker next = store.addInstance();
         store.awaitValue(next, "x", "0");
         if (returned) {
             store.awaitValue(next, "y", "1");
@@ -38,10 +38,10 @@ final class OrderScenarios {
 
     static void laggingPut(Case run) throws Exception {
         Store store = Store.of(run, 2);
-        Worker behind = store.copy(2);
+        Worker behind = store.instance(2);
         Lag lag = Lag.begin(run, behind);
-        store.call(store.copy(1), store.put("x", "1"));
-        store.call(store.copy(1), store.put("y", "1"));
+        store.call(store.instance(1), store.put("x", "1"));
+        store.call(store.instance(1), store.put("y", "1"));
         lag.finishLate(store.start(behind, store.put("x", "2")));
         if (lag.finish(store.start(behind, get("x"))).equals("2")) {
             run.expect(
@@ -58,15 +58,15 @@ final class OrderScenarios {
     static Search.Scenario laggingCompare(String expected) {
         return run -> {
             Store store = Store.of(run, 2);
-            Lag lag = Lag.begin(run, store.copy(2));
-            store.call(store.copy(1), store.put("x", "1"));
+            Lag lag = Lag.begin(run, store.instance(2));
+            store.call(store.instance(1), store.put("x", "1"));
             StoreCall compare = store.compareAndSet("x", expected, "2");
             boolean matches = expected.equals("1");
             store.expectResult(
-                    store.copy(2),
+                    store.instance(2),
                     compare,
                     Boolean.toString(matches),
-                    lag.finishLate(store.start(store.copy(2), compare)));
+                    lag.finishLate(store.start(store.instance(2), compare)));
             lag.end();
             expectFinalValue(store, 2, matches ? "2" : "1");
         };
@@ -84,15 +84,15 @@ final class OrderScenarios {
 
     /** If the lagging instance sends its command again, and that record is applied too, it undoes the other instance's write. */
     private static void writeDuringLag(Case run, Store store, StoreCall lagging, StoreCall other) throws Exception {
-        Lag lag = Lag.begin(run, store.copy(2));
-        var first = store.start(store.copy(2), lagging);
+        Lag lag = Lag.begin(run, store.instance(2));
+        var first = store.start(store.instance(2), lagging);
         lag.callEndsWithin(Store.HOLD);
-        var second = store.start(store.copy(1), other);
+        var second = store.start(store.instance(1), other);
         lag.finishAfter(Lag.LONG, first);
         lag.end();
         second.awaitReturn();
         awaitAllWrites(store, 2);
-        store.call(store.copy(1), get("x"));
+        store.call(store.instance(1), get("x"));
         store.expectOneOrder();
     }
 
@@ -108,15 +108,15 @@ final class OrderScenarios {
     }
 
     /** Writes a marker and waits for it. An instance that shows the marker has applied all earlier writes, so its x is final. */
-    private static void awaitAllWrites(Store store, int copies) throws Exception {
-        store.call(store.copy(copies), store.put("last", "1"));
+    private static void awaitAllWrites(Store store, int instances) throws Exception {
+        store.call(store.instance(instances), store.put("last", "1"));
         store.awaitEverywhere("last", "1");
     }
 
-    private static void expectFinalValue(Store store, int copies, String value) throws Exception {
-        awaitAllWrites(store, copies);
-        for (int number = 1; number <= copies; number++) {
-            store.expect(store.copy(number), get("x"), value);
+    private static void expectFinalValue(Store store, int instances, String value) throws Exception {
+        awaitAllWrites(store, instances);
+        for (int number = 1; number <= instances; number++) {
+            store.expect(store.instance(number), get("x"), value);
         }
     }
 }

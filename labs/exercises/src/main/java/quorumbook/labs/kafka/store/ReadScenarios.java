@@ -17,36 +17,36 @@ final class ReadScenarios {
 
     static void laggingGet(Case run) throws Exception {
         Store store = Store.of(run, 2);
-        Lag lag = Lag.begin(run, store.copy(2));
+        Lag lag = Lag.begin(run, store.instance(2));
         // If reads go through the log, the lagging instance must not mistake this read for its own.
-        store.call(store.copy(1), get("x"));
-        store.call(store.copy(1), store.put("x", "1"));
+        store.call(store.instance(1), get("x"));
+        store.call(store.instance(1), store.put("x", "1"));
         lag.awaitFetch();
-        store.call(store.copy(1), store.put("x", "2"));
-        var read = store.start(store.copy(2), get("x"));
+        store.call(store.instance(1), store.put("x", "2"));
+        var read = store.start(store.instance(2), get("x"));
         if (!lag.callEndsWithin(Lag.LONG)) {
             lag.advance();
         }
         lag.finish(read);
-        store.expectLinearizable(store.copy(2));
+        store.expectLinearizable(store.instance(2));
     }
 
     /** The write to x is not the last one, so a get that stops one record too early still sees it. */
     static void getFarBehind(Case run) throws Exception {
         Store store = Store.of(run, 2);
-        Lag lag = Lag.begin(run, store.copy(2));
-        store.call(store.copy(1), store.put("x", "1"));
+        Lag lag = Lag.begin(run, store.instance(2));
+        store.call(store.instance(1), store.put("x", "1"));
         lag.awaitFetch();
-        store.call(store.copy(1), store.put("y", "1"));
-        store.call(store.copy(1), store.put("y", "2"));
-        lag.finish(store.start(store.copy(2), get("x")));
-        store.expectLinearizable(store.copy(2));
+        store.call(store.instance(1), store.put("y", "1"));
+        store.call(store.instance(1), store.put("y", "2"));
+        lag.finish(store.start(store.instance(2), get("x")));
+        store.expectLinearizable(store.instance(2));
     }
 
     /** The only write is at offset 0. A wrong program assumes that it has already applied that offset when it starts. */
-    static void getOnANewCopy(Case run) throws Exception {
+    static void getOnANewInstance(Case run) throws Exception {
         Store store = Store.of(run, 1);
-        Worker late = store.newCopy();
+        Worker late = store.newInstance();
         Lag lag = Lag.begin(run, late);
         store.launch(late);
         if (!lag.callEndsWithin(Lag.LONG)) {
@@ -61,12 +61,12 @@ final class ReadScenarios {
         Store store = Store.of(run, 2);
         store.overlap(
                 store.compareAndSet("x", "0", "1"), store.compareAndSet("x", "0", "2"), get("x"), store.put("x", "3"));
-        store.expectLinearizable(store.copy(1), "x");
+        store.expectLinearizable(store.instance(1), "x");
     }
 
     /** In each round, the three methods run at once on different instances. */
     static void threeClients(Case run) throws Exception {
-        Store store = Store.of(run, StoreProject.COPIES);
+        Store store = Store.of(run, StoreProject.INSTANCES);
         for (int round = 0; round < ROUNDS; round++) {
             List<StoreCall> calls = new ArrayList<>(List.of(
                     get("x"),
@@ -75,12 +75,12 @@ final class ReadScenarios {
             Collections.shuffle(calls, run.random());
             List<ConcurrentCalls<StoreCall>.Started> running = new ArrayList<>();
             for (StoreCall call : calls) {
-                running.add(store.start(store.copy(running.size() + 1), call));
+                running.add(store.start(store.instance(running.size() + 1), call));
             }
             for (var call : running) {
                 call.awaitReturn();
             }
         }
-        store.expectLinearizable(store.copy(1), "x");
+        store.expectLinearizable(store.instance(1), "x");
     }
 }

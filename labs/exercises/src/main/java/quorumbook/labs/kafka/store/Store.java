@@ -28,7 +28,7 @@ final class Store {
     private final String log;
     private final String snapshots;
     private final ConcurrentCalls<StoreCall> calls;
-    private final List<Worker> copies = new ArrayList<>();
+    private final List<Worker> instances = new ArrayList<>();
     private final AtomicInteger ids = new AtomicInteger();
 
     private Store(Case run) {
@@ -44,12 +44,12 @@ final class Store {
         Store store = new Store(run);
         StoreProject.createTopics(run.bench(), store.log, store.snapshots);
         for (int each = 0; each < count; each++) {
-            store.launch(store.newCopy());
+            store.launch(store.newInstance());
         }
-        for (Worker copy : store.copies) {
-            copy.awaitReturn();
+        for (Worker instance : store.instances) {
+            instance.awaitReturn();
         }
-        store.call(store.copy(1), store.put("x", "0"));
+        store.call(store.instance(1), store.put("x", "0"));
         store.awaitEverywhere("x", "0");
         run.await(
                 Worker.REACTION_TIMEOUT,
@@ -84,25 +84,25 @@ final class Store {
                 .values());
     }
 
-    Worker copy(int number) {
-        return copies.get(number - 1);
+    Worker instance(int number) {
+        return instances.get(number - 1);
     }
 
     /** Creates an instance that is not {@link #launch launched} yet. */
-    Worker newCopy() {
-        copies.add(run.worker("instance " + (copies.size() + 1)));
-        return copy(copies.size());
+    Worker newInstance() {
+        instances.add(run.worker("instance " + (instances.size() + 1)));
+        return instance(instances.size());
     }
 
-    void launch(Worker copy) throws Exception {
-        run.step("{0} starts", () -> copy.start(Call.of("start", log, snapshots)), copy.name());
+    void launch(Worker instance) throws Exception {
+        run.step("{0} starts", () -> instance.start(Call.of("start", log, snapshots)), instance.name());
     }
 
-    Worker addCopy() throws Exception {
-        Worker copy = newCopy();
-        launch(copy);
-        copy.awaitReturn();
-        return copy;
+    Worker addInstance() throws Exception {
+        Worker instance = newInstance();
+        launch(instance);
+        instance.awaitReturn();
+        return instance;
     }
 
     StoreCall put(String key, String value) {
@@ -113,25 +113,25 @@ final class Store {
         return StoreCall.compareAndSet("r" + ids.incrementAndGet(), key, expected, value);
     }
 
-    ConcurrentCalls<StoreCall>.Started start(Worker copy, StoreCall call) throws Exception {
-        return calls.start(copy, call);
+    ConcurrentCalls<StoreCall>.Started start(Worker instance, StoreCall call) throws Exception {
+        return calls.start(instance, call);
     }
 
-    String call(Worker copy, StoreCall call) throws Exception {
-        return calls.call(copy, call);
+    String call(Worker instance, StoreCall call) throws Exception {
+        return calls.call(instance, call);
     }
 
-    void expect(Worker copy, StoreCall call, String expected) throws Exception {
-        expectResult(copy, call, expected, call(copy, call));
+    void expect(Worker instance, StoreCall call, String expected) throws Exception {
+        expectResult(instance, call, expected, call(instance, call));
     }
 
-    void expectResult(Worker copy, StoreCall call, String expected, String actual) {
+    void expectResult(Worker instance, StoreCall call, String expected, String actual) {
         run.expect(
                 actual.equals(expected),
                 "{0} on {1} returns {2}",
                 "it returned {3}",
                 call,
-                copy.name(),
+                instance.name(),
                 expected,
                 actual);
     }
@@ -165,43 +165,44 @@ final class Store {
     }
 
     /** Reads these keys on the instance, and then checks all calls so far. */
-    void expectLinearizable(Worker copy, String... keys) throws Exception {
+    void expectLinearizable(Worker instance, String... keys) throws Exception {
         for (String key : keys) {
-            call(copy, StoreCall.get(key));
+            call(instance, StoreCall.get(key));
         }
         calls.expectLinearizable();
     }
 
     void awaitEverywhere(String key, String value) throws Exception {
-        for (Worker copy : copies) {
-            awaitValue(copy, key, value);
+        for (Worker instance : instances) {
+            awaitValue(instance, key, value);
         }
     }
 
     /** These reads may be stale, so they are not among the calls that must be linearizable. */
-    void awaitValue(Worker copy, String key, String value) throws Exception {
+    void awaitValue(Worker instance, String key, String value) throws Exception {
         StoreCall get = StoreCall.get(key);
         run.step(
                 "{0} is called on {1} until it returns {2}",
-                () -> copy.awaitResult(get.toCall(), value), get, copy.name(), value);
+                () -> instance.awaitResult(get.toCall(), value), get, instance.name(), value);
     }
 
     /** Makes the call, and kills the instance at a request that the search chooses, or else after the call. */
-    ConcurrentCalls<StoreCall>.Started killDuring(Worker copy, StoreCall call) throws Exception {
+    ConcurrentCalls<StoreCall>.Started killDuring(Worker instance, StoreCall call) throws Exception {
         Trial.Action delayAndKill = () -> {
-            run.bench().patience().quiet(HOLD, () -> copy.end().isPresent());
-            copy.kill();
+            run.bench().patience().quiet(HOLD, () -> instance.end().isPresent());
+            instance.kill();
         };
         run.disturb(
-                copy,
+                instance,
                 first(Disturbance.change(
-                                "a request is delayed, and {0} is killed before it arrives", delayAndKill, copy.name())
+                                "a request is delayed, and {0} is killed before it arrives",
+                                delayAndKill, instance.name())
                         .beforeRequest()),
-                first(Disturbance.change("{0} is killed before it gets this reply", copy::kill, copy.name())));
-        var started = start(copy, call);
+                first(Disturbance.change("{0} is killed before it gets this reply", instance::kill, instance.name())));
+        var started = start(instance, call);
         run.await(
                 Worker.CALL_TIMEOUT,
-                () -> copy.end().isPresent(),
+                () -> instance.end().isPresent(),
                 ended -> ended,
                 "{1} returns",
                 "it is still running",
@@ -209,7 +210,7 @@ final class Store {
         run.stopDisturbing();
         if (!run.wasDisturbed()) {
             started.awaitReturn();
-            copy.kill();
+            instance.kill();
         }
         return started;
     }
@@ -222,12 +223,12 @@ final class Store {
         List<ConcurrentCalls<StoreCall>.Started> begun = new CopyOnWriteArrayList<>();
         Trial.Action meanwhile = () -> {
             for (StoreCall other : others) {
-                var started = start(copy(2), other);
+                var started = start(instance(2), other);
                 begun.add(started);
                 // A correct program may wait for the held call, for example for the end of its transaction.
                 run.bench()
                         .patience()
-                        .quiet(HOLD.multipliedBy(3), () -> copy(2).end().isPresent());
+                        .quiet(HOLD.multipliedBy(3), () -> instance(2).end().isPresent());
                 if (started.awaitEnd(Duration.ZERO).isEmpty()) {
                     return;
                 }
@@ -235,14 +236,16 @@ final class Store {
             run.bench().patience().pause(Idle.MOMENT, "instance 1 reads the new records");
         };
         run.disturb(
-                copy(1),
-                first(Disturbance.change("the next request of {0} is delayed", meanwhile, copy(1).name())
+                instance(1),
+                first(Disturbance.change(
+                                "the next request of {0} is delayed",
+                                meanwhile, instance(1).name())
                         .beforeRequest()),
                 first(Disturbance.change("this reply is delayed", meanwhile)));
-        List<String> results = new ArrayList<>(List.of(call(copy(1), call)));
+        List<String> results = new ArrayList<>(List.of(call(instance(1), call)));
         run.stopDisturbing();
         for (int index = 0; index < others.length; index++) {
-            results.add(index < begun.size() ? begun.get(index).awaitReturn() : call(copy(2), others[index]));
+            results.add(index < begun.size() ? begun.get(index).awaitReturn() : call(instance(2), others[index]));
         }
         return results;
     }

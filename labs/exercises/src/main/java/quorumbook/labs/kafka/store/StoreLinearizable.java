@@ -1,6 +1,6 @@
 package quorumbook.labs.kafka.store;
 
-import static quorumbook.labs.kafka.store.StoreProject.COPIES;
+import static quorumbook.labs.kafka.store.StoreProject.INSTANCES;
 import static quorumbook.labs.kafka.store.StoreProject.PARALLELISM;
 
 import java.util.Optional;
@@ -23,10 +23,12 @@ public final class StoreLinearizable extends Exercise {
     public StoreLinearizable() {
         super(StoreProject.stage(named("kafka/store-linearizable"))
                 .on(Topics.ONE_BROKER)
-                .program(COPIES, CURRENT, LINEARIZABLE, EARLIER)
+                .program(INSTANCES, CURRENT, LINEARIZABLE, EARLIER)
                 .independentSearches(
                         CURRENT.holdsWhen(
-                                "a lagging instance is read", ReadScenarios::laggingGet, ReadScenarios::getOnANewCopy),
+                                "a lagging instance is read",
+                                ReadScenarios::laggingGet,
+                                ReadScenarios::getOnANewInstance),
                         LINEARIZABLE
                                 .holdsWhen("two calls overlap", ReadScenarios::overlappingCompare)
                                 .budget(9)

@@ -18,7 +18,7 @@ import quorumbook.labs.probe.PartitionProbe;
 
 /** The parts that the four stages share: their topics, their methods and the actions of {@code /system}. */
 final class StoreProject {
-    static final int COPIES = 3;
+    static final int INSTANCES = 3;
 
     /** Each instance has several clients, and the sandbox limits connections. */
     static final int PARALLELISM = 4;

@@ -1,6 +1,6 @@
 package quorumbook.labs.kafka.store;
 
-import static quorumbook.labs.kafka.store.StoreProject.COPIES;
+import static quorumbook.labs.kafka.store.StoreProject.INSTANCES;
 import static quorumbook.labs.kafka.store.StoreProject.PARALLELISM;
 
 import java.util.Optional;
@@ -27,7 +27,7 @@ public final class StoreReplicate extends Exercise {
                         "one order of the calls explains all results",
                         "Your store returned results that no order of the writes explains.")
                 .on(Topics.ONE_BROKER)
-                .program(COPIES, REPLICATED, DURABLE, ORDERED)
+                .program(INSTANCES, REPLICATED, DURABLE, ORDERED)
                 .independentSearches(
                         REPLICATED.holdsWhen("clients make one call at a time", OrderScenarios::oneCallAtATime),
                         DURABLE.holdsWhen("an instance is killed", OrderScenarios::killedInPut)

@@ -1,6 +1,6 @@
 package quorumbook.labs.kafka.store;
 
-import static quorumbook.labs.kafka.store.StoreProject.COPIES;
+import static quorumbook.labs.kafka.store.StoreProject.INSTANCES;
 import static quorumbook.labs.kafka.store.StoreProject.PARALLELISM;
 
 import java.util.Optional;
@@ -25,7 +25,7 @@ public final class StoreRetries extends Exercise {
     public StoreRetries() {
         super(StoreProject.stage(named("kafka/store-retries"))
                 .on(KRaft.separate(3, 1).with(Replication.SETTINGS), Capability.KILL, Capability.PAUSE)
-                .program(COPIES, ONCE, EARLIER, DURABLE)
+                .program(INSTANCES, ONCE, EARLIER, DURABLE)
                 .independentSearches(
                         ONCE.holdsWhen("a client repeats a call that has returned", RetryScenarios::lostAnswers),
                         ONCE.holdsWhen(

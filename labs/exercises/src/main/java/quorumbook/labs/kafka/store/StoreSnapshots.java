@@ -1,6 +1,6 @@
 package quorumbook.labs.kafka.store;
 
-import static quorumbook.labs.kafka.store.StoreProject.COPIES;
+import static quorumbook.labs.kafka.store.StoreProject.INSTANCES;
 import static quorumbook.labs.kafka.store.StoreProject.PARALLELISM;
 
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class StoreSnapshots extends Exercise {
     public StoreSnapshots() {
         super(StoreProject.stage(named("kafka/store-snapshots"))
                 .on(Topics.ONE_BROKER)
-                .program(COPIES, RESTARTS, SAFE, RECOVERS, EARLIER)
+                .program(INSTANCES, RESTARTS, SAFE, RECOVERS, EARLIER)
                 .independentSearches(
                         RESTARTS.holdsWhen(
                                 "an instance takes a snapshot and is replaced", SnapshotScenarios::twoRestarts),
@@ -37,7 +37,7 @@ public final class StoreSnapshots extends Exercise {
                                         "another instance works during a snapshot",
                                         SnapshotScenarios::writeDuringSnapshot,
                                         SnapshotScenarios::twoSnapshots,
-                                        SnapshotScenarios::snapshotOfALaggingCopy)
+                                        SnapshotScenarios::snapshotOfALaggingInstance)
                                 .budget(18)
                                 .parallelism(PARALLELISM),
                         RECOVERS.holdsWhen(

@@ -1,6 +1,6 @@
 package quorumbook.labs.kafka.store;
 
-import static quorumbook.labs.kafka.store.StoreProject.COPIES;
+import static quorumbook.labs.kafka.store.StoreProject.INSTANCES;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,8 +37,8 @@ final class StoreWalk {
     private final Stage stage;
     private final Store store;
     private final Writes writes;
-    private final List<Copy> copies = new ArrayList<>();
-    private final Map<Copy, Integer> firstMissedWrite = new HashMap<>();
+    private final List<StoreInstance> instances = new ArrayList<>();
+    private final Map<StoreInstance, Integer> firstMissedWrite = new HashMap<>();
     private final Set<String> triedDuringLag = new HashSet<>();
     private final long began;
     private int replaced;
@@ -49,10 +49,11 @@ final class StoreWalk {
         this.run = run;
         this.walk = walk;
         this.stage = stage;
-        this.store = Store.of(run, COPIES);
+        this.store = Store.of(run, INSTANCES);
         this.writes = new Writes(store);
         this.began = System.nanoTime();
-        IntStream.rangeClosed(1, COPIES).forEach(number -> copies.add(new Copy(run, walk, store, number)));
+        IntStream.rangeClosed(1, INSTANCES)
+                .forEach(number -> instances.add(new StoreInstance(run, walk, store, number)));
     }
 
     static Search proving(Claim claim, Stage stage) {
@@ -64,72 +65,77 @@ final class StoreWalk {
     }
 
     private void play() throws Exception {
-        for (Copy copy : copies) {
-            declareCalls(copy);
-            declareDelays(copy);
+        for (StoreInstance instance : instances) {
+            declareCalls(instance);
+            declareDelays(instance);
         }
         action("switch-key", 2, writes::switchKey);
-        action("replace", 1, this::replaceOldest).when(() -> replaced < COPIES - 1);
+        action("replace", 1, this::replaceOldest).when(() -> replaced < INSTANCES - 1);
         // Without this action, each step at which all instances are busy would choose a fault.
         action("wait", 500, () -> {})
-                .when(() -> copies.stream().noneMatch(Copy::isReady))
+                .when(() -> instances.stream().noneMatch(StoreInstance::isReady))
                 .whenIdle();
         walk.spacing(2)
-                .busyWhile(() -> copies.stream().anyMatch(Copy::isWorking))
+                .busyWhile(() -> instances.stream().anyMatch(StoreInstance::isWorking))
                 .run(STEPS, this::expectInvariants);
         expectFinalState();
     }
 
-    private void declareCalls(Copy copy) {
+    private void declareCalls(StoreInstance instance) {
         for (Writes.Value value : List.of(Writes.Value.NEW, Writes.Value.OLD)) {
-            call("put", 10, copy, () -> writes.put(copy, value), value);
+            call("put", 10, instance, () -> writes.put(instance, value), value);
             for (Writes.Value from : List.of(Writes.Value.CURRENT, Writes.Value.OLD)) {
-                call("compareAndSet", 6, copy, () -> writes.compareAndSet(copy, from, value), from, value);
+                call("compareAndSet", 6, instance, () -> writes.compareAndSet(instance, from, value), from, value);
             }
         }
-        action("put-during-lag", 40, () -> writes.put(copy, Writes.Value.NEW), copy)
-                .when(() -> copy.isReady()
-                        && copies.stream().anyMatch(other -> other.lags() && !writes.hasOldValue(other)));
+        action("put-during-lag", 40, () -> writes.put(instance, Writes.Value.NEW), instance)
+                .when(() -> instance.isReady()
+                        && instances.stream().anyMatch(other -> other.lags() && !writes.hasOldValue(other)));
         if (stage != Stage.REPLICATE) {
-            call("get", 3, copy, () -> copy.start(StoreCall.get(writes.key())));
+            call("get", 3, instance, () -> instance.start(StoreCall.get(writes.key())));
         }
         if (hasRepeats()) {
             for (int age : List.of(1, 3)) {
-                call("repeat", 4, copy, () -> writes.repeat(copy, writes.count() - age), age);
+                call("repeat", 4, instance, () -> writes.repeat(instance, writes.count() - age), age);
             }
         }
         if (stage == Stage.SNAPSHOTS) {
-            call("snapshot", 4, copy, () -> snapshot(copy));
-            action("snapshot-during-lag", 40, () -> snapshot(copy), copy)
-                    .when(() -> copy.isReady() && copies.stream().anyMatch(this::wouldLoseUnreadRecords));
+            call("snapshot", 4, instance, () -> snapshot(instance));
+            action("snapshot-during-lag", 40, () -> snapshot(instance), instance)
+                    .when(() -> instance.isReady() && instances.stream().anyMatch(this::wouldLoseUnreadRecords));
         }
     }
 
-    private void declareDelays(Copy copy) {
-        action("lag", 25, () -> beginLag(copy), copy).when(() -> mayDelay(copy));
-        action("fetch-once", 1, copy::fetchOnce, copy).when(copy::lags);
-        action("delay-requests", 4, copy::delayRequests, copy).when(() -> stage != Stage.REPLICATE && mayDelay(copy));
-        action("end-delay", 2, copy::endDelay, copy).when(copy::isDelayed);
-        action("end-delay-of-call", stage == Stage.SNAPSHOTS ? 25 : 60, copy::endDelay, copy)
-                .when(() -> copy.isDelayed() && copy.isBusy());
-        action("check-after-lag", hasRepeats() ? 30 : 10, () -> expectCaughtUp(copy), copy)
-                .when(() -> copy.isReady() && firstMissedWrite.containsKey(copy))
+    private void declareDelays(StoreInstance instance) {
+        action("lag", 25, () -> beginLag(instance), instance).when(() -> mayDelay(instance));
+        action("fetch-once", 1, instance::fetchOnce, instance).when(instance::lags);
+        action("delay-requests", 4, instance::delayRequests, instance)
+                .when(() -> stage != Stage.REPLICATE && mayDelay(instance));
+        action("end-delay", 2, instance::endDelay, instance).when(instance::isDelayed);
+        action("end-delay-of-call", stage == Stage.SNAPSHOTS ? 25 : 60, instance::endDelay, instance)
+                .when(() -> instance.isDelayed() && instance.isBusy());
+        action("check-after-lag", hasRepeats() ? 30 : 10, () -> expectCaughtUp(instance), instance)
+                .when(() -> instance.isReady() && firstMissedWrite.containsKey(instance))
                 .whenIdle();
     }
 
     /** Most mistakes show on an instance with a stale value. A walk makes few calls in that state, so it prefers untried kinds of call. */
-    private void call(String kind, int weight, Copy copy, Trial.Action start, Object... details) {
+    private void call(String kind, int weight, StoreInstance instance, Trial.Action start, Object... details) {
         String name = kind + List.of(details);
         Trial.Action startAndCheck = () -> {
             triedDuringLag.add(name);
             start.run();
             expectInvariants();
         };
-        action(kind, weight, start, copy, List.of(details)).when(copy::isReady);
-        action("delayed-call", 20, start, copy, name)
-                .when(() -> !copy.isBusy() && (copy.lags() ? writes.hasOldValue(copy) : copy.isDelayed()));
-        action("untried-call", 200, startAndCheck, copy, name)
-                .when(() -> !copy.isBusy() && copy.lags() && writes.hasOldValue(copy) && !triedDuringLag.contains(name))
+        action(kind, weight, start, instance, List.of(details)).when(instance::isReady);
+        action("delayed-call", 20, start, instance, name)
+                .when(() ->
+                        !instance.isBusy() && (instance.lags() ? writes.hasOldValue(instance) : instance.isDelayed()));
+        action("untried-call", 200, startAndCheck, instance, name)
+                .when(() -> !instance.isBusy()
+                        && instance.lags()
+                        && writes.hasOldValue(instance)
+                        && !triedDuringLag.contains(name))
                 .whenIdle();
     }
 
@@ -145,70 +151,74 @@ final class StoreWalk {
         return stage.compareTo(Stage.RETRIES) >= 0;
     }
 
-    private boolean mayDelay(Copy copy) {
-        return !copy.isDelayed() && copies.stream().filter(Copy::isDelayed).count() < COPIES - 1;
+    private boolean mayDelay(StoreInstance instance) {
+        return !instance.isDelayed()
+                && instances.stream().filter(StoreInstance::isDelayed).count() < INSTANCES - 1;
     }
 
     /** The first write that a lagging instance misses does not count as unread, because it is already in the held reply. */
-    private boolean wouldLoseUnreadRecords(Copy copy) {
-        int unread = firstMissedWrite.getOrDefault(copy, 0) + 1;
-        return copy.lags() && writesBeforeSnapshot <= unread && unread < writes.count();
+    private boolean wouldLoseUnreadRecords(StoreInstance instance) {
+        int unread = firstMissedWrite.getOrDefault(instance, 0) + 1;
+        return instance.lags() && writesBeforeSnapshot <= unread && unread < writes.count();
     }
 
-    private void snapshot(Copy copy) throws Exception {
+    private void snapshot(StoreInstance instance) throws Exception {
         writesBeforeSnapshot = writes.count();
-        copy.start(StoreCall.SNAPSHOT);
+        instance.start(StoreCall.SNAPSHOT);
     }
 
-    private void beginLag(Copy copy) throws Exception {
-        firstMissedWrite.putIfAbsent(copy, writes.count());
-        copy.lag(writes.values());
+    private void beginLag(StoreInstance instance) throws Exception {
+        firstMissedWrite.putIfAbsent(instance, writes.count());
+        instance.lag(writes.values());
     }
 
     /** Workers get the JVMs in turn. So no JVM has two instances of one case, which could exceed the sandbox's thread limit. */
     private void replaceOldest() throws Exception {
-        copies.get(replaced++ % COPIES).replace();
+        instances.get(replaced++ % INSTANCES).replace();
     }
 
     /** Each write is read back, since the next write would hide a wrong value. */
     private void expectInvariants() throws Exception {
-        for (Copy copy : copies) {
-            finishCall(copy);
+        for (StoreInstance instance : instances) {
+            finishCall(instance);
         }
-        for (Copy copy : copies) {
-            Copy reader = copy.isReady()
-                    ? copy
-                    : copies.stream().filter(Copy::isReady).findFirst().orElseThrow();
-            read(reader, copy.takeWrittenKeys());
+        for (StoreInstance instance : instances) {
+            StoreInstance reader = instance.isReady()
+                    ? instance
+                    : instances.stream()
+                            .filter(StoreInstance::isReady)
+                            .findFirst()
+                            .orElseThrow();
+            read(reader, instance.takeWrittenKeys());
         }
         expectOneOrder();
     }
 
     /** A correct program may wait for a delayed instance, for example for the end of its transaction. */
-    private void finishCall(Copy copy) throws Exception {
+    private void finishCall(StoreInstance instance) throws Exception {
         do {
-            for (Copy each : copies) {
+            for (StoreInstance each : instances) {
                 each.endDelayIfOverdue();
             }
-        } while (copies.stream().anyMatch(Copy::isDelayed)
-                && !run.bench().patience().holds(Store.HOLD, () -> !copy.isWorking()));
-        copy.finishCall();
+        } while (instances.stream().anyMatch(StoreInstance::isDelayed)
+                && !run.bench().patience().holds(Store.HOLD, () -> !instance.isWorking()));
+        instance.finishCall();
     }
 
-    private void read(Copy copy, List<String> keys) throws Exception {
+    private void read(StoreInstance instance, List<String> keys) throws Exception {
         if (stage == Stage.REPLICATE && !keys.isEmpty()) {
-            if (copies.stream().anyMatch(Copy::isBusy)) {
+            if (instances.stream().anyMatch(StoreInstance::isBusy)) {
                 return;
             }
             // This stage allows stale reads. But an instance that shows the last write must show all earlier ones.
             String marker = Integer.toString(++markers);
-            copy.start(store.put("last", marker));
-            finishCall(copy);
-            store.awaitValue(copy.worker(), "last", marker);
+            instance.start(store.put("last", marker));
+            finishCall(instance);
+            store.awaitValue(instance.worker(), "last", marker);
         }
         for (String key : keys) {
-            copy.start(StoreCall.get(key));
-            finishCall(copy);
+            instance.start(StoreCall.get(key));
+            finishCall(instance);
         }
         expectOneOrder();
     }
@@ -222,38 +232,38 @@ final class StoreWalk {
         }
     }
 
-    private void expectCaughtUp(Copy copy) throws Exception {
-        expectState(List.of(copy), Objects.requireNonNull(firstMissedWrite.remove(copy)));
+    private void expectCaughtUp(StoreInstance instance) throws Exception {
+        expectState(List.of(instance), Objects.requireNonNull(firstMissedWrite.remove(instance)));
     }
 
     private void expectFinalState() throws Exception {
-        for (Copy copy : copies) {
-            copy.endDelay();
+        for (StoreInstance instance : instances) {
+            instance.endDelay();
         }
         expectInvariants();
-        read(copies.get(replaced % COPIES), Writes.KEYS);
+        read(instances.get(replaced % INSTANCES), Writes.KEYS);
         replaceOldest();
         expectInvariants();
-        expectState(copies, 0);
+        expectState(instances, 0);
     }
 
     /** The checked instances must have all values, and must remember the ids of all writes from {@code firstWrite} on. */
-    private void expectState(List<Copy> checked, int firstWrite) throws Exception {
+    private void expectState(List<StoreInstance> checked, int firstWrite) throws Exception {
         readAllKeys(checked);
         if (hasRepeats()) {
             // Newest first, so that writes which take effect again do not end with the right value.
             for (int index = writes.count() - 1; index >= firstWrite; index--) {
-                Copy copy = checked.get(index % checked.size());
-                writes.repeat(copy, index);
-                finishCall(copy);
+                StoreInstance instance = checked.get(index % checked.size());
+                writes.repeat(instance, index);
+                finishCall(instance);
             }
             readAllKeys(checked);
         }
     }
 
-    private void readAllKeys(List<Copy> readers) throws Exception {
-        for (Copy copy : readers) {
-            read(copy, Writes.KEYS);
+    private void readAllKeys(List<StoreInstance> readers) throws Exception {
+        for (StoreInstance instance : readers) {
+            read(instance, Writes.KEYS);
         }
     }
 }

@@ -45,38 +45,38 @@ final class Writes {
         switches++;
     }
 
-    void put(Copy copy, Value value) throws Exception {
-        start(copy, store.put(key(), choose(copy, value)));
+    void put(StoreInstance instance, Value value) throws Exception {
+        start(instance, store.put(key(), choose(instance, value)));
     }
 
-    void compareAndSet(Copy copy, Value expected, Value value) throws Exception {
-        start(copy, store.compareAndSet(key(), choose(copy, expected), choose(copy, value)));
+    void compareAndSet(StoreInstance instance, Value expected, Value value) throws Exception {
+        start(instance, store.compareAndSet(key(), choose(instance, expected), choose(instance, value)));
     }
 
     /** Does nothing for an index before the first write. */
-    void repeat(Copy copy, int index) throws Exception {
+    void repeat(StoreInstance instance, int index) throws Exception {
         if (index >= 0) {
-            copy.repeat(all.get(index));
+            instance.repeat(all.get(index));
         }
     }
 
-    boolean hasOldValue(Copy copy) {
-        return !choose(copy, Value.OLD).equals(choose(copy, Value.CURRENT));
+    boolean hasOldValue(StoreInstance instance) {
+        return !choose(instance, Value.OLD).equals(choose(instance, Value.CURRENT));
     }
 
-    private String choose(Copy copy, Value value) {
+    private String choose(StoreInstance instance, Value value) {
         return switch (value) {
             case NEW -> Integer.toString(all.size() + 1);
             case CURRENT -> current.getOrDefault(key(), "0");
-            case OLD -> copy.valuesBeforeLag().orElse(previous).getOrDefault(key(), "0");
+            case OLD -> instance.valuesBeforeLag().orElse(previous).getOrDefault(key(), "0");
         };
     }
 
-    private void start(Copy copy, StoreCall write) throws Exception {
-        previous.put(key(), choose(copy, Value.CURRENT));
+    private void start(StoreInstance instance, StoreCall write) throws Exception {
+        previous.put(key(), choose(instance, Value.CURRENT));
         if (write.method() == StoreCall.Method.PUT || write.expected().equals(current.get(key()))) {
             current.put(key(), write.value());
         }
-        all.add(copy.start(write));
+        all.add(instance.start(write));
     }
 }

@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
 /** One instance of the store in a random walk, with its current call and its delay. Its worker changes when it is replaced. */
-final class Copy {
+final class StoreInstance {
     /** Limits a delay, because the lessons announce only a few seconds, and a correct program may have timeouts. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(6);
 
@@ -42,12 +42,12 @@ final class Copy {
         BLOCKED
     }
 
-    Copy(Case run, Walk walk, Store store, int number) {
+    StoreInstance(Case run, Walk walk, Store store, int number) {
         this.run = run;
         this.walk = walk;
         this.store = store;
         this.number = number;
-        this.worker = store.copy(number);
+        this.worker = store.instance(number);
     }
 
     Worker worker() {
@@ -174,7 +174,7 @@ final class Copy {
     void replace() throws Exception {
         call.ifPresent(started -> started.abandon());
         worker.kill();
-        worker = store.newCopy();
+        worker = store.newInstance();
         if (lags()) {
             lag(Map.of());
         }
