@@ -26,7 +26,7 @@ final class Benchmark implements AutoCloseable {
     private static final int RECORD_BYTES = 100;
 
     /** Together with the duration, this bounds the disk space of a run. */
-    private static final int MOST_RECORDS = 400_000;
+    private static final int MAX_RECORDS = 400_000;
 
     private static final Duration RUN = Duration.ofMillis(800);
     private static final int SAMPLE_EVERY = 64;
@@ -80,10 +80,10 @@ final class Benchmark implements AutoCloseable {
     }
 
     /** @param recordsPerRequest the average, from the producer's own metrics */
-    record Flood(Measurement measurement, long recordsPerRequest) {}
+    record FullSpeedResult(Measurement measurement, long recordsPerRequest) {}
 
     /** Sends as fast as possible. It counts acknowledgements, not calls of send, which only fill a buffer. */
-    Flood flood(Tuning tuning) throws ExecutionException, InterruptedException {
+    FullSpeedResult sendAtFullSpeed(Tuning tuning) throws ExecutionException, InterruptedException {
         AtomicLong acknowledged = new AtomicLong();
         Collection<Long> latencies = new ConcurrentLinkedDeque<>();
         KafkaProducer<byte[], byte[]> producer = open(tuning);
@@ -91,7 +91,7 @@ final class Benchmark implements AutoCloseable {
             long begun = System.nanoTime();
             long end = begun + RUN.toNanos();
             long sent = 0;
-            for (long now = begun; now - end < 0 && acknowledged.get() < MOST_RECORDS; now = System.nanoTime()) {
+            for (long now = begun; now - end < 0 && acknowledged.get() < MAX_RECORDS; now = System.nanoTime()) {
                 // Limits the backlog: a slow producer would fill its buffer with records that this run never counts.
                 if (sent - acknowledged.get() > 50_000) {
                     LockSupport.parkNanos(500_000);
@@ -112,7 +112,7 @@ final class Benchmark implements AutoCloseable {
             }
             Measurement run =
                     Measurement.of(acknowledged.get(), Duration.ofNanos(System.nanoTime() - begun), latencies);
-            return new Flood(
+            return new FullSpeedResult(
                     run,
                     producer.metrics().entrySet().stream()
                             .filter(metric -> metric.getKey().name().equals("records-per-request-avg"))
@@ -124,7 +124,7 @@ final class Benchmark implements AutoCloseable {
     }
 
     /** Sends one record at a time. The producers take turns, so that noise on the machine affects all of them equally. */
-    List<Measurement> trickle(List<Tuning> tunings) throws ExecutionException, InterruptedException {
+    List<Measurement> sendOneAtATime(List<Tuning> tunings) throws ExecutionException, InterruptedException {
         Map<KafkaProducer<byte[], byte[]>, List<Long>> latencies = new LinkedHashMap<>();
         try {
             for (Tuning tuning : tunings) {

@@ -33,8 +33,8 @@ import quorumbook.labs.kit.Worker;
  */
 public final class Throughput extends Exercise {
     private static final String SETTINGS = "the settings are read";
-    private static final String FLOOD = "records are sent as fast as possible";
-    private static final String TRICKLE = "records are sent one at a time";
+    private static final String FULL_SPEED = "records are sent as fast as possible";
+    private static final String ONE_AT_A_TIME = "records are sent one at a time";
     private static final List<String> METHODS = List.of("forThroughput", "forLatency");
     private static final int ROUNDS = 3;
     private static final Note<Measurement> RUN = Measurement.note("run of ");
@@ -94,41 +94,41 @@ public final class Throughput extends Exercise {
                     Tuning.parse(worker.call(Call.of(method).as("new java.util.TreeMap<Object, Object>({0})"))));
         }
         trial.closeWorkers();
-        if (chosen.values().stream().anyMatch(tuning -> tuning.objection().isPresent())) {
+        if (chosen.values().stream().anyMatch(tuning -> tuning.rejectionReason().isPresent())) {
             return;
         }
 
         try (Benchmark benchmark = new Benchmark(trial, trial.given("events") + "-" + trial.number())) {
             if (chosen.containsKey("forThroughput")) {
-                flood(trial, benchmark, chosen.get("forThroughput"));
+                measureThroughput(trial, benchmark, chosen.get("forThroughput"));
             }
             if (chosen.containsKey("forLatency")) {
-                trickle(trial, benchmark, chosen.get("forLatency"));
+                measureLatency(trial, benchmark, chosen.get("forLatency"));
             }
         }
     }
 
-    private static void flood(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
+    private static void measureThroughput(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
         boolean isFirst = !Evidence.of(trial.bench().history()).has(RUN.of(Producer.DEFAULTS));
-        trial.phase(FLOOD);
+        trial.phase(FULL_SPEED);
         // These warm-up runs are not recorded. The JIT compilers need them, above all on new brokers.
         for (int round = 0; round < (isFirst ? 4 : 1); round++) {
-            benchmark.flood(Tuning.DEFAULTS);
-            benchmark.flood(round % 3 == 0 ? Tuning.BATCHING : Tuning.DEFAULTS);
+            benchmark.sendAtFullSpeed(Tuning.DEFAULTS);
+            benchmark.sendAtFullSpeed(round % 3 == 0 ? Tuning.BATCHING : Tuning.DEFAULTS);
         }
         List<Tuning> tunings = List.of(Tuning.DEFAULTS, chosen, Tuning.BATCHING);
         for (int round = 0; round < ROUNDS; round++) {
             for (Producer producer : Producer.values()) {
-                Benchmark.Flood flood = benchmark.flood(tunings.get(producer.ordinal()));
-                trial.note(RUN.of(producer), flood.measurement());
-                trial.note(PER_REQUEST.of(producer), flood.recordsPerRequest());
+                Benchmark.FullSpeedResult result = benchmark.sendAtFullSpeed(tunings.get(producer.ordinal()));
+                trial.note(RUN.of(producer), result.measurement());
+                trial.note(PER_REQUEST.of(producer), result.recordsPerRequest());
             }
         }
     }
 
-    private static void trickle(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
-        trial.phase(TRICKLE);
-        List<Measurement> runs = benchmark.trickle(List.of(Tuning.DEFAULTS, chosen, Tuning.IMMEDIATE));
+    private static void measureLatency(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
+        trial.phase(ONE_AT_A_TIME);
+        List<Measurement> runs = benchmark.sendOneAtATime(List.of(Tuning.DEFAULTS, chosen, Tuning.IMMEDIATE));
         Stream.of(Producer.values()).forEach(producer -> trial.note(RUN.of(producer), runs.get(producer.ordinal())));
     }
 
@@ -155,9 +155,10 @@ public final class Throughput extends Exercise {
             return List.of();
         }
         return Stream.concat(
-                        Measurement.chart("as fast as possible", medians(trial.phase(FLOOD)), Measurement::perSecond)
+                        Measurement.chart(
+                                "as fast as possible", medians(trial.phase(FULL_SPEED)), Measurement::perSecond)
                                 .stream(),
-                        Measurement.chart("one at a time", medians(trial.phase(TRICKLE)), Measurement::p50Micros)
+                        Measurement.chart("one at a time", medians(trial.phase(ONE_AT_A_TIME)), Measurement::p50Micros)
                                 .stream())
                 .toList();
     }
@@ -190,19 +191,19 @@ public final class Throughput extends Exercise {
 
     private static Verdict allowed(Evidence evidence, String method) {
         Event.Called call = callOf(evidence, method);
-        Optional<String> objection = Tuning.parse(call.value()).objection();
-        if (objection.isPresent()) {
+        Optional<String> rejectionReason = Tuning.parse(call.value()).rejectionReason();
+        if (rejectionReason.isPresent()) {
             return evidence.expected("{0}() returns only settings that the lesson lists", method)
                     .see("/edit")
                     .at(call)
-                    .actual("{0}", objection.get());
+                    .actual("{0}", rejectionReason.get());
         }
         return pass("the settings are allowed");
     }
 
     /** The goal is the geometric mean of the two baselines. All of the learner's runs must agree on which side of it they are. */
     private static Verdict throughput(Evidence evidence) {
-        Evidence phase = evidence.phase(FLOOD);
+        Evidence phase = evidence.phase(FULL_SPEED);
         require(
                 Stream.of(Producer.values())
                         .map(each -> runs(phase, each).size())
@@ -252,7 +253,7 @@ public final class Throughput extends Exercise {
 
     /** The default linger.ms puts 5 ms between the two baselines, and the goal is half-way. */
     private static Verdict latency(Evidence evidence) {
-        Evidence phase = evidence.phase(TRICKLE);
+        Evidence phase = evidence.phase(ONE_AT_A_TIME);
         long slow = median(phase, Producer.DEFAULTS).p50Micros();
         long fast = median(phase, Producer.REFERENCE).p50Micros();
         require(

@@ -54,13 +54,13 @@ record Tuning(Map<String, String> settings) {
     }
 
     /** The reason why the trial refuses these settings; empty if they are allowed. */
-    Optional<String> objection() {
+    Optional<String> rejectionReason() {
         return settings.entrySet().stream()
-                .flatMap(each -> objection(each.getKey(), each.getValue()).stream())
+                .flatMap(each -> rejectionReason(each.getKey(), each.getValue()).stream())
                 .findFirst();
     }
 
-    private static Optional<String> objection(String key, String value) {
+    private static Optional<String> rejectionReason(String key, String value) {
         Optional<String> rule = switch (key) {
             case "acks" -> unless(value.matches("all|-1"), "acks must stay all, or an acknowledged record can be lost");
             case "compression.type" ->

@@ -107,6 +107,6 @@ class ThroughputTest {
                 "{linger.ms}"
             })
     void otherSettingsNeverReachTheProducer(String shown) {
-        assertThat(Tuning.parse(shown).objection()).isPresent();
+        assertThat(Tuning.parse(shown).rejectionReason()).isPresent();
     }
 }
