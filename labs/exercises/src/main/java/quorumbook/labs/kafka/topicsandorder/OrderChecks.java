@@ -24,20 +24,21 @@ final class OrderChecks {
     private OrderChecks() {}
 
     /** A key's records before and after the learner answered the question moving-keys. */
-    private record Halves(String key, List<Event.LogEntry> before, List<Event.LogEntry> after) {}
+    private record KeyRecords(String key, List<Event.LogEntry> before, List<Event.LogEntry> after) {}
 
-    private static List<Halves> halves(Evidence evidence) {
+    private static List<KeyRecords> recordsByKey(Evidence evidence) {
         Event.TopicSeen topic = evidence.last(Event.TopicSeen.class);
         Event.LogSeen log = evidence.last(Event.LogSeen.class);
-        Moment moment = require(Moment.beforeMorePartitions(evidence), "moving-keys has no answer");
+        TopicAtPrediction topicState =
+                require(TopicAtPrediction.beforeMorePartitions(evidence), "moving-keys has no answer");
         return TopicsAndOrder.keys(evidence.given()).stream()
-                .map(key -> new Halves(
+                .map(key -> new KeyRecords(
                         key,
                         log.of(key).stream()
-                                .filter(entry -> moment.had(topic, entry))
+                                .filter(entry -> topicState.had(topic, entry))
                                 .toList(),
                         log.of(key).stream()
-                                .filter(entry -> !moment.had(topic, entry))
+                                .filter(entry -> !topicState.had(topic, entry))
                                 .toList()))
                 .toList();
     }
@@ -55,29 +56,31 @@ final class OrderChecks {
     }
 
     static Verdict eventsCountUp(Evidence evidence) {
-        for (Halves half : halves(evidence)) {
-            if (half.before().size() < MIN_EVENTS) {
+        for (KeyRecords records : recordsByKey(evidence)) {
+            if (records.before().size() < MIN_EVENTS) {
                 return inLog(
                                 evidence,
                                 "{0} records or more with key {1} before question moving-keys was answered",
                                 MIN_EVENTS,
-                                half.key())
+                                records.key())
                         .needsReset()
-                        .actual("{0} of them", half.before().size());
+                        .actual("{0} of them", records.before().size());
             }
-            if (partitionsOf(half.before()) > 1) {
+            if (partitionsOf(records.before()) > 1) {
                 return inLog(
                                 evidence,
                                 "the records with key {0} in one partition before partitions were added",
-                                half.key())
+                                records.key())
                         .needsReset()
-                        .actual("they are in {0} partitions: was one chosen by hand?", partitionsOf(half.before()));
+                        .actual("they are in {0} partitions: was one chosen by hand?", partitionsOf(records.before()));
             }
             Failure failure =
-                    inLog(evidence, "the records with key {0} count 1, 2, 3 and so on, in this order", half.key());
-            requireCounting(half.before(), failure);
+                    inLog(evidence, "the records with key {0} count 1, 2, 3 and so on, in this order", records.key());
+            requireCounting(records.before(), failure);
             requireCounting(
-                    Stream.concat(half.before().stream(), half.after().stream()).toList(), failure);
+                    Stream.concat(records.before().stream(), records.after().stream())
+                            .toList(),
+                    failure);
         }
         return pass("each key's records count up in each partition");
     }
@@ -126,37 +129,37 @@ final class OrderChecks {
     static Verdict movesWerePredicted(Evidence evidence) {
         Set<String> moved = new TreeSet<>();
         int partitions = evidence.given().number("more");
-        for (Halves half : halves(evidence)) {
-            if (half.before().isEmpty() || half.after().size() < MIN_EVENTS) {
+        for (KeyRecords records : recordsByKey(evidence)) {
+            if (records.before().isEmpty() || records.after().size() < MIN_EVENTS) {
                 return inLog(
                                 evidence,
                                 "{0} records or more with key {1} after partitions were added",
                                 MIN_EVENTS,
-                                half.key())
-                        .actual("{0} of them", half.after().size());
+                                records.key())
+                        .actual("{0} of them", records.after().size());
             }
-            int chosen = TopicsAndOrder.partition(half.key(), partitions);
-            int old = half.before().get(0).partition();
+            int chosen = TopicsAndOrder.partition(records.key(), partitions);
+            int old = records.before().get(0).partition();
             Failure failure = inLog(
                     evidence,
                     "later records with key {0} are in partition {2}, which that key selects among {1} partitions",
-                    half.key(),
+                    records.key(),
                     partitions,
                     chosen);
             // One record in the new partition is enough, since a producer can get old metadata again from a broker that
             // lags.
-            if (half.after().stream().noneMatch(entry -> entry.partition() == chosen)) {
+            if (records.after().stream().noneMatch(entry -> entry.partition() == chosen)) {
                 return failure.actual(
                         "none of them is there: they were sent before partitions were added, or by a producer with old metadata");
             }
-            for (Event.LogEntry entry : half.after()) {
+            for (Event.LogEntry entry : records.after()) {
                 if (entry.partition() != chosen && entry.partition() != old) {
                     return failure.needsReset()
                             .actual("one is in partition {0}: was that chosen by hand?", entry.partition());
                 }
             }
             if (old != chosen) {
-                moved.add(half.key());
+                moved.add(records.key());
             }
         }
         return TopicsAndOrder.MOVING_KEYS

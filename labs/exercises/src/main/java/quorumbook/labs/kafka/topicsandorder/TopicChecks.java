@@ -80,14 +80,15 @@ final class TopicChecks {
         Event.LogSeen log = evidence.last(Event.LogSeen.class);
         List<String> keys = TopicsAndOrder.keys(evidence.given());
         int partitions = evidence.given().number("partitions");
-        Moment moment = Moment.of(
+        TopicAtPrediction topicState = TopicAtPrediction.of(
                         evidence,
                         TopicsAndOrder.PARTITIONS_BEFORE,
                         each -> keys.stream()
                                 .flatMap(key -> log.of(key).stream())
                                 .noneMatch(entry -> each.had(topic, entry)))
                 .orElseThrow(() -> stopWith(TopicsAndOrder.PARTITIONS_BEFORE.unanswered(evidence)));
-        Prediction<Map<String, Integer>> prediction = TopicsAndOrder.PARTITIONS_BEFORE.read(evidence, moment.answer());
+        Prediction<Map<String, Integer>> prediction =
+                TopicsAndOrder.PARTITIONS_BEFORE.read(evidence, topicState.answer());
         for (String key : keys) {
             List<Event.LogEntry> entries = log.of(key);
             require(!entries.isEmpty(), "no record with the key {0} was read", key);
@@ -99,9 +100,9 @@ final class TopicChecks {
                     .min(Comparator.comparing(entry -> entry.partition() != chosen))
                     .orElse(entries.get(0))
                     .partition();
-            if (entries.stream().anyMatch(entry -> moment.had(topic, entry))) {
+            if (entries.stream().anyMatch(entry -> topicState.had(topic, entry))) {
                 return evidence.expected("your answer is locked in before the first record with key {0}", key)
-                        .at(moment.answer())
+                        .at(topicState.answer())
                         .needsReset()
                         .actual("such records were there already");
             }
@@ -131,24 +132,24 @@ final class TopicChecks {
     static Verdict partitionsWereAdded(Evidence evidence) {
         Event.TopicSeen topic = evidence.last(Event.TopicSeen.class);
         int before = evidence.given().number("partitions");
-        Moment moment = Moment.beforeMorePartitions(evidence)
+        TopicAtPrediction topicState = TopicAtPrediction.beforeMorePartitions(evidence)
                 .orElseThrow(() -> stopWith(TopicsAndOrder.MOVING_KEYS.unanswered(evidence)));
-        if (!moment.isOf(topic)) {
+        if (!topicState.isOf(topic)) {
             return described(evidence, "partitions are added to the topic that was there when you answered moving-keys")
                     .at(topic)
                     .needsReset()
                     .actual(
-                            moment.partitions() > 0
+                            topicState.partitions() > 0
                                     ? "another topic of the same name, created later"
                                     : "there was no such topic yet when question moving-keys was answered");
         }
-        return moment.partitions() == before
+        return topicState.partitions() == before
                 ? pass(
                         "{0} partitions then, {1} now",
                         before, topic.partitions().size())
                 : described(evidence, "{0} partitions when you answer moving-keys", before)
-                        .at(moment.answer())
+                        .at(topicState.answer())
                         .needsReset()
-                        .actual("{0} partitions", moment.partitions());
+                        .actual("{0} partitions", topicState.partitions());
     }
 }

@@ -64,7 +64,7 @@ public final class TopicsAndOrder extends Exercise {
             new Question<>("still-in-order", "Whose records, old and new, are still kept in order?", SOME_KEYS);
 
     /** How long to wait for records, because a submission runs its next line at once, while its producer may still be sending. */
-    private static final Duration ARRIVAL = Duration.ofSeconds(2);
+    private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(2);
 
     public TopicsAndOrder() {
         super(named("kafka/topics-and-order")
@@ -171,13 +171,13 @@ public final class TopicsAndOrder extends Exercise {
         if (question.equals(MOVING_KEYS.id())) {
             awaitEvents(bench, topic, partition -> 0);
         }
-        return Moment.situation(topic, TopicProbe.ends(bench.admin(), topic));
+        return TopicAtPrediction.situation(topic, TopicProbe.ends(bench.admin(), topic));
     }
 
     private static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException {
         Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
-        Optional<Moment> moment =
-                Moment.beforeMorePartitions(Evidence.of(bench.history())).filter(each -> each.isOf(topic));
+        Optional<TopicAtPrediction> moment = TopicAtPrediction.beforeMorePartitions(Evidence.of(bench.history()))
+                .filter(each -> each.isOf(topic));
         if (moment.isPresent()) {
             awaitEvents(bench, topic, moment.get()::end);
         }
@@ -189,7 +189,7 @@ public final class TopicsAndOrder extends Exercise {
             throws InterruptedException {
         List<String> keys = keys(bench.given());
         Eventually.holds(
-                ARRIVAL,
+                ARRIVAL_TIMEOUT,
                 () -> mayHaveArrived(keys, before, TopicProbe.ends(bench.admin(), topic))
                         && haveArrived(keys, before, topic, log(bench, topic)));
     }
@@ -241,11 +241,11 @@ public final class TopicsAndOrder extends Exercise {
 
     @Override
     public boolean isInTime(History history, Event.Predicted answer) {
-        Moment moment = new Moment(answer);
+        TopicAtPrediction topicState = new TopicAtPrediction(answer);
         if (answer.question().equals(MOVING_KEYS.id())) {
-            return moment.hasFirstPartitions(history.given());
+            return topicState.hasFirstPartitions(history.given());
         }
-        return !answer.question().equals(PARTITIONS_BEFORE.id()) || moment.hasNoEvents();
+        return !answer.question().equals(PARTITIONS_BEFORE.id()) || topicState.hasNoEvents();
     }
 
     @Override

@@ -16,7 +16,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Question;
 
 /** The state of the topic at the time of a prediction. */
-record Moment(Event.Predicted answer) {
+record TopicAtPrediction(Event.Predicted answer) {
     private static final Note<String> TOPIC_ID = Note.text("topic-id");
     private static final Note<Long> PARTITIONS = Note.number("partitions");
     private static final Note<Long> END = Note.number("end-of-");
@@ -30,21 +30,22 @@ record Moment(Event.Predicted answer) {
     }
 
     /** The state at the last answer. If that answer repeats or corrects one that was in time, the state at the earlier answer counts. */
-    static Optional<Moment> of(Evidence evidence, Question<?> question, Predicate<Moment> inTime) {
-        List<Moment> answers = new ArrayList<>(
-                question.answers(evidence).stream().map(Moment::new).toList());
+    static Optional<TopicAtPrediction> of(
+            Evidence evidence, Question<?> question, Predicate<TopicAtPrediction> inTime) {
+        List<TopicAtPrediction> answers = new ArrayList<>(
+                question.answers(evidence).stream().map(TopicAtPrediction::new).toList());
         Collections.reverse(answers);
         return answers.stream()
                 .takeWhile(each ->
                         each.answer().answer().equals(answers.get(0).answer().answer()))
                 .filter(inTime)
                 .findFirst()
-                .or(() -> question.answerAtStep(evidence, each -> inTime.test(new Moment(each)))
-                        .map(Moment::new));
+                .or(() -> question.answerAtStep(evidence, each -> inTime.test(new TopicAtPrediction(each)))
+                        .map(TopicAtPrediction::new));
     }
 
-    static Optional<Moment> beforeMorePartitions(Evidence evidence) {
-        return of(evidence, TopicsAndOrder.MOVING_KEYS, moment -> moment.hasFirstPartitions(evidence.given()));
+    static Optional<TopicAtPrediction> beforeMorePartitions(Evidence evidence) {
+        return of(evidence, TopicsAndOrder.MOVING_KEYS, topicState -> topicState.hasFirstPartitions(evidence.given()));
     }
 
     boolean hasFirstPartitions(Given given) {
