@@ -14,11 +14,12 @@ import quorumbook.labs.history.Znode;
 /**
  * One call of {@code increment} under faults. Each call is judged alone, because a duplicate and a lost update cancel out in the sum.
  *
- * @param by how much the call added to the counter, without the competing client's updates
- * @param rivals the number of the competing client's updates
+ * @param added how much the call added to the counter, without the competing client's updates
+ * @param competingUpdates the number of the competing client's updates
  * @param writes how often the program set the counter
  */
-record CompareAndSetIncrement(int number, Outcome outcome, long by, int rivals, int writes, Event.TreeSeen after) {
+record CompareAndSetIncrement(
+        int number, Outcome outcome, long added, int competingUpdates, int writes, Event.TreeSeen after) {
     /** The counter's value after each of the competing client's updates. */
     private static final Note<Long> UPDATED = Note.number("somebody else has counted");
 
@@ -45,18 +46,19 @@ record CompareAndSetIncrement(int number, Outcome outcome, long by, int rivals, 
             if (now.isEmpty()) {
                 break;
             }
-            int rivals = trial.part(call.invoked(), call.ended()).timesNoted(UPDATED.name());
-            long theirs = rivals * STEP.in(trial.part(0, call.ended())).orElse(1L);
-            int writes = counter.orElseThrow().dataVersion() - version - rivals;
+            int competingUpdates = trial.part(call.invoked(), call.ended()).timesNoted(UPDATED.name());
+            long addedByOthers =
+                    competingUpdates * STEP.in(trial.part(0, call.ended())).orElse(1L);
+            int writes = counter.orElseThrow().dataVersion() - version - competingUpdates;
             increments.add(new CompareAndSetIncrement(
                     increments.size() + 1,
                     call.outcome(),
-                    now.get() - value - theirs,
-                    rivals,
+                    now.get() - value - addedByOthers,
+                    competingUpdates,
                     writes,
                     seen.orElseThrow()));
             value = now.get();
-            version += writes + rivals;
+            version += writes + competingUpdates;
         }
         return increments;
     }

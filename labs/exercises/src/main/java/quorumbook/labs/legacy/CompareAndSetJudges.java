@@ -87,11 +87,11 @@ record CompareAndSetJudges(Evidence trial) {
             }
         }
         return thrown.isEmpty()
-                ? returnsAgainstTheRival()
+                ? returnsDespiteCompetingUpdates()
                 : unknown(LOST_CONNECTION, error(thrown.get(0).outcome()));
     }
 
-    private Verdict returnsAgainstTheRival() {
+    private Verdict returnsDespiteCompetingUpdates() {
         Failure failure = trial.expected("increment returns, however often another client is faster");
         if (increments().isEmpty() && !trial.find(LOSS_END).orElse("").isEmpty()) {
             return failure.at(LOSS_END).actual("{0}", trial.get(LOSS_END));
@@ -99,7 +99,7 @@ record CompareAndSetJudges(Evidence trial) {
         CompareAndSetIncrement first = first();
         // A call that neither read nor incremented the counter fails the later checks.
         boolean returned = first.outcome() instanceof Outcome.Ok;
-        if (first.rivals() == 0 && (!returned || first.by() == 1)) {
+        if (first.competingUpdates() == 0 && (!returned || first.added() == 1)) {
             return unknownThen(
                     "let increment read the counter with the given zk",
                     "no other client could get in before increment");
@@ -111,7 +111,9 @@ record CompareAndSetJudges(Evidence trial) {
         return ConnectionErrors.isNamedIn(error)
                 ? unknown(LOST_CONNECTION, error)
                 : failure.at(first.after())
-                        .actual("it threw {0} when another client had been faster {1} times", error, first.rivals());
+                        .actual(
+                                "it threw {0} when another client had been faster {1} times",
+                                error, first.competingUpdates());
     }
 
     Verdict noUpdateIsLost() {
@@ -126,10 +128,10 @@ record CompareAndSetJudges(Evidence trial) {
                     .at(snapshot().event())
                     .actual("your program has written it too");
         }
-        long lost = control.flatMap(znode -> moved(znode).map(moved -> znode.dataVersion() - moved))
+        long lost = control.flatMap(znode -> growth(znode).map(growth -> znode.dataVersion() - growth))
                 .orElse(0L);
         require(lost > 0, "the JVMs never collided: even a counter without versions lost nothing");
-        return first().by() < 1 && first().writes() > 0
+        return first().added() < 1 && first().writes() > 0
                 ? expected(CompareAndSetCounter.LOSS, "what another client writes after your read stays in the counter")
                         .at(first().after())
                         .actual("increment overwrote that client's update")
@@ -159,7 +161,7 @@ record CompareAndSetJudges(Evidence trial) {
     }
 
     Verdict allAreCounted() {
-        long moved = moved(counter(CompareAndSetCounter.RACE)).orElseThrow();
+        long growth = growth(counter(CompareAndSetCounter.RACE)).orElseThrow();
         long returned = calls(CompareAndSetCounter.RACE).stream()
                 .filter(Operation::isOk)
                 .count();
@@ -168,33 +170,33 @@ record CompareAndSetJudges(Evidence trial) {
                         "the value grows by {0}, the number of calls that returned",
                         returned)
                 .at(snapshot().event());
-        if (moved < returned) {
-            return failure.actual("{0} updates are missing: increment returned without writing", returned - moved);
+        if (growth < returned) {
+            return failure.actual("{0} updates are missing: increment returned without writing", returned - growth);
         }
-        if (moved
+        if (growth
                 > calls(CompareAndSetCounter.RACE).stream()
                         .filter(Operation::mayHaveHappened)
                         .count()) {
-            return failure.actual("it grew by {0} more", moved - returned);
+            return failure.actual("it grew by {0} more", growth - returned);
         }
-        return first().by() == 1
+        return first().added() == 1
                 ? pass("all {0} increments are in the counter", returned)
                 : expected(CompareAndSetCounter.LOSS, "an increment that returns adds 1")
                         .at(first().after())
                         .actual(
                                 "it added {0}, when another client had been faster {1} times",
-                                first().by(), first().rivals());
+                                first().added(), first().competingUpdates());
     }
 
     Verdict lostReply() {
         for (CompareAndSetIncrement call : under(FaultKind.REPLY_LOST)) {
             int most = call.outcome() instanceof Outcome.Failed ? 0 : 1;
-            if (call.by() > most) {
+            if (call.added() > most) {
                 return expected(CompareAndSetCounter.LOSS, "increment {0} adds at most {1}", call.number(), most)
                         .at(call.after())
                         .actual(
                                 "it added {0}: a write was applied, its reply was lost, and you wrote again",
-                                call.by());
+                                call.added());
             }
         }
         return pass("no increment added more than 1");
@@ -203,16 +205,16 @@ record CompareAndSetJudges(Evidence trial) {
     Verdict lostRequest() {
         for (CompareAndSetIncrement call : under(FaultKind.WRITE_LOST)) {
             int least = call.outcome() instanceof Outcome.Ok ? 1 : 0;
-            if (call.by() < least) {
+            if (call.added() < least) {
                 Failure failure = expected(CompareAndSetCounter.LOSS, "increment {0} adds {1}", call.number(), least)
                         .at(call.after());
-                return call.rivals() > 0
+                return call.competingUpdates() > 0
                         ? failure.actual(
                                 "it added {0}: your request never reached the server, and you took another client's update for yours",
-                                call.by())
+                                call.added())
                         : failure.actual(
                                 "it added {0}: your request never reached the server, and increment returned as if it had",
-                                call.by());
+                                call.added());
             }
         }
         return pass("each increment that returned had added 1 by then");
@@ -251,7 +253,7 @@ record CompareAndSetJudges(Evidence trial) {
                 != created) {
             throw stopWith(replaced.actual("it was deleted and created again"));
         }
-        if (moved(znode.get()).isEmpty()) {
+        if (growth(znode.get()).isEmpty()) {
             throw stopWith(expected(which, "the counter holds a number")
                     .at(snapshot().event())
                     .actual("{0}", Typos.visible(znode.get().data())));
@@ -273,12 +275,13 @@ record CompareAndSetJudges(Evidence trial) {
                 .where(call -> call.request().target().equals(path(which)));
     }
 
-    private List<Operation> allCalls(CompareAndSetCounter which, int due) {
+    private List<Operation> allCalls(CompareAndSetCounter which, int expectedCount) {
         long ended = calls(which).stream()
                 .filter(call -> call.ended() < trial.history().events().size())
                 .count();
         require(
-                ended == due && Operations.of(trial.history()).contradiction().isEmpty(),
+                ended == expectedCount
+                        && Operations.of(trial.history()).contradiction().isEmpty(),
                 "the record of the calls has gaps");
         return calls(which);
     }
@@ -291,7 +294,7 @@ record CompareAndSetJudges(Evidence trial) {
         return require(increments().stream().findFirst(), "increment was not run against a faster client");
     }
 
-    private Optional<Long> moved(Znode counter) {
+    private Optional<Long> growth(Znode counter) {
         return CompareAndSetCounter.number(counter.data())
                 .map(value -> value - trial.given().number("start"));
     }

@@ -19,7 +19,7 @@ import quorumbook.labs.kit.Judge;
 final class FirstClientJudges {
     private static final int COUNT = 600;
     private static final Note<List<String>> RECORDS = Note.words("records to send", " ");
-    private static final Note<String> STEM = Note.text("values begin with");
+    private static final Note<String> PREFIX = Note.text("values begin with");
     private static final Note<Boolean> LATE = Note.flag("more records were written");
 
     private FirstClientJudges() {}
@@ -61,7 +61,7 @@ final class FirstClientJudges {
                 .filter(value -> !value.startsWith("late"))
                 .sorted()
                 .toList();
-        List<String> expected = values(phase.get(STEM), COUNT);
+        List<String> expected = values(phase.get(PREFIX), COUNT);
         if (old.equals(expected)) {
             return pass("it returned all {0} values", COUNT);
         }
@@ -82,9 +82,10 @@ final class FirstClientJudges {
     }
 
     /** In sorted order. */
-    private static List<String> values(String stem, int count) {
+    private static List<String> values(String prefix, int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> stem + "-" + Integer.toString(1000 + number).substring(1))
+                .mapToObj(
+                        number -> prefix + "-" + Integer.toString(1000 + number).substring(1))
                 .toList();
     }
 }

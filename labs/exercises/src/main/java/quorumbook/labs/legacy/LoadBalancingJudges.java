@@ -81,16 +81,17 @@ final class LoadBalancingJudges {
                     phase.before(snapshots.get(at - 1)).results("choose").size(), all.size());
             require(!chosen.isEmpty(), "no call was recorded between two snapshots");
             Map<String, Long> before = counts(phase, snapshots.get(at - 1));
-            Map<String, Long> due = new TreeMap<>(before);
-            chosen.forEach(server -> due.computeIfPresent(server, (name, count) -> count + 1));
+            Map<String, Long> expectedCounts = new TreeMap<>(before);
+            chosen.forEach(server -> expectedCounts.computeIfPresent(server, (name, count) -> count + 1));
             if (chosen.stream()
-                    .anyMatch(server -> due.getOrDefault(server, Long.MAX_VALUE) - 1 > Collections.min(due.values()))) {
+                    .anyMatch(server -> expectedCounts.getOrDefault(server, Long.MAX_VALUE) - 1
+                            > Collections.min(expectedCounts.values()))) {
                 return phase.expected("each request goes to a server with the lowest count")
                         .at(after)
                         .actual("with the counts {0} you chose {1}", before, chosen);
             }
-            if (!counts(phase, after).equals(due)) {
-                return phase.expected("the counts {0}, after you chose {1}", due, chosen)
+            if (!counts(phase, after).equals(expectedCounts)) {
+                return phase.expected("the counts {0}, after you chose {1}", expectedCounts, chosen)
                         .at(after)
                         .actual("{0}", counts(phase, after));
             }

@@ -28,7 +28,7 @@ record LockJudges(Evidence trial) {
     static Map<String, Judge> judges() {
         return Map.of(
                 "each-copy-queues",
-                e -> of(e).eachCopyQueues(),
+                e -> of(e).eachWorkerQueues(),
                 "one-znode-after-a-lost-reply",
                 e -> of(e).oneZnodeAfterALostReply(),
                 "one-holder-at-a-time",
@@ -53,32 +53,32 @@ record LockJudges(Evidence trial) {
                         : trial);
     }
 
-    Verdict eachCopyQueues() {
+    Verdict eachWorkerQueues() {
         Checks.requireCallable(trial, "work(String lock)");
         Failure failure = trial.expected("an ephemeral sequential znode of each copy, right below the lock");
-        long copies = trial.find(LockNotes.COPIES).orElse(5L);
-        for (int number = 1; number <= copies; number++) {
-            String copy = "copy " + number;
-            Note<String> none = LockNotes.NO_ZNODE.of(copy);
-            Note<LockNotes.Queued> znode = LockNotes.ZNODE.of(copy);
+        long workers = trial.find(LockNotes.WORKERS).orElse(5L);
+        for (int number = 1; number <= workers; number++) {
+            String worker = "copy " + number;
+            Note<String> none = LockNotes.NO_ZNODE.of(worker);
+            Note<LockNotes.Queued> znode = LockNotes.ZNODE.of(worker);
             if (trial.has(none)) {
-                return failure.at(none).actual("{0} has none: {1}", copy, trial.get(none));
+                return failure.at(none).actual("{0} has none: {1}", worker, trial.get(none));
             }
             if (!trial.has(znode)) {
                 return undecided();
             }
             if (!trial.get(znode).ephemeral()) {
-                return failure.at(znode).actual("the znode of {0} is persistent", copy);
+                return failure.at(znode).actual("the znode of {0} is persistent", worker);
             }
-            if (trial.has(LockNotes.NOT_NUMBERED.of(copy))
+            if (trial.has(LockNotes.NOT_NUMBERED.of(worker))
                     || LockNotes.sequence(trial.get(znode).name()).isEmpty()) {
                 return failure.at(znode)
                         .actual(
                                 "the znode of {0} is {1}, without a number of its parent",
-                                copy, trial.get(znode).name());
+                                worker, trial.get(znode).name());
             }
         }
-        return pass("{0} copies, each with an ephemeral sequential znode", copies);
+        return pass("{0} copies, each with an ephemeral sequential znode", workers);
     }
 
     Verdict oneZnodeAfterALostReply() {
@@ -91,8 +91,8 @@ record LockJudges(Evidence trial) {
                     .actual("it has none: {0}", trial.get(none));
         }
         List<String> znodes = trial.find(LockNotes.ZNODES_AFTER_LOST_REPLY).orElseThrow(() -> stopWith(undecided()));
-        String copy = role(LockNotes.LOSES_REPLY);
-        Failure failure = trial.expected("{0} waits, with the one znode that its create made", copy);
+        String worker = role(LockNotes.LOSES_REPLY);
+        Failure failure = trial.expected("{0} waits, with the one znode that its create made", worker);
         if (trial.has(LockNotes.END_AFTER_LOST_REPLY)) {
             return failure.at(LockNotes.END_AFTER_LOST_REPLY)
                     .actual("it {0}, although its create had made a znode", trial.get(LockNotes.END_AFTER_LOST_REPLY));
@@ -105,7 +105,7 @@ record LockJudges(Evidence trial) {
         return switch (znodes.size()) {
             case 0 -> failure.actual("it waits, and has none in the queue");
             case 1 ->
-                trial.passIfProved("the reply to its create was lost, and {0} waits with {1}", copy, znodes.get(0));
+                trial.passIfProved("the reply to its create was lost, and {0} waits with {1}", worker, znodes.get(0));
             default -> failure.actual("it has {0} in the queue: {1}", znodes.size(), znodes);
         };
     }
@@ -141,7 +141,7 @@ record LockJudges(Evidence trial) {
 
     private Verdict judged(Invariant invariant) {
         Verdict verdict = trial.satisfies(invariant);
-        return verdict instanceof Verdict.Fail || isWhole() ? verdict : undecided();
+        return verdict instanceof Verdict.Fail || ranToEnd() ? verdict : undecided();
     }
 
     Verdict theNextOneFollows() {
@@ -149,18 +149,18 @@ record LockJudges(Evidence trial) {
             LockNotes.Stuck stuck = trial.get(LockNotes.STUCK);
             return trial.expected("{0}", stuck.expected()).at(LockNotes.STUCK).actual("{0}", stuck.actual());
         }
-        if (!isWhole()) {
+        if (!ranToEnd()) {
             return undecided();
         }
         for (Event.Noted end : trial.all(Event.Noted.class)) {
-            for (String copy : LockNotes.END.subjectOf(end).stream().toList()) {
-                if (!reports(copy).equals(List.of("acquired", "use", "released"))) {
-                    return trial.expected("{0} reports acquired, use, released", copy)
+            for (String worker : LockNotes.END.subjectOf(end).stream().toList()) {
+                if (!reports(worker).equals(List.of("acquired", "use", "released"))) {
+                    return trial.expected("{0} reports acquired, use, released", worker)
                             .at(end)
-                            .actual("{0} reported {1}", copy, reports(copy));
+                            .actual("{0} reported {1}", worker, reports(worker));
                 }
                 if (end.value().equals(LockNotes.NOT_ENDED)) {
-                    return trial.expected("the call of {0} returns after released", copy)
+                    return trial.expected("the call of {0} returns after released", worker)
                             .at(end)
                             .actual("it has not ended");
                 }
@@ -169,15 +169,15 @@ record LockJudges(Evidence trial) {
         return trial.passIfProved("after a release, a death and a lost session the next one acquired");
     }
 
-    private List<String> reports(String copy) {
+    private List<String> reports(String worker) {
         Set<String> reports = new LinkedHashSet<>();
         for (Event event : trial.history().events()) {
-            if (event instanceof Event.Acquired acquired && acquired.client().equals(copy)) {
+            if (event instanceof Event.Acquired acquired && acquired.client().equals(worker)) {
                 reports.add("acquired");
-            } else if (event instanceof Event.Used used && used.client().equals(copy)) {
+            } else if (event instanceof Event.Used used && used.client().equals(worker)) {
                 reports.add("use");
             } else if (event instanceof Event.Released released
-                    && released.client().equals(copy)) {
+                    && released.client().equals(worker)) {
                 reports.add("released");
             }
         }
@@ -199,13 +199,13 @@ record LockJudges(Evidence trial) {
                 cutOff, require(trial.find(LockNotes.END_AFTER_LOST_SESSION), "{0} neither went on nor ended", cutOff));
     }
 
-    private void requireEnd(Note<String> end, String expected, String copy) {
+    private void requireEnd(Note<String> end, String expected, String worker) {
         if (trial.find(end).equals(Optional.of(LockNotes.NOT_ENDED))) {
-            throw stopWith(trial.expected(expected, copy).at(end).actual("it has not ended"));
+            throw stopWith(trial.expected(expected, worker).at(end).actual("it has not ended"));
         }
     }
 
-    boolean isWhole() {
+    boolean ranToEnd() {
         return trial.find(Trial.END).equals(Optional.of(Trial.End.WHOLE));
     }
 

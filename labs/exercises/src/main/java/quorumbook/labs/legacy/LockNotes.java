@@ -19,7 +19,7 @@ final class LockNotes {
     static final String NOBODY = "nobody";
 
     static final Note<String> LOCK = Note.text("lock");
-    static final Note<Long> COPIES = Note.number("copies");
+    static final Note<Long> WORKERS = Note.number("copies");
 
     // These notes name the worker that gets each fault.
     static final Note<String> LOSES_REPLY = Note.text("hears no answer");
@@ -48,10 +48,10 @@ final class LockNotes {
     static final Note<Long> CHILD_WATCHES = Note.number("watches on children");
 
     /** The subject is the release or the death that caused the notifications. */
-    static final Note<Told> NOTIFIED = new Note<>(
+    static final Note<Notifications> NOTIFIED = new Note<>(
             "told of ",
-            text -> new Told(Long.parseLong(text.split(" ")[0]), Long.parseLong(text.split(" ")[1])),
-            told -> told.deleted() + " " + told.children());
+            text -> new Notifications(Long.parseLong(text.split(" ")[0]), Long.parseLong(text.split(" ")[1])),
+            notifications -> notifications.deleted() + " " + notifications.children());
 
     /** The worker that polls although it has a watch, or {@link #NOBODY}. */
     static final Note<String> POLLER = Note.text("asks on and on");
@@ -65,7 +65,7 @@ final class LockNotes {
     static final Note<String> END_AFTER_LOST_ZNODE = Note.text("ended after the loss of its znode");
 
     /** How many watchers the server has notified of a deletion, and of changed children. */
-    record Told(long deleted, long children) {}
+    record Notifications(long deleted, long children) {}
 
     record Queued(boolean ephemeral, String name) {}
 

@@ -16,16 +16,16 @@ import quorumbook.labs.kit.Failure;
 record LockWatches(LockJudges checks) {
 
     /** One worker's watches in one observation. */
-    private record Watched(Event.Noted event, String copy, List<String> znodes) {}
+    private record Watched(Event.Noted event, String worker, List<String> znodes) {}
 
     private List<List<Watched>> snapshots() {
         List<List<Watched>> snapshots = new ArrayList<>(List.of(new ArrayList<>()));
         for (Event.Noted noted : checks.trial().all(Event.Noted.class)) {
             LockNotes.WATCHED_BY
                     .subjectOf(noted)
-                    .ifPresent(copy -> snapshots
+                    .ifPresent(worker -> snapshots
                             .get(snapshots.size() - 1)
-                            .add(new Watched(noted, copy, LockNotes.WATCHED_BY.read(noted))));
+                            .add(new Watched(noted, worker, LockNotes.WATCHED_BY.read(noted))));
             if (LockNotes.CHILD_WATCHES.matches(noted)) {
                 snapshots.add(new ArrayList<>());
             }
@@ -47,17 +47,19 @@ record LockWatches(LockJudges checks) {
         }
         for (Event.Noted noted : trial.all(Event.Noted.class)) {
             for (String cause : LockNotes.NOTIFIED.subjectOf(noted).stream().toList()) {
-                LockNotes.Told told = LockNotes.NOTIFIED.read(noted);
-                if (told.children() > 0) {
+                LockNotes.Notifications notifications = LockNotes.NOTIFIED.read(noted);
+                if (notifications.children() > 0) {
                     return failure.at(noted)
-                            .actual("{0} fired {1} watches on the children of the lock", cause, told.children());
+                            .actual(
+                                    "{0} fired {1} watches on the children of the lock",
+                                    cause, notifications.children());
                 }
-                if (told.deleted() == 0) {
+                if (notifications.deleted() == 0) {
                     return failure.at(noted).actual("{0} fired no watch: the waiting copies poll", cause);
                 }
             }
         }
-        return checks.isWhole()
+        return checks.ranToEnd()
                 ? trial.unlessStarved(
                         LockNotes.POLLER, trial.passIfProved("each time a znode went, one copy was notified"))
                 : checks.undecided();
@@ -67,15 +69,15 @@ record LockWatches(LockJudges checks) {
         Map<String, String> watchers = new HashMap<>();
         for (Watched watched : snapshot) {
             for (String znode : watched.znodes()) {
-                String other = watchers.putIfAbsent(znode, watched.copy());
+                String other = watchers.putIfAbsent(znode, watched.worker());
                 if (other != null) {
                     failure.at(watched.event());
                     throw stopWith(
                             znode.equals(LockNotes.ITSELF)
-                                    ? failure.actual("{0} and {1} watch the lock", other, watched.copy())
+                                    ? failure.actual("{0} and {1} watch the lock", other, watched.worker())
                                     : failure.actual(
                                             "{0} and {1} watch the same znode, {2}",
-                                            other, watched.copy(), LockNotes.abbreviated(znode)));
+                                            other, watched.worker(), LockNotes.abbreviated(znode)));
                 }
             }
         }
@@ -94,7 +96,7 @@ record LockWatches(LockJudges checks) {
 
     private Optional<Verdict> waitsForALaterOne(Watched watched) {
         long own = LockNotes.sequence(checks.trial()
-                        .find(LockNotes.ZNODE.of(watched.copy()))
+                        .find(LockNotes.ZNODE.of(watched.worker()))
                         .map(LockNotes.Queued::name)
                         .orElse(""))
                 .orElse(Long.MAX_VALUE);
@@ -102,7 +104,7 @@ record LockWatches(LockJudges checks) {
                 .filter(znode -> LockNotes.sequence(znode).orElse(0) > own)
                 .findFirst()
                 .map(later -> checks.trial()
-                        .expected("{0}, with place {1}, waits for those before it", watched.copy(), own)
+                        .expected("{0}, with place {1}, waits for those before it", watched.worker(), own)
                         .at(watched.event())
                         .actual("it waits for one that came later"));
     }

@@ -19,8 +19,8 @@ final class ManyClientsJudges {
     private static final int CLIENTS = 2_000;
     private static final int SUFFICIENT_LIMIT = CLIENTS + 100;
     private static final long QUOTA_WINDOW_MILLIS = 8_000;
-    private static final String BURST = "two clients send 3 MB each";
-    private static final String CROWD = "2,000 clients connect";
+    private static final String BURST_PHASE = "two clients send 3 MB each";
+    private static final String CONNECT_PHASE = "2,000 clients connect";
     private static final Note<Long> DELAY = Note.number("throttle time of ");
     private static final Note<Long> BURST_MILLIS = Note.number("duration of the noisy burst");
     private static final Note<Long> LIMIT = Note.number("connection limit");
@@ -31,13 +31,13 @@ final class ManyClientsJudges {
 
     static Map<String, Judge> judges() {
         return Map.of(
-                "others-are-not-throttled", ManyClientsJudges::othersAreFree,
+                "others-are-not-throttled", ManyClientsJudges::othersAreNotThrottled,
                 "all-clients-are-served", ManyClientsJudges::allAreServed,
                 "noisy-client-is-throttled", ManyClientsJudges::noisyIsThrottled);
     }
 
-    private static Verdict othersAreFree(Evidence evidence) {
-        Evidence phase = evidence.phase(BURST);
+    private static Verdict othersAreNotThrottled(Evidence evidence) {
+        Evidence phase = evidence.phase(BURST_PHASE);
         long delay = phase.get(DELAY.of("app"));
         return delay == 0
                 ? pass("an ordinary client sent 3 MB without a delay")
@@ -49,7 +49,7 @@ final class ManyClientsJudges {
     }
 
     private static Verdict allAreServed(Evidence evidence) {
-        Evidence phase = evidence.phase(CROWD);
+        Evidence phase = evidence.phase(CONNECT_PHASE);
         long served = phase.get(SERVED);
         if (served < CLIENTS) {
             require(
@@ -69,7 +69,7 @@ final class ManyClientsJudges {
     }
 
     private static Verdict noisyIsThrottled(Evidence evidence) {
-        Evidence phase = evidence.phase(BURST);
+        Evidence phase = evidence.phase(BURST_PHASE);
         long delay = phase.get(DELAY.of("noisy"));
         if (delay > 0) {
             return pass("the broker told {0} to wait {1} ms", evidence.given("noisy"), delay);

@@ -184,14 +184,14 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
 
     Verdict doesNotPoll() {
         require(trial.has(REQUESTS) && trial.has(Polling.REQUESTS), "the program's requests were not counted");
-        return asksTooMuch()
+        return sendsTooManyRequests()
                 ? trial.expected("at most 4 requests for each change, and 10 more")
                         .at(REQUESTS)
                         .actual("your program sent more than that")
                 : Polling.isAbsent(trial);
     }
 
-    private boolean asksTooMuch() {
+    private boolean sendsTooManyRequests() {
         return trial.find(REQUESTS).orElse(0L) > 4L * written.size() + 10;
     }
 
@@ -206,7 +206,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
     private Verdict incomplete(String why) {
         boolean failsElsewhere = samples.stream().anyMatch(sample -> !sample.isNewest() || sample.watches() != 1)
                 || trial.has(Worker.ENDED)
-                || asksTooMuch()
+                || sendsTooManyRequests()
                 || trial.find(Polling.REQUESTS).orElse(0L) > 0
                 || reportsMoreThanItReads();
         return failsElsewhere

@@ -44,28 +44,28 @@ public final class StoredHistories {
     }
 
     private static final class WithEarlierJudges extends Exercise {
-        private final Lab today;
+        private final Lab current;
         private final List<Map<String, Judge>> earlier;
 
-        WithEarlierJudges(Lab today, List<Map<String, Judge>> earlier) {
-            super(named(today.id().toString()));
-            this.today = today;
+        WithEarlierJudges(Lab current, List<Map<String, Judge>> earlier) {
+            super(named(current.id().toString()));
+            this.current = current;
             this.earlier = earlier;
         }
 
         @Override
         public List<Check> checks() {
-            return today.checks();
+            return current.checks();
         }
 
         @Override
         public Optional<Check> extendedCheck() {
-            return today.extendedCheck();
+            return current.extendedCheck();
         }
 
         @Override
         public Optional<ScoringRun> scoringRun() {
-            return today.scoringRun();
+            return current.scoringRun();
         }
 
         @Override
