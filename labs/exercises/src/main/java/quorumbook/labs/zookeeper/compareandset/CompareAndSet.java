@@ -107,7 +107,7 @@ public final class CompareAndSet extends Exercise {
         AtomicBoolean isFirst = new AtomicBoolean(true);
         run.disturbAlways(
                 client,
-                counter.rival()
+                counter.competingUpdate()
                         .on(RequestKind.WRITE)
                         .beforeRequest()
                         .where(write -> write.path().equals(counter.path()) && isFirst.getAndSet(false)));
@@ -145,19 +145,19 @@ public final class CompareAndSet extends Exercise {
         increment(
                 run,
                 counter,
-                counter.rival().on(RequestKind.WRITE).beforeRequest().repeated(CONFLICTS));
+                counter.competingUpdate().on(RequestKind.WRITE).beforeRequest().repeated(CONFLICTS));
         return counter;
     }
 
     private static Counter updateInBetween(Case run) throws Exception {
         Counter counter = new Counter(run);
-        increment(run, counter, counter.rival().repeated(1));
+        increment(run, counter, counter.competingUpdate().repeated(1));
         return counter;
     }
 
-    private static void increment(Case run, Counter counter, Disturbance rival) throws Exception {
+    private static void increment(Case run, Counter counter, Disturbance competingUpdate) throws Exception {
         Worker client = run.worker("client");
-        run.disturb(client, rival);
+        run.disturb(client, competingUpdate);
         run.charge(RETURNS, () -> client.call(counter.increment()));
         run.stopDisturbing();
     }
@@ -213,7 +213,7 @@ public final class CompareAndSet extends Exercise {
                 Disturbance.disconnection("this request is lost, and another client adds 1", () -> counter.add(1))
                         .on(RequestKind.WRITE)
                         .beforeRequest(),
-                counter.rival().on(RequestKind.WRITE).beforeRequest());
+                counter.competingUpdate().on(RequestKind.WRITE).beforeRequest());
         boolean returned = callAtMostOnce(run, client, counter);
         if (run.hasFailed(COUNTED) && !run.wasDisconnected()) {
             // A program that gives up after a conflict has already failed that claim, and is not penalized twice.

@@ -49,7 +49,7 @@ final class Counter {
     }
 
     /** A competing update. It adds 2, so that a program that retries with its old value plus 1 visibly overwrites it. */
-    Disturbance rival() {
+    Disturbance competingUpdate() {
         return Disturbance.change("another client adds 2", () -> add(2));
     }
 
@@ -106,15 +106,19 @@ final class Counter {
                 "you set it to {0}",
                 Typos.visible(change.after().data()));
         long before = number(change.before()).orElseThrow();
-        long due = before + change.writes();
+        long expected = before + change.writes();
         run.expect(
-                after.orElseThrow() >= due,
+                after.orElseThrow() >= expected,
                 "each write adds 1",
                 "you changed {0} to {1}, so an update is lost",
                 before,
                 after.orElseThrow());
         run.expect(
-                after.orElseThrow() == due, "each write adds 1", "you changed {0} to {1}", before, after.orElseThrow());
+                after.orElseThrow() == expected,
+                "each write adds 1",
+                "you changed {0} to {1}",
+                before,
+                after.orElseThrow());
     }
 
     void expectCounted(int calls) throws Exception {
