@@ -56,7 +56,7 @@ public final class ContainersAndTtl extends Exercise {
     private static final Note<Long> TTL = Note.number("ttl of ");
 
     /** Longer than any TTL that is drawn, so the learner's znode expires before the trial's. */
-    private static final long LAB_TTL_MILLIS = 2_000;
+    private static final long TRIAL_TTL_MILLIS = 2_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -95,7 +95,7 @@ public final class ContainersAndTtl extends Exercise {
                                 new byte[0],
                                 ZooDefs.Ids.OPEN_ACL_UNSAFE,
                                 CreateMode.PERSISTENT),
-                        withTtl(root + "/" + READ.id(), LAB_TTL_MILLIS)));
+                        withTtl(root + "/" + READ.id(), TRIAL_TTL_MILLIS)));
         readUntilDeleted(bench, root + "/" + READ.id());
         // The server deletes in rounds. Once a later znode is deleted, the previous round is complete.
         bench.zooKeeper().multi(List.of(withTtl(root + "/later", 1)));
