@@ -21,7 +21,7 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 final class DiscoverScenarios {
     private static final int LOSSES = 6;
     private static final int STEPS = 30;
-    private static final int LOOKS_PER_OUTAGE = 5;
+    private static final int CHECKS_PER_OUTAGE = 5;
 
     /** Enough picks that a random choice misses one of five instances less than once in 10^18 runs. */
     private static final Call PICKS = Call.of("pick").as("""
@@ -211,13 +211,13 @@ final class DiscoverScenarios {
     }
 
     /** Runs the check several times during an outage: each refused connection fails one read, and a caller may react only after several. */
-    private void outage(Trial.Action look) throws Exception {
+    private void outage(Trial.Action check) throws Exception {
         worker.cutOff(() -> {
             run.pauseForProgram(Idle.MOMENT, "a whole refresh fails");
-            look.run();
-            for (int looks = 1; looks < LOOKS_PER_OUTAGE; looks++) {
+            check.run();
+            for (int checks = 1; checks < CHECKS_PER_OUTAGE; checks++) {
                 run.bench().patience().pause(Idle.MOMENT, "the caller reacts to the outage");
-                look.run();
+                check.run();
             }
         });
     }
