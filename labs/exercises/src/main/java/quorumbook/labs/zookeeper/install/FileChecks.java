@@ -24,7 +24,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Typos;
 
 /** Judges the learner's files before a server is started from them. An instance represents one server's zoo.cfg. */
-record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, String text) {
+record FileChecks(Evidence evidence, InstallPlan plan, NodeId server, String name, String text) {
 
     /**
      * Servers are started only with the folders and ports of the lesson's table. Without server lines each is a standalone server, which
@@ -33,9 +33,9 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
     static boolean mayBeStarted(History history) {
         Evidence evidence = Evidence.of(history);
         Predicate<Judge> passes = judge -> judge.verdict(evidence) instanceof Verdict.Pass;
-        return passes.test(FileChecks::places)
+        return passes.test(FileChecks::foldersAndClientPorts)
                 && passes.test(FileChecks::myid)
-                && (Plan.SERVERS.stream()
+                && (InstallPlan.SERVERS.stream()
                                 .allMatch(server -> of(evidence, server)
                                         .config()
                                         .serverLines()
@@ -47,7 +47,7 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
         String name = server + "/" + InstalledFiles.CONFIGURATION;
         return new FileChecks(
                 evidence,
-                new Plan(evidence.given()),
+                new InstallPlan(evidence.given()),
                 server,
                 name,
                 evidence.find(InstalledFiles.FILE.of(name)).orElse(""));
@@ -65,13 +65,13 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
         Note<String> content = InstalledFiles.FILE.of(file);
         return evidence.expected(template, arguments)
                 .see("{0}", file)
-                .at(evidence.has(content) ? content : InstalledFiles.LOOKED);
+                .at(evidence.has(content) ? content : InstalledFiles.INSPECTED);
     }
 
     /** Ends the check at the first file with a mistake, and adds the mistake's cause if that is invisible in an editor. */
     private static void requireOfEach(Evidence evidence, Function<FileChecks, Optional<Verdict>> mistake) {
-        evidence.get(InstalledFiles.LOOKED);
-        for (NodeId server : Plan.SERVERS) {
+        evidence.get(InstalledFiles.INSPECTED);
+        for (NodeId server : InstallPlan.SERVERS) {
             FileChecks file = of(evidence, server);
             mistake.apply(file).ifPresent(verdict -> {
                 throw stopWith(FileMistakes.explained(verdict, file.text()));
@@ -80,14 +80,14 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
     }
 
     private static void requireNoLink(Evidence evidence, String name) {
-        evidence.get(InstalledFiles.LOOKED);
-        for (NodeId server : Plan.SERVERS) {
+        evidence.get(InstalledFiles.INSPECTED);
+        for (NodeId server : InstallPlan.SERVERS) {
             String file = server + "/" + name;
-            if (evidence.has(InstalledFiles.LINK_OUT.of(file))) {
+            if (evidence.has(InstalledFiles.LINK_TO_OUTSIDE.of(file))) {
                 throw stopWith(
                         evidence.expected("{0} is in the folder of the table", file)
                                 .see("{0}", file)
-                                .at(InstalledFiles.LINK_OUT.of(file))
+                                .at(InstalledFiles.LINK_TO_OUTSIDE.of(file))
                                 .actual(
                                         "a link leads out of that folder, and is not followed: use a file or a folder, not a link"));
             }
@@ -100,9 +100,9 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
                 .filter(file -> file.startsWith(server + "/"));
     }
 
-    static Verdict places(Evidence evidence) {
+    static Verdict foldersAndClientPorts(Evidence evidence) {
         requireNoLink(evidence, InstalledFiles.CONFIGURATION);
-        List<FileChecks> missing = Plan.SERVERS.stream()
+        List<FileChecks> missing = InstallPlan.SERVERS.stream()
                 .map(server -> of(evidence, server))
                 .filter(file -> !evidence.has(InstalledFiles.FILE.of(file.name())))
                 .toList();
@@ -119,11 +119,11 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
                     ? failure.actual("not there: {0}", names)
                     : failure.actual("not there: {0}; there is {1}", names, others);
         }
-        requireOfEach(evidence, FileChecks::wrongPlace);
+        requireOfEach(evidence, FileChecks::wrongFolderOrPort);
         return pass("three files, each with its own folders and client port");
     }
 
-    private Optional<Verdict> wrongPlace() {
+    private Optional<Verdict> wrongFolderOrPort() {
         if (ZooCfg.parse(text).isEmpty()) {
             return Optional.of(expected("{0} can be read as Java properties", name)
                     .actual("it has a broken \\u escape: a backslash does not stand for itself here, use / in paths"));
@@ -170,9 +170,9 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
     }
 
     private Optional<Verdict> wrongClientPort() {
-        int wanted = plan.doors(server).client();
-        Failure failure = expected("{0} listens for clients at {1}, port {2}", server, Plan.HOST, wanted);
-        Optional<ServerLine.ClientDoor> address = config().clientDoor(server.number());
+        int wanted = plan.ports(server).client();
+        Failure failure = expected("{0} listens for clients at {1}, port {2}", server, InstallPlan.HOST, wanted);
+        Optional<ServerLine.ClientAddress> address = config().clientAddress(server.number());
         if (address.isEmpty()) {
             return config().value("clientPort")
                     .map(port -> failure.actual("clientPort={0} is no port", port))
@@ -187,7 +187,7 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
         Optional<String> host = address.get().host();
         return host.isEmpty()
                 ? Optional.of(failure.actual("at every address of this machine: {0}", config().whyOpenToAll()))
-                : host.filter(each -> !Plan.isLoopback(each))
+                : host.filter(each -> !InstallPlan.isLoopback(each))
                         .map(each -> failure.actual("at {0}, port {1}", each, wanted));
     }
 
@@ -198,7 +198,7 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
 
     static Verdict myid(Evidence evidence) {
         requireNoLink(evidence, InstalledFiles.MYID);
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             String file = server + "/" + InstalledFiles.MYID;
             Failure failure = expectedIn(evidence, file, "{0} holds {1}", file, server.number());
             Optional<String> content = evidence.find(InstalledFiles.FILE.of(file));
@@ -237,7 +237,7 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
     }
 
     static Verdict settings(Evidence evidence) {
-        Plan plan = new Plan(evidence.given());
+        InstallPlan plan = new InstallPlan(evidence.given());
         Map<String, Integer> table = new LinkedHashMap<>();
         table.put("tickTime", plan.tick());
         table.put("initLimit", plan.initLimit());

@@ -45,8 +45,8 @@ final class FileMistakes {
                 .flatMap(line -> mistake(line).stream())
                 .findFirst()
                 .or(() -> zooCfg.indexOf('\0') >= 0 ? encoding(zooCfg) : Optional.empty());
-        return cause.<Verdict>map(words -> new Verdict.Fail(
-                        fail.expected(), Message.of("{0}; {1}", fail.actual(), words), fail.see(), fail.events()))
+        return cause.<Verdict>map(explanation -> new Verdict.Fail(
+                        fail.expected(), Message.of("{0}; {1}", fail.actual(), explanation), fail.see(), fail.events()))
                 .orElse(verdict);
     }
 

@@ -20,7 +20,7 @@ public final class Install extends Exercise {
 
     public Install() {
         super(named("zookeeper/install")
-                .setUp(bench -> new InstallFolder(new Plan(bench.given())).prepare())
+                .setUp(bench -> new InstallFolder(new InstallPlan(bench.given())).prepare())
                 .inspect(Install::inspect));
     }
 
@@ -40,12 +40,12 @@ public final class Install extends Exercise {
 
     @Override
     public ClusterSpec cluster(Given given) {
-        return new Plan(given).shape();
+        return new InstallPlan(given).clusterSpec();
     }
 
     @Override
     public Given given(long seed) {
-        return Plan.draw(seed);
+        return InstallPlan.draw(seed);
     }
 
     @Override
@@ -55,22 +55,22 @@ public final class Install extends Exercise {
 
     @Override
     public Map<String, String> files(Bench bench) {
-        return InstalledFiles.asked(Path.of(new Plan(bench.given()).folder()));
+        return InstalledFiles.requiredFiles(Path.of(new InstallPlan(bench.given()).folder()));
     }
 
     @Override
     public void supply(Bench bench, NodeId server) {
-        UntrustedFiles.of(bench).ifPresent(files -> files.lay(server));
+        UntrustedFiles.of(bench).ifPresent(files -> files.writeFilesOf(server));
     }
 
     @Override
     public void clear(Bench bench) throws IOException {
-        InstallRun.end(bench);
-        new InstallFolder(new Plan(bench.given())).clear();
+        InstallRun.killServers(bench);
+        new InstallFolder(new InstallPlan(bench.given())).clear();
     }
 
     private static List<Event> inspect(Bench bench) throws InterruptedException {
-        List<Event> events = new ArrayList<>(InstalledFiles.look(bench));
+        List<Event> events = new ArrayList<>(InstalledFiles.inspect(bench));
         if (FileChecks.mayBeStarted(bench.historyWith(events))) {
             events.addAll(InstallRun.on(bench));
         }
@@ -84,7 +84,7 @@ public final class Install extends Exercise {
                 check(
                                 files,
                                 "each server has its zoo.cfg, with the folders and the client port of the table",
-                                FileChecks::places)
+                                FileChecks::foldersAndClientPorts)
                         .onFailure("A zoo.cfg is missing, or has a wrong folder, client address or client port."),
                 check(
                                 "server-lines-are-one-list",

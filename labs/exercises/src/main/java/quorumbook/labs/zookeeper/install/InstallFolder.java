@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Message;
 
 /** The folder in which the learner installs the servers. It outlives the attempt, because it may contain hours of work. */
 record InstallFolder(Path folder) {
-    InstallFolder(Plan plan) {
+    InstallFolder(InstallPlan plan) {
         this(Path.of(plan.folder()));
     }
 
@@ -19,8 +19,8 @@ record InstallFolder(Path folder) {
     void prepare() {
         try {
             Files.createDirectories(folder);
-            if (holdsSomething()) {
-                Files.move(folder, aside());
+            if (hasContent()) {
+                Files.move(folder, backupFolder());
             }
             Files.createDirectories(folder);
         } catch (IOException e) {
@@ -33,12 +33,12 @@ record InstallFolder(Path folder) {
     }
 
     /** An unused name for the backup folder. An earlier backup must not be overwritten, because it may contain the solution. */
-    private Path aside() {
+    private Path backupFolder() {
         String name = folder.getFileName() + "-before";
         return NumberedPaths.firstFree(number -> folder.resolveSibling(number == 1 ? name : name + "-" + number));
     }
 
-    private boolean holdsSomething() throws IOException {
+    private boolean hasContent() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.findAny().isPresent();
         }

@@ -45,7 +45,7 @@ import quorumbook.labs.observe.Srvr;
  */
 final class InstallRun {
     static final Note<String> STARTED = Note.text("servers were started from");
-    static final Note<String> HINDERED = Note.text("hindered");
+    static final Note<String> INFRASTRUCTURE_FAILURE = Note.text("hindered");
     static final Note<String> WRITTEN = Note.text("written");
     static final Note<String> READ_AGAIN = Note.text("read after the restart");
 
@@ -56,9 +56,9 @@ final class InstallRun {
     static final Note<List<String>> SETTINGS = Note.words("settings of ", "\n");
     static final Note<List<String>> DISK = Note.words("disk of ", "\n");
 
-    private static final Duration AGREEING = Duration.ofSeconds(60);
-    private static final Duration ANSWERING = Duration.ofSeconds(2);
-    private static final Duration CONNECTING = Duration.ofSeconds(15);
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
     private static final int LOG_LINES = 400;
     private static final String PATH = "/installed";
 
@@ -67,35 +67,35 @@ final class InstallRun {
 
     private final Bench bench;
     private final Cluster cluster;
-    private final Plan plan;
+    private final InstallPlan plan;
     private final List<Event> seen = new ArrayList<>();
     private Map<NodeId, Role> roles = Map.of();
 
     private InstallRun(Bench bench) {
         this.bench = bench;
         this.cluster = bench.cluster();
-        this.plan = new Plan(bench.given());
+        this.plan = new InstallPlan(bench.given());
     }
 
     /** Runs the servers, and returns the observations. An infrastructure failure is recorded as a note, and is not the learner's fault. */
     static List<Event> on(Bench bench) throws InterruptedException {
         InstallRun run = new InstallRun(bench);
         try {
-            run.endAll();
-            UntrustedFiles.of(bench).ifPresent(files -> Plan.SERVERS.forEach(files::lay));
-            Plan.SERVERS.forEach(run.cluster::wipe);
-            run.twice();
+            run.killAll();
+            UntrustedFiles.of(bench).ifPresent(files -> InstallPlan.SERVERS.forEach(files::writeFilesOf));
+            InstallPlan.SERVERS.forEach(run.cluster::wipe);
+            run.startAndRestart();
         } catch (ClusterException | KeeperException | IOException e) {
-            run.note(HINDERED, String.valueOf(e.getMessage()));
+            run.note(INFRASTRUCTURE_FAILURE, String.valueOf(e.getMessage()));
         } finally {
-            run.endAll();
+            run.killAll();
         }
         return List.copyOf(run.seen);
     }
 
     /** Kills those of the three servers that are running or paused. */
-    static void end(Bench bench) {
-        new InstallRun(bench).endAll();
+    static void killServers(Bench bench) {
+        new InstallRun(bench).killAll();
     }
 
     /** The role that {@code srvr} reported after the first or the second start. */
@@ -103,25 +103,25 @@ final class InstallRun {
         return new Note<>(Message.of("role of {0} after start {1}", server, start), Role::valueOf, Role::name);
     }
 
-    private void twice() throws InterruptedException, KeeperException, IOException {
+    private void startAndRestart() throws InterruptedException, KeeperException, IOException {
         note(STARTED, plan.folder());
-        if (!comeUp(1)) {
+        if (!startAll(1)) {
             return;
         }
-        askMembers();
+        recordMembers();
         if (isEnsemble()) {
-            askSettings();
+            recordSettings();
         }
         String written = "written at " + bench.clock().instant();
         try (ZooKeeper client = connect(cluster.connectString())) {
             client.create(PATH, written.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             note(WRITTEN, written);
         }
-        cluster.stop(Plan.SERVERS);
-        lookAtDisks();
+        cluster.stop(InstallPlan.SERVERS);
+        recordDataFiles();
         // Skip the restart if the servers did not form an ensemble, because they would not form one the second time
         // either.
-        if (isEnsemble() && comeUp(2)) {
+        if (isEnsemble() && startAll(2)) {
             try (ZooKeeper client = connect(cluster.connectString())) {
                 note(READ_AGAIN, new String(client.getData(PATH, false, new Stat()), UTF_8));
             }
@@ -129,38 +129,39 @@ final class InstallRun {
     }
 
     /** Starts all three servers, and returns whether each has settled on a role. Their roles, and any exit, are recorded either way. */
-    private boolean comeUp(int time) throws InterruptedException {
-        Plan.SERVERS.forEach(cluster::start);
+    private boolean startAll(int startNumber) throws InterruptedException {
+        InstallPlan.SERVERS.forEach(cluster::start);
         roles = Eventually.look(
-                        AGREEING,
-                        this::ask,
-                        now -> Plan.SERVERS.stream().allMatch(server -> isSettled(now.get(server)))
-                                || (died().isPresent() && haveShownThemselves(now)))
+                        ELECTION_TIMEOUT,
+                        this::queryRoles,
+                        now -> InstallPlan.SERVERS.stream().allMatch(server -> isSettled(now.get(server)))
+                                || (died().isPresent() && haveAllAnsweredOrExited(now)))
                 .last()
                 .orElse(Map.of());
-        roles.forEach((server, role) -> note(role(server, time), role));
-        died().ifPresent(server -> note(END.of(server), lastWords(server)));
-        return Plan.SERVERS.stream().allMatch(server -> isSettled(roles.get(server)));
+        roles.forEach((server, role) -> note(role(server, startNumber), role));
+        died().ifPresent(server -> note(END.of(server), exitReason(server)));
+        return InstallPlan.SERVERS.stream().allMatch(server -> isSettled(roles.get(server)));
     }
 
     /**
      * Whether each server has either answered or exited. One mistake often stops several servers, and the verdict must name the first by
      * number, not the fastest. A server that answers has read its file, and keeps running.
      */
-    private boolean haveShownThemselves(Map<NodeId, Role> now) {
-        return Plan.SERVERS.stream().allMatch(server -> now.containsKey(server) || hasDied(server));
+    private boolean haveAllAnsweredOrExited(Map<NodeId, Role> now) {
+        return InstallPlan.SERVERS.stream().allMatch(server -> now.containsKey(server) || hasDied(server));
     }
 
-    private Map<NodeId, Role> ask() {
-        Map<NodeId, Role> said = new TreeMap<>();
-        FourLetterWords.ask("srvr", doors(), ANSWERING)
-                .forEach((server, answer) -> said.put(server, Srvr.parse(answer).role()));
-        return said;
+    private Map<NodeId, Role> queryRoles() {
+        Map<NodeId, Role> reportedRoles = new TreeMap<>();
+        FourLetterWords.ask("srvr", clientEndpoints(), REPLY_TIMEOUT)
+                .forEach((server, answer) ->
+                        reportedRoles.put(server, Srvr.parse(answer).role()));
+        return reportedRoles;
     }
 
     private boolean isEnsemble() {
         return roles.containsValue(Role.LEADER)
-                && roles.values().stream().filter(Role.FOLLOWER::equals).count() == Plan.SERVERS.size() - 1;
+                && roles.values().stream().filter(Role.FOLLOWER::equals).count() == InstallPlan.SERVERS.size() - 1;
     }
 
     private static boolean isSettled(@org.jspecify.annotations.Nullable Role role) {
@@ -168,7 +169,7 @@ final class InstallRun {
     }
 
     private Optional<NodeId> died() {
-        return Plan.SERVERS.stream().filter(this::hasDied).findFirst();
+        return InstallPlan.SERVERS.stream().filter(this::hasDied).findFirst();
     }
 
     private boolean hasDied(NodeId server) {
@@ -176,7 +177,7 @@ final class InstallRun {
     }
 
     /** The message of the last exception in the server's log, or else the log's last line. */
-    private String lastWords(NodeId server) {
+    private String exitReason(NodeId server) {
         List<String> log = cluster.serverLog(server, LOG_LINES);
         return log.stream()
                 .filter(line -> line.contains("Exception: ") && !line.contains("\tat "))
@@ -186,18 +187,18 @@ final class InstallRun {
     }
 
     /** Queries each server, because their configurations may differ. The queries run in parallel, since closing a client takes 100 ms. */
-    private void askMembers() throws InterruptedException {
-        ExecutorService asking = Executors.newCachedThreadPool();
+    private void recordMembers() throws InterruptedException {
+        ExecutorService executor = Executors.newCachedThreadPool();
         try {
             Map<NodeId, Future<String>> answers = new TreeMap<>();
-            Plan.SERVERS.forEach(server -> answers.put(server, asking.submit(() -> members(server))));
+            InstallPlan.SERVERS.forEach(server -> answers.put(server, executor.submit(() -> members(server))));
             for (Map.Entry<NodeId, Future<String>> answer : answers.entrySet()) {
                 note(MEMBERS.of(answer.getKey()), answer.getValue().get());
             }
         } catch (ExecutionException e) {
             throw new ClusterException(String.valueOf(Cause.of(e).getMessage()), e);
         } finally {
-            asking.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
@@ -212,11 +213,11 @@ final class InstallRun {
      * Records the settings that the servers really use: a file may have changed since it was checked, or a server may parse it differently.
      * The learner may leave {@code conf} out of {@code 4lw.commands.whitelist}, in which case the settings come from the server log.
      */
-    private void askSettings() {
-        Map<NodeId, String> answers = FourLetterWords.ask("conf", doors(), CONNECTING);
-        for (NodeId server : Plan.SERVERS) {
-            List<String> told = settings(answers.getOrDefault(server, "").lines());
-            note(SETTINGS.of(server), told.isEmpty() ? settings(cluster.serverLog(server).stream()) : told);
+    private void recordSettings() {
+        Map<NodeId, String> answers = FourLetterWords.ask("conf", clientEndpoints(), CONNECT_TIMEOUT);
+        for (NodeId server : InstallPlan.SERVERS) {
+            List<String> reported = settings(answers.getOrDefault(server, "").lines());
+            note(SETTINGS.of(server), reported.isEmpty() ? settings(cluster.serverLog(server).stream()) : reported);
         }
     }
 
@@ -228,10 +229,11 @@ final class InstallRun {
     }
 
     private static ZooKeeper connect(String servers) throws IOException, InterruptedException {
-        ZooKeeper client = new ZooKeeper(servers, (int) CONNECTING.toMillis(), event -> {});
+        ZooKeeper client = new ZooKeeper(servers, (int) CONNECT_TIMEOUT.toMillis(), event -> {});
         boolean connected = false;
         try {
-            connected = Eventually.holds(CONNECTING, () -> client.getState().isConnected());
+            connected =
+                    Eventually.holds(CONNECT_TIMEOUT, () -> client.getState().isConnected());
         } finally {
             if (!connected) {
                 client.close();
@@ -240,19 +242,19 @@ final class InstallRun {
         if (!connected) {
             throw new ClusterException(Message.of(
                     "No server of {0} let a client in within {1} s, although it said that it serves.",
-                    servers, CONNECTING.toSeconds()));
+                    servers, CONNECT_TIMEOUT.toSeconds()));
         }
         return client;
     }
 
-    private void lookAtDisks() throws IOException {
-        for (NodeId server : Plan.SERVERS) {
+    private void recordDataFiles() throws IOException {
+        for (NodeId server : InstallPlan.SERVERS) {
             List<String> files = new ArrayList<>();
-            for (Path place : List.of(Path.of(plan.dataDir(server)), Path.of(plan.dataLogDir(server)))) {
-                Path written = place.resolve("version-2");
+            for (Path folder : List.of(Path.of(plan.dataDir(server)), Path.of(plan.dataLogDir(server)))) {
+                Path written = folder.resolve("version-2");
                 if (Files.isDirectory(written)) {
                     try (Stream<Path> all = Files.list(written)) {
-                        all.map(file -> place.getFileName() + "/version-2/" + file.getFileName())
+                        all.map(file -> folder.getFileName() + "/version-2/" + file.getFileName())
                                 .sorted()
                                 .forEach(files::add);
                     }
@@ -262,16 +264,16 @@ final class InstallRun {
         }
     }
 
-    private Map<NodeId, Endpoint> doors() {
-        Map<NodeId, Endpoint> doors = new HashMap<>();
-        Plan.SERVERS.forEach(server -> doors.put(server, cluster.client(server)));
-        return doors;
+    private Map<NodeId, Endpoint> clientEndpoints() {
+        Map<NodeId, Endpoint> endpoints = new HashMap<>();
+        InstallPlan.SERVERS.forEach(server -> endpoints.put(server, cluster.client(server)));
+        return endpoints;
     }
 
     /** Also kills the servers that the learner has started, because two servers cannot listen on the same port. */
-    private void endAll() {
+    private void killAll() {
         Optional<ClusterException> first = Optional.empty();
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             Condition condition = cluster.condition(server);
             if (condition == Condition.RUNNING || condition == Condition.PAUSED) {
                 try {

@@ -25,15 +25,15 @@ import quorumbook.labs.observe.Role;
 record RunChecks(Evidence evidence) {
 
     static RunChecks of(Evidence evidence) {
-        evidence.get(InstalledFiles.LOOKED);
-        if (!evidence.has(InstallRun.STARTED) && !evidence.has(InstallRun.HINDERED)) {
+        evidence.get(InstalledFiles.INSPECTED);
+        if (!evidence.has(InstallRun.STARTED) && !evidence.has(InstallRun.INFRASTRUCTURE_FAILURE)) {
             throw stopWith(skipped("the servers cannot be started from these files yet"));
         }
         return new RunChecks(evidence);
     }
 
     private Optional<NodeId> died() {
-        return Plan.SERVERS.stream()
+        return InstallPlan.SERVERS.stream()
                 .filter(server -> evidence.has(InstallRun.END.of(server)))
                 .findFirst();
     }
@@ -43,7 +43,7 @@ record RunChecks(Evidence evidence) {
                 .orElseGet(() -> unknownThen(
                         "/check again; see /logs zk1 100",
                         "{0}",
-                        evidence.find(InstallRun.HINDERED).orElse(Message.of(why, arguments)))));
+                        evidence.find(InstallRun.INFRASTRUCTURE_FAILURE).orElse(Message.of(why, arguments)))));
     }
 
     private <T> T get(Note<T> note, NodeId server) {
@@ -75,13 +75,13 @@ record RunChecks(Evidence evidence) {
     private List<String> requireEnsemble(int start, String expected) {
         List<Role> roles = new ArrayList<>();
         List<String> described = new ArrayList<>();
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             evidence.find(InstallRun.role(server, start)).ifPresent(role -> {
                 roles.add(role);
                 described.add(server + " " + role.name().toLowerCase(Locale.ROOT));
             });
         }
-        if (roles.size() < Plan.SERVERS.size() || roles.contains(Role.LOOKING)) {
+        if (roles.size() < InstallPlan.SERVERS.size() || roles.contains(Role.LOOKING)) {
             throw missing(
                     "the servers had not agreed on a leader a minute after start {0}; answers: {1}", start, described);
         }
@@ -99,29 +99,31 @@ record RunChecks(Evidence evidence) {
 
     /** Compares the settings that the running servers reported with the table. It does nothing if they were not queried. */
     static void requireSettings(Evidence evidence, Map<String, Integer> table) {
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             Note<List<String>> note = InstallRun.SETTINGS.of(server);
             evidence.find(note)
                     .ifPresent(lines -> table.forEach((key, value) -> {
-                        String said = require(
+                        String reported = require(
                                 lines.stream()
                                         .filter(line -> line.startsWith(key + "="))
                                         .reduce((earlier, later) -> later),
                                 "{0} did not say with which {1} it runs",
                                 server,
                                 key);
-                        if (!said.equals(key + "=" + value)) {
+                        if (!reported.equals(key + "=" + value)) {
                             throw stopWith(evidence.expected("{0} runs with {1}={2}", server, key, value)
                                     .see("{0}/zoo.cfg", server)
                                     .at(note)
-                                    .actual("it says {0}: what it has read is not what its file seems to say", said));
+                                    .actual(
+                                            "it says {0}: what it has read is not what its file seems to say",
+                                            reported));
                         }
                     }));
         }
     }
 
     Verdict logAndSnapshotsAreApart() {
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             List<String> logs = files(server, "log.");
             List<String> snapshots = files(server, "snapshot.");
             require(!logs.isEmpty(), "{0} has written no transaction log", server);
@@ -149,7 +151,7 @@ record RunChecks(Evidence evidence) {
     }
 
     Verdict hasThreeVoters() {
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             ZooCfg config = ZooCfg.parse(get(InstallRun.MEMBERS, server)).orElse(new ZooCfg(Map.of()));
             List<String> voters = new ArrayList<>();
             List<String> others = new ArrayList<>();
@@ -162,7 +164,7 @@ record RunChecks(Evidence evidence) {
                     voters.add("server." + number);
                 }
             });
-            if (voters.size() != Plan.SERVERS.size() || !others.isEmpty()) {
+            if (voters.size() != InstallPlan.SERVERS.size() || !others.isEmpty()) {
                 return evidence.expected("server.1, server.2 and server.3 as participants in /zookeeper/config")
                         .see("/start zk1 zk2 zk3, then zk get /zookeeper/config")
                         .at(InstallRun.MEMBERS.of(server))

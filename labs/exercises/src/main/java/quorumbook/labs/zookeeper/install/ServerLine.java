@@ -10,22 +10,22 @@ import java.util.regex.Pattern;
  *
  * @param client the client address after the semicolon, if there is one
  */
-record ServerLine(String host, int quorum, int election, boolean observes, Optional<ClientDoor> client) {
-    private static final Pattern WRITTEN = Pattern.compile(
+record ServerLine(String host, int quorum, int election, boolean observes, Optional<ClientAddress> client) {
+    private static final Pattern SYNTAX = Pattern.compile(
             "(\\[[^]]+]|[^:;|\\s]+):(\\d{1,5}):(\\d{1,5})(?::(participant|observer))?(?:;(?:(\\[[^]]+]|[^:;\\s]+):)?(\\d{1,5}))?",
             Pattern.CASE_INSENSITIVE);
 
     /** Either {@code address:port}, or only a port, which means that the server listens on every interface. */
-    record ClientDoor(Optional<String> host, int port) {}
+    record ClientAddress(Optional<String> host, int port) {}
 
     /** Parses the text after the equals sign; empty if a server could not parse it. */
     static Optional<ServerLine> parse(String value) {
-        Matcher matcher = WRITTEN.matcher(value);
+        Matcher matcher = SYNTAX.matcher(value);
         if (!matcher.matches()) {
             return Optional.empty();
         }
-        Optional<ClientDoor> client = Optional.ofNullable(matcher.group(6))
-                .map(port -> new ClientDoor(Optional.ofNullable(matcher.group(5)), Integer.parseInt(port)));
+        Optional<ClientAddress> client = Optional.ofNullable(matcher.group(6))
+                .map(port -> new ClientAddress(Optional.ofNullable(matcher.group(5)), Integer.parseInt(port)));
         return Optional.of(new ServerLine(
                 matcher.group(1),
                 Integer.parseInt(matcher.group(2)),

@@ -23,7 +23,7 @@ record ServerLineChecks(FileChecks file) {
     }
 
     private static Optional<Verdict> first(Function<NodeId, Optional<Verdict>> mistake) {
-        return Plan.SERVERS.stream()
+        return InstallPlan.SERVERS.stream()
                 .flatMap(server -> mistake.apply(server).stream())
                 .findFirst();
     }
@@ -44,7 +44,7 @@ record ServerLineChecks(FileChecks file) {
                         ? Optional.empty()
                         : Optional.of(expected(server).actual("no line server.{0}", server.number())))
                 .or(() -> numbers.stream()
-                        .filter(number -> number < 1 || number > Plan.SERVERS.size())
+                        .filter(number -> number < 1 || number > InstallPlan.SERVERS.size())
                         .findFirst()
                         .map(number -> file.expected("three servers in {0}", file.name())
                                 .actual(
@@ -63,7 +63,7 @@ record ServerLineChecks(FileChecks file) {
 
     private Optional<Verdict> portTwice() {
         Map<Integer, String> uses = new HashMap<>();
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             for (String letter : List.of("C", "D")) {
                 int port = letter.equals("C")
                         ? line(server).quorum()
@@ -83,7 +83,7 @@ record ServerLineChecks(FileChecks file) {
 
     private Optional<Verdict> different(NodeId server) {
         ServerLine line = line(server);
-        HandInstalled.Doors ports = file.plan().doors(server);
+        HandInstalled.Doors ports = file.plan().ports(server);
         if (line.quorum() == ports.election() && line.election() == ports.quorum()) {
             return wrong(server, "{0}: C and D are swapped; followers come to the first port, votes to the second", "");
         }
@@ -94,7 +94,7 @@ record ServerLineChecks(FileChecks file) {
                     .flatMap(other -> wrong(server, "{0}: {1}", Message.of("{0} is {1}", port, other)))
                     .or(() -> wrong(server, "{0}", ""));
         }
-        if (!Plan.isLoopback(line.host())) {
+        if (!InstallPlan.isLoopback(line.host())) {
             return wrong(server, "{0}: the others would look for it at {1}", line.host());
         }
         return line.client()

@@ -24,9 +24,9 @@ import quorumbook.labs.cluster.NodeId;
  * @param written the file's text, with one character for each byte
  * @param keys the settings by their untrimmed keys, because a server processes both of two keys that differ only in whitespace
  */
-record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, String> keys) {
+record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<String, String> keys) {
     /** These settings are allowed with any value, because the worst that a bad value can do is make the server exit. */
-    private static final Set<String> SETTINGS = Set.of(
+    private static final Set<String> ALLOWED_WITH_ANY_VALUE = Set.of(
             "initLimit",
             "syncLimit",
             "connectToLearnerMasterLimit",
@@ -48,16 +48,17 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
             // it on.
             "admin.serverPort");
 
-    private static final int SHORTEST_TICK = 100;
+    private static final int MIN_TICK_MILLIS = 100;
 
-    private static final Set<String> ONLY_OFF = Set.of("admin.enableServer", "quorumListenOnAllIPs", "sslQuorum");
+    private static final Set<String> ALLOWED_IF_FALSE =
+            Set.of("admin.enableServer", "quorumListenOnAllIPs", "sslQuorum");
 
-    private static final List<String> READ_BY_BEGINNING = List.of("server.", "group", "weight", "metricsProvider.");
+    private static final List<String> RECOGNIZED_PREFIXES = List.of("server.", "group", "weight", "metricsProvider.");
 
     /** Binds the client port to loopback. The empty line is needed because the file may end in a backslash, which continues the line. */
-    private static final String CLOSED = "\n\nclientPortAddress=" + Plan.HOST + "\n";
+    private static final String LOOPBACK_ADDRESS_LINE = "\n\nclientPortAddress=" + InstallPlan.HOST + "\n";
 
-    static UntrustedConfig read(Plan plan, NodeId server, byte[] text) {
+    static UntrustedConfig read(InstallPlan plan, NodeId server, byte[] text) {
         String written = new String(text, ISO_8859_1);
         Properties properties = new Properties();
         try {
@@ -76,60 +77,65 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
     }
 
     /** The first key whose setting could do more than this exercise needs; empty if the file is safe. */
-    Optional<String> objection() {
+    Optional<String> firstForbiddenKey() {
         return keys.entrySet().stream()
                 .filter(line -> !isHarmless(line.getKey().trim(), line.getValue()))
-                .map(line -> visible(line.getKey()))
+                .map(line -> printableAscii(line.getKey()))
                 .findFirst();
     }
 
     private boolean isHarmless(String key, String value) {
         return switch (key) {
-            case "dataDir" -> isPlace(value, plan.dataDir(server));
-            case "dataLogDir" -> isPlace(value, plan.dataLogDir(server));
+            case "dataDir" -> isExpectedFolder(value, plan.dataDir(server));
+            case "dataLogDir" -> isExpectedFolder(value, plan.dataLogDir(server));
             case "clientPort" ->
-                !isNumber(value, port -> port != plan.doors(server).client());
+                !isNumber(value, port -> port != plan.ports(server).client());
             // A very short tick or purge interval would keep a processor busy.
-            case "tickTime" -> !isNumber(value, tick -> tick < SHORTEST_TICK);
+            case "tickTime" -> !isNumber(value, tick -> tick < MIN_TICK_MILLIS);
             case "autopurge.purgeInterval" -> value.matches("\\d+");
-            case "clientPortAddress" -> Plan.isLoopback(value);
+            case "clientPortAddress" -> InstallPlan.isLoopback(value);
             case "server.1", "server.2", "server.3" ->
-                ServerLine.parse(value).filter(this::staysHere).isPresent();
+                ServerLine.parse(value)
+                        .filter(this::usesOnlyPlannedLoopbackPorts)
+                        .isPresent();
             default ->
-                SETTINGS.contains(key) || ONLY_OFF.contains(key) && value.equalsIgnoreCase("false") || isNobodys(key);
+                ALLOWED_WITH_ANY_VALUE.contains(key)
+                        || ALLOWED_IF_FALSE.contains(key) && value.equalsIgnoreCase("false")
+                        || isIgnoredByZooKeeper(key);
         };
     }
 
     /** No ZooKeeper setting has a space or a non-ASCII character in its name. So such a key is ignored, unless its prefix is recognized. */
-    private static boolean isNobodys(String key) {
-        return !key.equals(visible(key)) && READ_BY_BEGINNING.stream().noneMatch(key::startsWith);
+    private static boolean isIgnoredByZooKeeper(String key) {
+        return !key.equals(printableAscii(key)) && RECOGNIZED_PREFIXES.stream().noneMatch(key::startsWith);
     }
 
-    private static boolean isPlace(String value, String place) {
+    private static boolean isExpectedFolder(String value, String expected) {
         try {
             // Reject "..", because a server would also create the folders that normalization removes from the path.
-            return !value.contains("..") && Path.of(value).normalize().equals(Path.of(place));
+            return !value.contains("..") && Path.of(value).normalize().equals(Path.of(expected));
         } catch (InvalidPathException e) {
             return false;
         }
     }
 
     /** Whether the value is a number that meets the condition. A value that is not a number is harmless, because the server exits. */
-    private static boolean isNumber(String value, IntPredicate that) {
+    private static boolean isNumber(String value, IntPredicate condition) {
         try {
-            return that.test(Integer.parseInt(value));
+            return condition.test(Integer.parseInt(value));
         } catch (NumberFormatException e) {
             return false;
         }
     }
 
-    private boolean staysHere(ServerLine line) {
-        return Plan.isLoopback(line.host())
+    private boolean usesOnlyPlannedLoopbackPorts(ServerLine line) {
+        return InstallPlan.isLoopback(line.host())
                 && plan.purposeOf(line.quorum()).isPresent()
                 && plan.purposeOf(line.election()).isPresent()
                 && line.client()
-                        .filter(door -> !door.host().map(Plan::isLoopback).orElse(false)
-                                || plan.purposeOf(door.port()).isEmpty())
+                        .filter(address ->
+                                !address.host().map(InstallPlan::isLoopback).orElse(false)
+                                        || plan.purposeOf(address.port()).isEmpty())
                         .isEmpty();
     }
 
@@ -139,14 +145,14 @@ record UntrustedConfig(Plan plan, NodeId server, String written, Map<String, Str
      */
     byte[] text() {
         boolean isOpenToAll = has("clientPort") && !has("clientPortAddress");
-        return isOpenToAll ? (written + CLOSED).getBytes(ISO_8859_1) : written.getBytes(ISO_8859_1);
+        return isOpenToAll ? (written + LOOPBACK_ADDRESS_LINE).getBytes(ISO_8859_1) : written.getBytes(ISO_8859_1);
     }
 
     private boolean has(String key) {
         return keys.keySet().stream().anyMatch(each -> each.trim().equals(key));
     }
 
-    private static String visible(String key) {
+    private static String printableAscii(String key) {
         return key.replaceAll("[^!-~]", "");
     }
 }

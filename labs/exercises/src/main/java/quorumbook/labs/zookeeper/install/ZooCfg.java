@@ -56,14 +56,14 @@ record ZooCfg(Map<String, String> written) {
     /**
      * The client address from this server's line, or else from {@code clientPort}. Without a host, the server listens on every interface.
      */
-    Optional<ServerLine.ClientDoor> clientDoor(int server) {
-        Optional<ServerLine.ClientDoor> behindSemicolon = Optional.ofNullable(
+    Optional<ServerLine.ClientAddress> clientAddress(int server) {
+        Optional<ServerLine.ClientAddress> inServerLine = Optional.ofNullable(
                         serverLines().get(server))
                 .flatMap(ServerLine::parse)
                 .flatMap(ServerLine::client);
-        return behindSemicolon.or(() -> value("clientPort")
+        return inServerLine.or(() -> value("clientPort")
                 .filter(port -> port.matches("\\d{1,5}"))
-                .map(port -> new ServerLine.ClientDoor(
+                .map(port -> new ServerLine.ClientAddress(
                         value(ADDRESS).filter(address -> written.containsKey(ADDRESS)), Integer.parseInt(port))));
     }
 }

@@ -26,14 +26,14 @@ class InstallTest {
     private static final NodeId ZK3 = NodeId.zk(3);
 
     private final Given given = new Install().given(7);
-    private final Plan plan = new Plan(given);
+    private final InstallPlan plan = new InstallPlan(given);
     private final Map<String, String> noted = new LinkedHashMap<>();
 
     @BeforeEach
     void theGoal() {
         noted.put("looked below the folder", plan.folder());
         noted.put("servers were started from", plan.folder());
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             noted.put("file " + server + "/zoo.cfg", file(server));
             noted.put("file " + server + "/data/myid", server.number() + "\n");
             noted.put(InstallRun.role(server, 1).name(), role(server).name());
@@ -57,12 +57,12 @@ class InstallTest {
     }
 
     private String list() {
-        return Plan.SERVERS.stream().map(plan::serverLine).collect(Collectors.joining("\n")) + "\n";
+        return InstallPlan.SERVERS.stream().map(plan::serverLine).collect(Collectors.joining("\n")) + "\n";
     }
 
     private String file(NodeId server) {
         return settings() + "dataDir=" + plan.dataDir(server) + "\ndataLogDir=" + plan.dataLogDir(server)
-                + "\nclientPort=" + plan.doors(server).client() + "\nclientPortAddress=127.0.0.1\n" + list();
+                + "\nclientPort=" + plan.ports(server).client() + "\nclientPortAddress=127.0.0.1\n" + list();
     }
 
     private History history() {
@@ -143,10 +143,10 @@ class InstallTest {
     @Test
     void givesNinePortsThatAllDiffer() {
         for (long seed = 0; seed < 200; seed++) {
-            Plan any = new Plan(new Install().given(seed));
+            InstallPlan any = new InstallPlan(new Install().given(seed));
             List<Integer> ports = new ArrayList<>();
-            for (NodeId server : Plan.SERVERS) {
-                HandInstalled.Doors doors = any.doors(server);
+            for (NodeId server : InstallPlan.SERVERS) {
+                HandInstalled.Doors doors = any.ports(server);
                 ports.addAll(List.of(doors.client(), doors.quorum(), doors.election()));
             }
             assertThat(ports).doesNotHaveDuplicates().allMatch(port -> port >= 21_000 && port < 30_000);
@@ -155,20 +155,20 @@ class InstallTest {
 
     @Test
     void avoidsATemporaryFolderWhoseNameAServerWouldMisread() {
-        assertThat(Plan.inAscii("C:\\Users\\李雷\\AppData\\Local\\Temp")).isASCII();
-        assertThat(Plan.inAscii("/var/my files")).isEqualTo("/var/my files");
+        assertThat(InstallPlan.inAscii("C:\\Users\\李雷\\AppData\\Local\\Temp")).isASCII();
+        assertThat(InstallPlan.inAscii("/var/my files")).isEqualTo("/var/my files");
     }
 
     @Test
     void acceptsTheNewerForm() {
-        for (NodeId server : Plan.SERVERS) {
-            edit(server, "clientPort=" + plan.doors(server).client() + "\nclientPortAddress=127.0.0.1\n", "# none\n");
-            for (NodeId each : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
+            edit(server, "clientPort=" + plan.ports(server).client() + "\nclientPortAddress=127.0.0.1\n", "# none\n");
+            for (NodeId each : InstallPlan.SERVERS) {
                 edit(
                         server,
                         plan.serverLine(each) + "\n",
                         plan.serverLine(each).replace("127.0.0.1", "localhost") + ":participant;127.0.0.1:"
-                                + plan.doors(each).client() + "\n");
+                                + plan.ports(each).client() + "\n");
             }
         }
 
@@ -215,14 +215,14 @@ class InstallTest {
     void knowsWhosePortWasTaken() {
         edit(
                 ZK2,
-                "clientPort=" + plan.doors(ZK2).client(),
-                "clientPort=" + plan.doors(ZK1).client());
+                "clientPort=" + plan.ports(ZK2).client(),
+                "clientPort=" + plan.ports(ZK1).client());
         assertThat(failure("files-name-their-places")).contains("the client port of zk1");
     }
 
     @Test
     void seesThatTwoPortsAreSwapped() {
-        HandInstalled.Doors doors = plan.doors(ZK1);
+        HandInstalled.Doors doors = plan.ports(ZK1);
         edit(ZK2, doors.quorum() + ":" + doors.election(), doors.election() + ":" + doors.quorum());
         assertThat(failure("server-lines-are-one-list")).contains("C and D are swapped");
         assertThat(FileChecks.mayBeStarted(history())).isFalse();
@@ -230,7 +230,7 @@ class InstallTest {
 
     @Test
     void seesThatAPortStandsTwice() {
-        edit(ZK3, ":" + plan.doors(ZK2).election(), ":" + plan.doors(ZK1).election());
+        edit(ZK3, ":" + plan.ports(ZK2).election(), ":" + plan.ports(ZK1).election());
         assertThat(failure("server-lines-are-one-list")).contains("D of server.1", "D of server.2");
     }
 
@@ -259,7 +259,7 @@ class InstallTest {
 
     @Test
     void startsServersWithoutAListSinceThatIsWorthSeeing() {
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             edit(server, list(), "");
         }
         assertThat(failure("server-lines-are-one-list")).contains("ensemble of its own");
@@ -300,7 +300,7 @@ class InstallTest {
 
     @Test
     void refusesThreeThatAreAlone() {
-        for (NodeId server : Plan.SERVERS) {
+        for (NodeId server : InstallPlan.SERVERS) {
             noted.put(InstallRun.role(server, 1).name(), Role.STANDALONE.name());
         }
         assertThat(failure("one-leads-and-two-follow")).contains("each server runs alone");
@@ -385,7 +385,7 @@ class InstallTest {
 
     @Test
     void judgesHistoriesOfBeforeServersWereAskedForTheirSettings() {
-        Plan.SERVERS.forEach(server -> noted.remove("settings of " + server));
+        InstallPlan.SERVERS.forEach(server -> noted.remove("settings of " + server));
         acceptsTheGoal();
     }
 

@@ -26,7 +26,8 @@ class InstalledFilesTest {
             Files.writeString(folder.resolve("docs/page-" + file), "");
         }
 
-        History seen = new History(given, InstalledFiles.look(InstalledFiles.below(folder), folder, Clock.systemUTC()));
+        History seen = new History(
+                given, InstalledFiles.inspect(InstalledFiles.readFilesBelow(folder), folder, Clock.systemUTC()));
 
         assertThat(InstalledFiles.FILE.of("zk3/data/myid").in(seen)).hasValue("3");
     }
@@ -40,11 +41,13 @@ class InstalledFilesTest {
         Files.writeString(folder.resolve("common.cfg"), "tickTime=500");
         Files.createSymbolicLink(folder.resolve("zk1/zoo.cfg"), Path.of("../common.cfg"));
 
-        History seen = new History(given, InstalledFiles.look(folder, Clock.systemUTC()));
+        History seen = new History(given, InstalledFiles.inspect(folder, Clock.systemUTC()));
 
         assertThat(InstalledFiles.FILE.of("zk1/data/myid").in(seen)).hasValue("1");
         assertThat(InstalledFiles.FILE.of("zk1/zoo.cfg").in(seen)).hasValue("tickTime=500");
-        assertThat(InstalledFiles.LINK_OUT.of("zk1/" + InstalledFiles.MYID).in(seen))
+        assertThat(InstalledFiles.LINK_TO_OUTSIDE
+                        .of("zk1/" + InstalledFiles.MYID)
+                        .in(seen))
                 .isEmpty();
     }
 
@@ -58,7 +61,7 @@ class InstalledFilesTest {
         Files.createSymbolicLink(folder.resolve("zk1/zoo.cfg"), secret.resolve("myid"));
         Files.createSymbolicLink(folder.resolve("zk2"), secret);
 
-        History seen = new History(given, InstalledFiles.look(folder, Clock.systemUTC()));
+        History seen = new History(given, InstalledFiles.inspect(folder, Clock.systemUTC()));
 
         assertThat(seen.events().toString()).doesNotContain("secret");
         assertThat(judged("myid-tells-who", seen)).asString().contains("zk1/data/myid", "link");

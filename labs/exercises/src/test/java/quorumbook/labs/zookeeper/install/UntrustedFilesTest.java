@@ -30,14 +30,14 @@ class UntrustedFilesTest {
     private Path temporary;
 
     private final Map<String, byte[]> written = new TreeMap<>();
-    private Plan plan = new Plan(new Install().given(7));
+    private InstallPlan plan = new InstallPlan(new Install().given(7));
 
     @BeforeEach
     void theGoal() {
         Map<String, String> values = new LinkedHashMap<>(plan.given().values());
         values.put("folder", temporary.resolve("install-7").toString().replace('\\', '/'));
-        plan = new Plan(new Given(7, values));
-        for (NodeId server : Plan.SERVERS) {
+        plan = new InstallPlan(new Given(7, values));
+        for (NodeId server : InstallPlan.SERVERS) {
             write(server + "/zoo.cfg", zooCfg(server));
             write(server + "/data/myid", server.number() + "\n");
         }
@@ -46,11 +46,11 @@ class UntrustedFilesTest {
     private String zooCfg(NodeId server) {
         return "tickTime=" + plan.tick() + "\ninitLimit=10\nsyncLimit=5\ndataDir=" + plan.dataDir(server)
                 + "\ndataLogDir=" + plan.dataLogDir(server) + "/\nclientPort="
-                + plan.doors(server).client() + "\nclientPortAddress=127.0.0.1\n" + list();
+                + plan.ports(server).client() + "\nclientPortAddress=127.0.0.1\n" + list();
     }
 
     private String list() {
-        return Plan.SERVERS.stream().map(plan::serverLine).collect(Collectors.joining("\n")) + "\n";
+        return InstallPlan.SERVERS.stream().map(plan::serverLine).collect(Collectors.joining("\n")) + "\n";
     }
 
     private void write(String name, String text) {
@@ -68,11 +68,11 @@ class UntrustedFilesTest {
     }
 
     private void lay() {
-        new UntrustedFiles(plan, written).lay(ZK1);
+        new UntrustedFiles(plan, written).writeFilesOf(ZK1);
     }
 
     private Path home() {
-        return plan.shape().home(ZK1);
+        return plan.clusterSpec().home(ZK1);
     }
 
     @Test
@@ -194,7 +194,7 @@ class UntrustedFilesTest {
                 .hasSize(10 + (lastLine.startsWith("max") ? 1 : 0));
 
         String own = plan.serverLine(ZK1);
-        edit(own, own + ";" + plan.doors(ZK1).client());
+        edit(own, own + ";" + plan.ports(ZK1).client());
         assertThatThrownBy(this::lay).hasMessageContaining("says server.1.");
     }
 

@@ -15,12 +15,12 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Message;
 
 /** The table in the lesson: the folders and ports of the three servers, and their common tick and limits. */
-record Plan(Given given) {
+record InstallPlan(Given given) {
     static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     static final String HOST = "127.0.0.1";
-    private static final List<String> DOORS = List.of("client", "quorum", "election");
+    private static final List<String> PORT_KINDS = List.of("client", "quorum", "election");
     /** Each port of each server is drawn from its own range of this size, so that no port is drawn twice. */
-    private static final int BAND = PortRange.GIVEN.size() / (DOORS.size() * SERVERS.size());
+    private static final int RANGE_SIZE = PortRange.GIVEN.size() / (PORT_KINDS.size() * SERVERS.size());
 
     static Given draw(long seed) {
         Given.Drawing drawing = Given.from(seed)
@@ -29,11 +29,11 @@ record Plan(Given given) {
                 .number("init", 8, 15)
                 .number("sync", 4, 7)
                 .word("folder", home() + "/install-");
-        int band = 0;
-        for (String door : DOORS) {
+        int rangeIndex = 0;
+        for (String portKind : PORT_KINDS) {
             for (NodeId server : SERVERS) {
-                int first = PortRange.GIVEN.first() + BAND * band++;
-                drawing.number(door + server.number(), first, first + BAND - 1);
+                int first = PortRange.GIVEN.first() + RANGE_SIZE * rangeIndex++;
+                drawing.number(portKind + server.number(), first, first + RANGE_SIZE - 1);
             }
         }
         return drawing.done();
@@ -69,7 +69,7 @@ record Plan(Given given) {
         return folder() + "/" + server + "/" + HandInstalled.LOG;
     }
 
-    HandInstalled.Doors doors(NodeId server) {
+    HandInstalled.Doors ports(NodeId server) {
         return new HandInstalled.Doors(
                 given.number("client" + server.number()),
                 given.number("quorum" + server.number()),
@@ -90,8 +90,8 @@ record Plan(Given given) {
 
     /** The server's line as the table shows it. */
     String serverLine(NodeId server) {
-        HandInstalled.Doors doors = doors(server);
-        return "server." + server.number() + "=" + HOST + ":" + doors.quorum() + ":" + doors.election();
+        HandInstalled.Doors ports = ports(server);
+        return "server." + server.number() + "=" + HOST + ":" + ports.quorum() + ":" + ports.election();
     }
 
     static boolean isLoopback(String host) {
@@ -102,15 +102,15 @@ record Plan(Given given) {
     Optional<String> purposeOf(int port) {
         Map<Integer, String> purposes = new HashMap<>();
         for (NodeId server : SERVERS) {
-            purposes.put(doors(server).client(), Message.of("the client port of {0}", server));
-            purposes.put(doors(server).quorum(), Message.of("the quorum port (C) of {0}", server));
-            purposes.put(doors(server).election(), Message.of("the election port (D) of {0}", server));
+            purposes.put(ports(server).client(), Message.of("the client port of {0}", server));
+            purposes.put(ports(server).quorum(), Message.of("the quorum port (C) of {0}", server));
+            purposes.put(ports(server).election(), Message.of("the election port (D) of {0}", server));
         }
         return Optional.ofNullable(purposes.get(port));
     }
 
-    HandInstalled shape() {
+    HandInstalled clusterSpec() {
         return new HandInstalled(
-                Path.of(folder()), SERVERS.stream().map(this::doors).toList());
+                Path.of(folder()), SERVERS.stream().map(this::ports).toList());
     }
 }
