@@ -35,7 +35,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
     static final String NONE_MISSED_YET = "zk3 leads, and zk4 and zk5 have not missed a write yet";
     static final String NO_ELECTION_YET = "that election has not begun";
 
-    private static final List<Long> DUE_LAGS = List.of(0L, 0L, 0L, 1L, 1L);
+    private static final List<Long> EXPECTED_LAGS = List.of(0L, 0L, 0L, 1L, 1L);
 
     ElectionChecks(Evidence evidence) {
         this(evidence, new Elections(evidence), Standing.all(evidence.history()));
@@ -60,7 +60,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                         .mapToObj(server -> standing(server).behind(standing(1)))
                         .toList()
                 : List.of();
-        if (lags.equals(DUE_LAGS)) {
+        if (lags.equals(EXPECTED_LAGS)) {
             return pass("(epoch, zxid, server) {0}", described());
         }
         Optional<Zxid> expiry = evidence.find(LaterElection.LAST_EXPIRY)
@@ -115,9 +115,9 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         Object[] lags = IntStream.rangeClosed(1, 5)
                 .mapToObj(server -> Math.max(0, standing(server).behind(standing(3))))
                 .toArray();
-        int first = Math.max(0, Arrays.mismatch(lags, DUE_LAGS.toArray()));
+        int first = Math.max(0, Arrays.mismatch(lags, EXPECTED_LAGS.toArray()));
         return failure.actual(
-                "(epoch, zxid, server) {0}", described(), NodeId.zk(first + 1), lags[first], DUE_LAGS.get(first));
+                "(epoch, zxid, server) {0}", described(), NodeId.zk(first + 1), lags[first], EXPECTED_LAGS.get(first));
     }
 
     private List<String> described() {
@@ -152,8 +152,9 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         Observation now = evidence.last(Event.Observed.class).observation();
         List<String> up = Stream.of(THIRD, NodeId.zk(5))
                 .flatMap(server -> now.of(server).stream())
-                .filter(sight -> sight.role() != Role.DOWN)
-                .map(sight -> Message.of("{0} is there: {1}", sight.node(), Message.of(EnsembleProbe.state(sight))))
+                .filter(observed -> observed.role() != Role.DOWN)
+                .map(observed ->
+                        Message.of("{0} is there: {1}", observed.node(), Message.of(EnsembleProbe.state(observed))))
                 .toList();
         return up.isEmpty()
                 ? pass("zk3 and zk5 do not run")
@@ -164,7 +165,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
     }
 
     Verdict secondLeads() {
-        long due = require(Standing.thirdEpoch(evidence.history()), "the epoch of zk3 is not known") + 1;
+        long expectedEpoch = require(Standing.thirdEpoch(evidence.history()), "the epoch of zk3 is not known") + 1;
         Verdict states = elections.haveStates(
                 List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(4)), "zk1 follower, zk2 leader, zk4 follower");
         if (states instanceof Verdict.Fail && !new Steps(evidence).hasBegunElection()) {
@@ -177,13 +178,13 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
             return states;
         }
         long epoch = evidence.get(EnsembleProbe.EPOCH.of(NodeId.zk(2)));
-        return epoch == due
-                ? pass("zk1 follower, zk2 leader, zk4 follower, in epoch {0}", due)
+        return epoch == expectedEpoch
+                ? pass("zk1 follower, zk2 leader, zk4 follower, in epoch {0}", expectedEpoch)
                 : unknownThen(
                         Elections.RESET,
                         "zk2 leads in epoch {0}, not in {1}: the servers needed more than one election",
                         epoch,
-                        due);
+                        expectedEpoch);
     }
 
     Verdict lastWriteSurvived() {

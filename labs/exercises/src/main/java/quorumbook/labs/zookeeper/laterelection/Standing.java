@@ -49,15 +49,15 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         Map<NodeId, Standing> standings = new LinkedHashMap<>();
         thirdEpoch(history)
                 .ifPresent(epoch -> servers(history)
-                        .forEach(sight -> (runs(sight)
-                                        ? voted(history, sight, epoch)
+                        .forEach(observed -> (runs(observed)
+                                        ? voted(history, observed, epoch)
                                         : of(
                                                 history,
-                                                sight.node(),
+                                                observed.node(),
                                                 LaterElection.LAST_ZXID
-                                                        .of(sight.node())
+                                                        .of(observed.node())
                                                         .in(history)))
-                                .ifPresent(standing -> standings.put(sight.node(), standing))));
+                                .ifPresent(standing -> standings.put(observed.node(), standing))));
         return standings;
     }
 
@@ -74,20 +74,20 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
                 .orElse(List.of());
     }
 
-    private static boolean runs(ServerSight sight) {
-        return sight.condition() == Condition.RUNNING || sight.condition() == Condition.ISOLATED;
+    private static boolean runs(ServerSight observed) {
+        return observed.condition() == Condition.RUNNING || observed.condition() == Condition.ISOLATED;
     }
 
     /**
      * Reads the standing of a running server from its first vote for itself since it last led or joined in zk3's epoch. Later votes do not
      * count, because a follower is brought up to date after an election. If there was no election, the server's current state is used.
      */
-    private static Optional<Standing> voted(History history, ServerSight sight, long epoch) {
-        NodeId server = sight.node();
+    private static Optional<Standing> voted(History history, ServerSight observed, long epoch) {
+        NodeId server = observed.node();
         Optional<Standing> voted = Optional.empty();
         boolean truncated = EnsembleProbe.LOG_TRUNCATED.of(server).in(history).isPresent();
         for (Event event : history.events()) {
-            if (isInStep(event, server, epoch)) {
+            if (leadsOrJoinsInEpoch(event, server, epoch)) {
                 voted = Optional.empty();
                 truncated = false;
             } else if (voted.isEmpty()
@@ -98,7 +98,7 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
             }
         }
         if (!truncated) {
-            return voted.or(() -> of(history, server, sight.lastZxid()));
+            return voted.or(() -> of(history, server, observed.lastZxid()));
         }
         // The server's log is truncated and begins during that election or later. Its next leader has logged the
         // server's last zxid, though.
@@ -111,7 +111,7 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
                         .map(zxid -> new Standing(server, epoch, zxid)));
     }
 
-    private static boolean isInStep(Event event, NodeId server, long epoch) {
+    private static boolean leadsOrJoinsInEpoch(Event event, NodeId server, long epoch) {
         Note<Long> joined = EnsembleProbe.JOINED.of(server);
         return event instanceof Event.Led led
                 ? led.server().equals(server) && led.epoch() == epoch

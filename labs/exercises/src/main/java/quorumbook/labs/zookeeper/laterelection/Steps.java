@@ -23,7 +23,8 @@ record Steps(Evidence evidence) {
 
     Deadline deadline() {
         Evidence early = electionStart().map(evidence::before).orElse(evidence);
-        // A learner who restarts zk3 and kills it at once has already seen its successor, which began a later epoch. An answer given after
+        // A learner who restarts zk3 and kills it at once has already seen its successor, which began a later epoch. An
+        // answer given after
         // that is too late.
         long epoch = Standing.thirdEpoch(evidence.history()).orElse(Long.MAX_VALUE);
         return new Deadline(
@@ -56,10 +57,10 @@ record Steps(Evidence evidence) {
         List<Event.Led> leaders = new Elections(evidence).leaders();
         return leaders.size() > (electionStart().isPresent() ? 2 : 1)
                 && leaders.get(0).server().equals(THIRD)
-                && followTheLesson();
+                && actionsMatchLesson();
     }
 
-    private boolean followTheLesson() {
+    private boolean actionsMatchLesson() {
         Deque<Set<Integer>> groups =
                 LESSON.stream().map(HashSet::new).collect(Collectors.toCollection(ArrayDeque::new));
         for (Event.Done done : evidence.actions().all()) {
