@@ -110,7 +110,7 @@ final class LeadScenarios {
                 "exactly one candidate keeps writing",
                 "once ZooKeeper was reachable, these kept writing: {0}");
         if (writers.contains(third.name())) {
-            Recovery.attempt(run, second, () -> expectToSucceed(second, third));
+            Recovery.attempt(run, second, () -> expectTakeover(second, third));
         }
     }
 
@@ -124,7 +124,7 @@ final class LeadScenarios {
                 .toList();
     }
 
-    private void expectToSucceed(Worker candidate, Worker leader) throws Exception {
+    private void expectTakeover(Worker candidate, Worker leader) throws Exception {
         int before = writes(candidate).size();
         crash(leader);
         run.await(

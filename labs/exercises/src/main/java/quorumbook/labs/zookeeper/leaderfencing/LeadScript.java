@@ -29,7 +29,7 @@ final class LeadScript {
 
     private static final Duration TAKE_OVER = Duration.ofSeconds(8);
     /** How often to wait for the old leader to stop. It learns of the expiry only after reconnecting, which takes up to two seconds. */
-    private static final int SILENCES = 5;
+    private static final int STEP_DOWN_WAITS = 5;
 
     private final Trial trial;
     private final Storage storage;
@@ -93,7 +93,7 @@ final class LeadScript {
         storage.beginPhase(RESUMED);
         first.resume();
         storage.deliver();
-        awaitSilence(first);
+        awaitStepDown(first);
 
         // Order matters: the first two candidates must not write after the phase has begun, and the third cannot lead
         // before the second's session expires.
@@ -119,10 +119,10 @@ final class LeadScript {
         return writers(possible).stream().findFirst();
     }
 
-    private void awaitSilence(Worker old) throws InterruptedException {
+    private void awaitStepDown(Worker old) throws InterruptedException {
         Patience whole = trial.bench().patience();
         whole.holds(TAKE_OVER, () -> storage.writes(old) > 0);
-        for (int silence = 0; silence < SILENCES; silence++) {
+        for (int silence = 0; silence < STEP_DOWN_WAITS; silence++) {
             whole.pause(Polling.SILENCE.dividedBy(3), "the old leader reconnects");
             int before = storage.writes(old);
             Waited quiet = trial.pauseForProgram(Polling.SILENCE, "the old leader may write again");
