@@ -36,7 +36,7 @@ public final class LoadBalancing extends Exercise {
     private static final int JOBS = 12;
     private static final int CONFLICTS = 12;
     private static final int STEPS = 20;
-    private static final Note<Long> RUSH = Note.number("requests to the server that joined with 0");
+    private static final Note<Long> JOBS_OF_NEW_INSTANCE = Note.number("requests to the server that joined with 0");
 
     private static final Claim LEAST_USED = Claim.of(
                     "least-used-is-chosen", "choose picks the instance with the lowest count, and adds 1 to it")
@@ -47,7 +47,7 @@ public final class LoadBalancing extends Exercise {
     private static final Claim SKIPS_LEAVER = Claim.of(
                     "a-leaving-server-is-skipped", "an instance that has just left is skipped")
             .after(LEAST_USED);
-    private static final Claim RUSH_PREDICTED = Claim.of(
+    private static final Claim SHARE_PREDICTED = Claim.of(
                     "you-predicted-the-rush",
                     "you predicted what a new instance with a count of 0 gets",
                     LoadBalancing::prediction)
@@ -68,14 +68,15 @@ public final class LoadBalancing extends Exercise {
                 .znode("$pool/web1", "3")
                 .znode("$pool/web2", "0")
                 .znode("$pool/web3", "1")
-                .program(2, LEAST_USED, NOT_LOST, SKIPS_LEAVER, RUSH_PREDICTED, FAIR_SHARE, NOT_TWICE)
+                .program(2, LEAST_USED, NOT_LOST, SKIPS_LEAVER, SHARE_PREDICTED, FAIR_SHARE, NOT_TWICE)
                 .independentSearches(
                         LEAST_USED.holdsWhen(
                                 "callers choose one after the other",
                                 LoadBalancing::inTurn,
                                 LoadBalancing::largeCounts),
-                        RUSH_PREDICTED.holdsWhen(JOIN_AT_ZERO, run -> run.noteInTrial(RUSH, joinAtZero(run))),
-                        NOT_LOST.holdsWhen("other callers choose meanwhile", LoadBalancing::rivals)
+                        SHARE_PREDICTED.holdsWhen(
+                                JOIN_AT_ZERO, run -> run.noteInTrial(JOBS_OF_NEW_INSTANCE, joinAtZero(run))),
+                        NOT_LOST.holdsWhen("other callers choose meanwhile", LoadBalancing::otherCallersChoose)
                                 .budget(12),
                         NOT_LOST.holdsWhen("two callers choose at once", LoadBalancing::race),
                         SKIPS_LEAVER
@@ -97,8 +98,8 @@ public final class LoadBalancing extends Exercise {
                 .shares(10, NOT_LOST)
                 .shares(4, FAIR_SHARE, NOT_TWICE)
                 .shares(3, LEAST_USED)
-                .shares(2, SKIPS_LEAVER, RUSH_PREDICTED)
-                .ifSkipped(RUSH_PREDICTED.id(), evidence -> compare(SHARE.answer(evidence), JOBS)));
+                .shares(2, SKIPS_LEAVER, SHARE_PREDICTED)
+                .ifSkipped(SHARE_PREDICTED.id(), evidence -> compare(SHARE.answer(evidence), JOBS)));
     }
 
     private static Builder withHeadlines(Builder exercise) {
@@ -141,7 +142,7 @@ public final class LoadBalancing extends Exercise {
      * The test's own client chooses three times during the call, after which web2 is no longer the least used. That client takes no lock,
      * so a program that uses a lock is tested only by {@link #race}.
      */
-    private static void rivals(Case run) throws Exception {
+    private static void otherCallersChoose(Case run) throws Exception {
         Pool pool = new Pool(run, 21, 19, 21);
         Worker caller = run.worker("caller");
         pool.expectChosen(caller.call(pool.choose()));
@@ -312,7 +313,7 @@ public final class LoadBalancing extends Exercise {
 
     private static Verdict prediction(Evidence evidence) {
         Prediction<Long> prediction = SHARE.answer(evidence);
-        return compare(prediction, evidence.phase(JOIN_AT_ZERO).get(RUSH));
+        return compare(prediction, evidence.phase(JOIN_AT_ZERO).get(JOBS_OF_NEW_INSTANCE));
     }
 
     private static Verdict compare(Prediction<Long> prediction, long share) {

@@ -169,12 +169,12 @@ final class Pool {
                     change.count());
             added.merge(change.instance(), change.added(), Long::sum);
         }
-        Map<String, Long> due = new TreeMap<>();
+        Map<String, Long> expected = new TreeMap<>();
         for (String instance : results) {
-            due.merge(instance, 1L, Long::sum);
+            expected.merge(instance, 1L, Long::sum);
         }
         run.expect(
-                added.equals(due),
+                added.equals(expected),
                 "each call adds 1 to the instance that it returns",
                 "choose returned {0}; added to the counts: {1}",
                 List.of(results),
