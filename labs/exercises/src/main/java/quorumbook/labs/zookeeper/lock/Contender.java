@@ -78,20 +78,20 @@ final class Contender {
         String expected = "{1} has an ephemeral sequential znode directly below the lock";
         run.await(
                 Worker.CALL_TIMEOUT,
-                () -> hasEndedOrReported(ACQUIRED) || !own(queue.places()).isEmpty(),
+                () -> hasEndedOrReported(ACQUIRED) || !own(queue.entries()).isEmpty(),
                 Boolean::booleanValue,
                 expected,
                 "it has none",
                 worker.name());
-        List<LockQueue.Place> own = own(queue.places());
+        List<LockQueue.QueueEntry> own = own(queue.entries());
         if (own.isEmpty()) {
-            recordEnd();
+            failIfCallThrew();
         }
         run.expect(!own.isEmpty(), expected, "it has none", own, worker.name());
         String name = own.get(0).name();
         run.expect(own.get(0).session() != 0, expected, "its znode is persistent", name, worker.name());
         run.expect(
-                queue.hasNumbered(name),
+                queue.hasServerAssignedNumber(name),
                 expected,
                 "its znode is {0}, without a sequence number from the server",
                 name,
@@ -128,7 +128,7 @@ final class Contender {
             charge(violation.claim(), () -> run.expect(false, "{0}", "{1}", violation.expected(), violation.actual()));
         }
         charge(Lock.FOLLOWS, () -> {
-            recordEnd();
+            failIfCallThrew();
             run.expect(
                     worker.end().isEmpty(),
                     "{0} waits for its turn and does its work",
@@ -152,8 +152,8 @@ final class Contender {
         // for a later state.
         boolean acquired = has(ACQUIRED);
         List<String> watched = List.copyOf(worker.watches());
-        List<LockQueue.Place> places = queue.places();
-        return new Position(queue.path(), acquired, watched, paths(places), paths(own(places)));
+        List<LockQueue.QueueEntry> entries = queue.entries();
+        return new Position(queue.path(), acquired, watched, paths(entries), paths(own(entries)));
     }
 
     /** Expects that the worker, which is the first in the queue, acquires the lock, works, and releases it. */
@@ -173,13 +173,13 @@ final class Contender {
             worker.awaitReturn();
             if (run.hasFailed(Lock.FOLLOWS)) {
                 // A znode that the program forgets to delete would block the rest of the scenario.
-                for (LockQueue.Place left : own(queue.places())) {
+                for (LockQueue.QueueEntry left : own(queue.entries())) {
                     queue.remove(left.name());
                 }
             }
             run.await(
                     Worker.REACTION_TIMEOUT,
-                    () -> own(queue.places()),
+                    () -> own(queue.entries()),
                     List::isEmpty,
                     "{1} deletes its znode after its work",
                     "it returned and left its znode in the queue",
@@ -191,7 +191,7 @@ final class Contender {
         String expected = "{1} reports acquired, use, released";
         worker.releaseUntil(report -> report.what().equals(next));
         run.await(TIMEOUT, this::reports, any -> hasEndedOrReported(next), expected, "it reported {0}", worker.name());
-        recordEnd();
+        failIfCallThrew();
         run.expect(
                 reports().equals(REPORTS.subList(0, REPORTS.indexOf(next) + 1)),
                 expected,
@@ -204,7 +204,7 @@ final class Contender {
         charge(
                 Lock.ONE_HOLDER,
                 () -> run.expect(
-                        !own(queue.places()).isEmpty(),
+                        !own(queue.entries()).isEmpty(),
                         "the holder's znode stays until the holder has reported released",
                         "{0} reported {1} when its znode was gone",
                         worker.name(),
@@ -249,7 +249,7 @@ final class Contender {
                 expected,
                 "it is still waiting",
                 worker.name());
-        recordEnd();
+        failIfCallThrew();
         run.expect(
                 has(ACQUIRED) || faults.hasLostSession(worker),
                 expected,
@@ -266,14 +266,14 @@ final class Contender {
                 "the call of {1} ends once the server is back",
                 "it has not ended",
                 worker.name());
-        recordEnd();
+        failIfCallThrew();
     }
 
     void expectNoZnode() throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
-                () -> own(queue.places()).stream()
-                        .map(place -> LockQueue.abbreviated(place.name()))
+                () -> own(queue.entries()).stream()
+                        .map(entry -> LockQueue.abbreviated(entry.name()))
                         .toList(),
                 List::isEmpty,
                 "{1} leaves no znode in the queue, however its call ends",
@@ -286,7 +286,7 @@ final class Contender {
     }
 
     /** Fails the case if the call has thrown. */
-    private void recordEnd() throws InterruptedException {
+    private void failIfCallThrew() throws InterruptedException {
         if (worker.end().isPresent()) {
             worker.awaitReturn();
         }
@@ -306,15 +306,15 @@ final class Contender {
     }
 
     /** The znodes of this worker's sessions, and all persistent znodes. Those have no owner, so they fail the first worker to join. */
-    private List<LockQueue.Place> own(List<LockQueue.Place> places) {
+    private List<LockQueue.QueueEntry> own(List<LockQueue.QueueEntry> entries) {
         List<Long> sessions =
                 worker.link().handshakes().stream().map(Handshake::granted).toList();
-        return places.stream()
-                .filter(place -> place.session() == 0 || sessions.contains(place.session()))
+        return entries.stream()
+                .filter(entry -> entry.session() == 0 || sessions.contains(entry.session()))
                 .toList();
     }
 
-    private List<String> paths(List<LockQueue.Place> places) {
-        return places.stream().map(place -> queue.path() + "/" + place.name()).toList();
+    private List<String> paths(List<LockQueue.QueueEntry> entries) {
+        return entries.stream().map(entry -> queue.path() + "/" + entry.name()).toList();
     }
 }

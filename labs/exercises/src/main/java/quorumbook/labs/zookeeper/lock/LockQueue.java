@@ -34,7 +34,7 @@ final class LockQueue {
      *
      * @param session the session that owns the znode, or 0 for a persistent znode
      */
-    record Place(String name, long session) {}
+    record QueueEntry(String name, long session) {}
 
     private LockQueue(Bench bench, String path) {
         this.bench = bench;
@@ -53,19 +53,19 @@ final class LockQueue {
         return path;
     }
 
-    /** Adds a znode with the same prefix as {@code like}, since a program may rely on the form of its own names. Returns the new name. */
-    String add(String like) throws Exception {
-        String prefix = like.substring(0, Math.max(0, like.length() - DIGITS));
+    /** Adds a znode with the same prefix as {@code example}, since a program may rely on the form of its own names. Returns the new name. */
+    String add(String example) throws Exception {
+        String prefix = example.substring(0, Math.max(0, example.length() - DIGITS));
         return Znodes.create(bench, path + "/" + prefix, "", CreateMode.EPHEMERAL_SEQUENTIAL)
                 .substring(path.length() + 1);
     }
 
     /** Adds a znode that {@code getChildren} lists before {@code other}, which exposes a program that does not sort the children. */
-    void addListedBefore(String other, String like) throws Exception {
-        String added = add(like);
+    void addListedBefore(String other, String example) throws Exception {
+        String added = add(example);
         for (int tries = 1; tries < MAX_TRIES && names().indexOf(added) > names().indexOf(other); tries++) {
             remove(added);
-            added = add(like);
+            added = add(example);
         }
     }
 
@@ -82,21 +82,21 @@ final class LockQueue {
     }
 
     /** Returns the znodes of the queue in the order of their sequence numbers. */
-    List<Place> places() throws Exception {
-        List<Place> places = new ArrayList<>();
+    List<QueueEntry> entries() throws Exception {
+        List<QueueEntry> entries = new ArrayList<>();
         for (String name : names()) {
             if (!owners.containsKey(name)) {
                 TreeWalk.read(bench.zooKeeper(), path + "/" + name)
                         .ifPresent(znode -> owners.put(name, znode.ephemeralOwner()));
             }
-            Optional.ofNullable(owners.get(name)).ifPresent(owner -> places.add(new Place(name, owner)));
+            Optional.ofNullable(owners.get(name)).ifPresent(owner -> entries.add(new QueueEntry(name, owner)));
         }
-        places.sort(Comparator.comparingLong(place -> sequence(place.name()).orElse(Long.MAX_VALUE)));
-        return places;
+        entries.sort(Comparator.comparingLong(entry -> sequence(entry.name()).orElse(Long.MAX_VALUE)));
+        return entries;
     }
 
     /** Whether the name ends with a sequence number that the server can have assigned. */
-    boolean hasNumbered(String name) throws Exception {
+    boolean hasServerAssignedNumber(String name) throws Exception {
         Stat parent = new Stat();
         bench.zooKeeper().getData(path, false, parent);
         // The cversion counts creations and deletions; sequence numbers count creations.
