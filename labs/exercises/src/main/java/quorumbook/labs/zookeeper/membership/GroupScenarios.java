@@ -44,7 +44,7 @@ final class GroupScenarios {
     void joins() throws Exception {
         second.prepare();
         run.disturb(monitor, change("{0} joins", second::join, second.name()));
-        then(this::observe);
+        then(this::startMonitor);
         then(first::join);
         then(run::stopDisturbing);
         then(second::join);
@@ -202,7 +202,7 @@ final class GroupScenarios {
         first.join();
         faults.expose(monitor);
         Recovery.attempt(run, monitor, () -> {
-            then(this::observe);
+            then(this::startMonitor);
             then(() -> faults.whileIdle(monitor, first::changeStatus));
             faults.end();
             then(first::changeStatus);
@@ -225,7 +225,7 @@ final class GroupScenarios {
         for (Member member : members) {
             member.join();
         }
-        then(this::observe);
+        then(this::startMonitor);
         run.charge(Membership.NO_POLLING, () -> Polling.expectWatch(run, monitor));
     }
 
@@ -235,7 +235,7 @@ final class GroupScenarios {
                 .toList();
     }
 
-    private void observe() throws Exception {
+    private void startMonitor() throws Exception {
         monitor.start(Call.of("watchGroup", path));
     }
 
