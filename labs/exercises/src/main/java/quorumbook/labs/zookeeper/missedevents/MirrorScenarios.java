@@ -34,7 +34,7 @@ final class MirrorScenarios {
     }
 
     void changesBetweenReads() throws Exception {
-        follow(
+        expectMirrorToFollow(
                 change("another client creates figs", () -> stock.putAll("figs")),
                 change("another client sets apples", () -> stock.putAll("apples")),
                 change("another client deletes apples", () -> stock.remove("apples")),
@@ -43,7 +43,7 @@ final class MirrorScenarios {
     }
 
     void lostReads() throws Exception {
-        follow(
+        expectMirrorToFollow(
                 lostRequest().repeated(3),
                 disconnection("this reply is lost, and children change before the client reconnects", this::changeAll));
     }
@@ -57,9 +57,10 @@ final class MirrorScenarios {
     }
 
     void expiryDuringReads() throws Exception {
-        // An expiry during a read begins with a lost connection, so a program that fails on lost connections would only fail again.
+        // An expiry during a read begins with a lost connection, so a program that fails on lost connections would only
+        // fail again.
         if (!run.hasFailed(MissedEvents.CATCHES_UP)) {
-            follow(expiry(worker), lostRequest().onlyInRecovery());
+            expectMirrorToFollow(expiry(worker), lostRequest().onlyInRecovery());
         }
     }
 
@@ -109,7 +110,7 @@ final class MirrorScenarios {
         });
     }
 
-    private void follow(Disturbance... disturbances) throws Exception {
+    private void expectMirrorToFollow(Disturbance... disturbances) throws Exception {
         run.disturb(worker, disturbances);
         start();
         then(() -> stock.putAll("plums"));
