@@ -47,7 +47,7 @@ final class EnsembleState {
     static List<Event> inspect(Bench bench) throws Exception {
         Map<NodeId, List<String>> voters = awaitServers(bench);
         Instant now = bench.clock().instant();
-        List<Event> seen = new ArrayList<>(joinings(bench));
+        List<Event> seen = new ArrayList<>(joinEvents(bench));
         seen.add(SERVING.event(
                 now, voters.keySet().stream().map(NodeId::toString).toList()));
         voters.forEach((server, ids) -> seen.add(VOTERS.of(server).event(now, ids)));
@@ -60,15 +60,15 @@ final class EnsembleState {
     /** Waits until each server either serves or has exited. */
     private static Map<NodeId, List<String>> awaitServers(Bench bench) throws InterruptedException {
         Cluster cluster = bench.cluster();
-        var sight = Eventually.look(
+        var result = Eventually.look(
                 START,
                 Duration.ofMillis(200),
                 () -> voters(cluster),
                 voters -> running(cluster).size() < 2 || voters.keySet().containsAll(running(cluster)));
-        if (!sight.satisfied() && running(cluster).stream().allMatch(server -> listsAllServers(bench, server))) {
+        if (!result.satisfied() && running(cluster).stream().allMatch(server -> listsAllServers(bench, server))) {
             throw new Trouble("The running servers have not formed a quorum yet.");
         }
-        return sight.value();
+        return result.value();
     }
 
     private static List<NodeId> running(Cluster cluster) {
@@ -107,7 +107,7 @@ final class EnsembleState {
                         .toList();
     }
 
-    private static List<Event> joinings(Bench bench) {
+    private static List<Event> joinEvents(Bench bench) {
         List<Event> events = new ArrayList<>();
         for (NodeId server : SERVERS) {
             List<String> lines = bench.cluster().serverLog(server);
