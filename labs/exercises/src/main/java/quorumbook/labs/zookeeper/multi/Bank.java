@@ -84,7 +84,7 @@ final class Bank {
     }
 
     /** Adds a transfer to the expected state. */
-    synchronized void book(String from, String to, int amount) {
+    synchronized void addExpectedTransfer(String from, String to, int amount) {
         balances.merge(from, -amount, Integer::sum);
         balances.merge(to, amount, Integer::sum);
         entries++;
@@ -96,7 +96,7 @@ final class Bank {
                 "the lab asks for a transfer of {0} from {1} to {2}",
                 () -> teller.start(transfer(from, to, amount)), amount, from, to);
         if (succeeds) {
-            book(from, to, amount);
+            addExpectedTransfer(from, to, amount);
         }
         expectState(succeeds, teller.awaitReturn());
     }

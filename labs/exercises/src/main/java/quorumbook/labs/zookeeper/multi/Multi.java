@@ -129,7 +129,7 @@ public final class Multi extends Exercise {
                 })));
         String result = teller.call(bank.transfer(FROM, TO, AMOUNT));
         run.stopDisturbing();
-        bank.book(FROM, TO, AMOUNT);
+        bank.addExpectedTransfer(FROM, TO, AMOUNT);
         bank.expectState(true, result);
     }
 
@@ -148,8 +148,8 @@ public final class Multi extends Exercise {
         Worker two = run.worker("teller 2");
         Call transfer = bank.transfer(FROM, TO, AMOUNT);
         run.interleave(one, transfer, two, transfer);
-        bank.book(FROM, TO, AMOUNT);
-        bank.book(FROM, TO, AMOUNT);
+        bank.addExpectedTransfer(FROM, TO, AMOUNT);
+        bank.addExpectedTransfer(FROM, TO, AMOUNT);
         for (String result : List.of(one.awaitReturn(), two.awaitReturn())) {
             bank.expectState(true, result);
         }
@@ -163,7 +163,7 @@ public final class Multi extends Exercise {
         Optional<String> result = Recovery.call(run, teller, bank.transfer(FROM, TO, AMOUNT));
         faults.end();
         if (result.isPresent() || bank.hasJournalEntry()) {
-            bank.book(FROM, TO, AMOUNT);
+            bank.addExpectedTransfer(FROM, TO, AMOUNT);
         }
         if (result.isPresent()) {
             bank.expectState(true, result.get());
@@ -204,7 +204,7 @@ public final class Multi extends Exercise {
         String result = teller.call(bank.transfer(FROM, TO, AMOUNT));
         run.stopDisturbing();
         if (succeeds.get()) {
-            bank.book(FROM, TO, AMOUNT);
+            bank.addExpectedTransfer(FROM, TO, AMOUNT);
         }
         bank.expectState(succeeds.get(), result);
     }
