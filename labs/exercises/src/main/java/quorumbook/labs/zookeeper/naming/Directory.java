@@ -26,7 +26,7 @@ final class Directory {
     private final Worker caller;
     private final Call lookup;
     private final Map<Worker, String> addresses = new HashMap<>();
-    private final Set<String> living = new ConcurrentSkipListSet<>();
+    private final Set<String> liveAddresses = new ConcurrentSkipListSet<>();
     private final Map<String, String> ownersOfIds = new HashMap<>();
 
     Directory(Case run) throws Exception {
@@ -52,7 +52,7 @@ final class Directory {
     private Worker newInstance(String address) {
         Worker instance = run.worker("instance " + (addresses.size() + 1));
         addresses.put(instance, address);
-        living.add(address);
+        liveAddresses.add(address);
         return instance;
     }
 
@@ -98,7 +98,7 @@ final class Directory {
     }
 
     void crash(Worker instance) throws Exception {
-        living.remove(address(instance));
+        liveAddresses.remove(address(instance));
         instance.crash();
     }
 
@@ -106,18 +106,18 @@ final class Directory {
         return Disturbance.change("{0} crashes, and its session ends", () -> crash(instance), instance.name());
     }
 
-    void expectTheLiving() throws Exception {
-        caller.awaitResult(lookup, living);
+    void expectLiveInstances() throws Exception {
+        caller.awaitResult(lookup, liveAddresses);
     }
 
     /** An instance that crashes during the call may be listed or not. */
-    void expectAtLeastTheLiving() throws Exception {
+    void expectAtLeastLiveInstances() throws Exception {
         String listed = caller.call(lookup);
         run.expect(
-                living.stream().allMatch(listed::contains),
+                liveAddresses.stream().allMatch(listed::contains),
                 "lookup still lists {0}",
                 "it returned {1}",
-                living,
+                liveAddresses,
                 listed);
     }
 
@@ -144,16 +144,16 @@ final class Directory {
         run.charge(
                 Naming.REGISTERED,
                 () -> run.expect(
-                        entries.size() >= living.size(),
+                        entries.size() >= liveAddresses.size(),
                         "the instance has an ephemeral znode once register has returned",
                         "living instances: {0}; ephemeral znodes: {1}",
-                        living.size(),
+                        liveAddresses.size(),
                         entries));
         run.expect(
-                entries.size() == living.size(),
+                entries.size() == liveAddresses.size(),
                 "each living instance has one ephemeral znode",
                 "living instances: {0}; ephemeral znodes: {1}",
-                living.size(),
+                liveAddresses.size(),
                 entries);
     }
 }

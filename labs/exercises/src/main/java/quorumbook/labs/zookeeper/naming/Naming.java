@@ -25,27 +25,27 @@ public final class Naming extends Exercise {
             .calling("String register(String service, String address) and List<String> lookup(String service)");
     static final Claim UNIQUE =
             Claim.of("ids-are-unique", "no id is ever given out twice").after(WORKS);
-    private static final Claim LISTS_THE_LIVING = Claim.of(
+    private static final Claim LISTS_LIVE_INSTANCES = Claim.of(
                     "lookup-lists-the-living", "lookup lists only the living instances")
             .after(WORKS);
     private static final Claim ONE_ENTRY = Claim.of(
                     "one-entry-after-a-lost-reply", "a lost reply leaves no second entry")
-            .after(LISTS_THE_LIVING);
+            .after(LISTS_LIVE_INSTANCES);
     static final Claim REGISTERED = Claim.of(
                     "registered-after-a-lost-request",
                     "an instance whose create never arrived is registered all the same")
-            .after(LISTS_THE_LIVING);
+            .after(LISTS_LIVE_INSTANCES);
 
     public Naming() {
         super(withHeadlines(named("zookeeper/naming"))
                 .revision(2)
                 .given(draw -> draw.word("service", "/orders-"))
                 .znode("$service", "")
-                .program(4, WORKS, UNIQUE, LISTS_THE_LIVING, ONE_ENTRY, REGISTERED)
+                .program(4, WORKS, UNIQUE, LISTS_LIVE_INSTANCES, ONE_ENTRY, REGISTERED)
                 .independentSearches(
                         WORKS.holdsWhen("one instance registers", Naming::oneInstance),
                         UNIQUE.holdsWhen("two instances register at once", Naming::race),
-                        LISTS_THE_LIVING
+                        LISTS_LIVE_INSTANCES
                                 .holdsWhen("instances crash", Naming::crashDuringLookup, Naming::restart)
                                 .alsoTests(UNIQUE),
                         ONE_ENTRY.holdsWhen("a reply is lost", run -> loss(run, lostReply())),
@@ -56,7 +56,7 @@ public final class Naming extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(3, UNIQUE, LISTS_THE_LIVING)
+                .shares(3, UNIQUE, LISTS_LIVE_INSTANCES)
                 .shares(2, ONE_ENTRY)
                 .revised()
                 .onlyIf("register writes to the tree", Naming::registerWrites, UNIQUE));
@@ -89,7 +89,7 @@ public final class Naming extends Exercise {
     private static void oneInstance(Case run) throws Exception {
         Directory directory = new Directory(run);
         directory.register(directory.newInstance());
-        directory.expectTheLiving();
+        directory.expectLiveInstances();
     }
 
     private static void race(Case run) throws Exception {
@@ -109,9 +109,9 @@ public final class Naming extends Exercise {
         // Random names are listed in another order in each case, but a repeated case must remove the same position.
         List<Worker> listed = directory.isListedFirst(two) ? List.of(two, one) : List.of(one, two);
         run.disturb(directory.caller(), directory.crashOf(listed.get(0)), directory.crashOf(listed.get(1)));
-        directory.expectAtLeastTheLiving();
+        directory.expectAtLeastLiveInstances();
         run.stopDisturbing();
-        directory.expectTheLiving();
+        directory.expectLiveInstances();
     }
 
     /** Exposes a program that derives its ids from the current entries or from the address: it repeats an id here. */
@@ -119,13 +119,13 @@ public final class Naming extends Exercise {
         Directory directory = new Directory(run);
         Worker one = directory.register(directory.newInstance());
         Worker two = directory.register(directory.newInstance());
-        directory.expectTheLiving();
+        directory.expectLiveInstances();
         directory.crash(two);
-        directory.expectTheLiving();
+        directory.expectLiveInstances();
         directory.crash(one);
-        directory.expectTheLiving();
+        directory.expectLiveInstances();
         directory.register(directory.newInstanceAtAddressOf(one));
-        directory.expectTheLiving();
+        directory.expectLiveInstances();
     }
 
     private static void loss(Case run, Disturbance loss) throws Exception {
@@ -141,8 +141,8 @@ public final class Naming extends Exercise {
 
     /** Checks lookup only if no claim about it has failed, so that a mistake in lookup does not fail a scenario about register. */
     private static void expectListed(Case run, Directory directory) throws Exception {
-        if (!run.hasFailed(WORKS) && !run.hasFailed(LISTS_THE_LIVING)) {
-            directory.expectTheLiving();
+        if (!run.hasFailed(WORKS) && !run.hasFailed(LISTS_LIVE_INSTANCES)) {
+            directory.expectLiveInstances();
         }
     }
 
@@ -166,9 +166,9 @@ public final class Naming extends Exercise {
         Worker instance = directory.register(directory.newInstance());
         Worker caller = directory.caller();
         faults.expose(caller);
-        Recovery.attempt(run, caller, directory::expectAtLeastTheLiving);
+        Recovery.attempt(run, caller, directory::expectAtLeastLiveInstances);
         faults.whileIdle(caller, () -> directory.crash(instance));
         faults.end();
-        Recovery.attempt(run, caller, directory::expectTheLiving);
+        Recovery.attempt(run, caller, directory::expectLiveInstances);
     }
 }
