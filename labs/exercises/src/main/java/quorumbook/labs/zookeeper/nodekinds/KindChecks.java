@@ -58,8 +58,8 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
                 .reduce((earlier, later) -> later);
         return new Deadline(
                 "the session was closed",
-                answer ->
-                        last.filter(name -> end.siblings.wasGone(answer, name)).isEmpty());
+                answer -> last.filter(name -> end.siblings.wasRemovedBefore(answer, name))
+                        .isEmpty());
     }
 
     static Verdict usualResultWasPredicted(Evidence evidence) {
@@ -85,7 +85,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
         Failure failure = expected("one znode of each kind when you answer").at(answer);
         for (int number = siblings.base(); number < Siblings.creationsAt(answer); number++) {
             String name = siblings.created(number).orElseThrow();
-            if (Siblings.wasThere(answer, name) && siblings.isNumberedByHand(number)) {
+            if (Siblings.existedAt(answer, name) && siblings.isNumberedByHand(number)) {
                 return failure.actual(
                         "missing: {0}; {1} was numbered by hand: the server would have given out {2}",
                         missing, name, Siblings.suffix(number));
@@ -112,7 +112,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
                 !evidence.last(Event.SessionsSeen.class).alive().isEmpty(),
                 "the server did not say which sessions are alive");
         List<String> left =
-                ephemerals().stream().filter(this::isThere).map(Child::name).toList();
+                ephemerals().stream().filter(this::stillExists).map(Child::name).toList();
         if (!left.isEmpty()) {
             // The tree is read before the sessions, and a session may end between the two reads.
             require(isAlive(owner), "the session has ended, and its znodes are still being removed");
@@ -155,7 +155,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
         List<Child> persistent =
                 children.stream().filter(child -> child.owner() == 0).toList();
         List<String> gone = persistent.stream()
-                .filter(child -> !isThere(child))
+                .filter(child -> !stillExists(child))
                 .map(Child::name)
                 .toList();
         List<String> names = persistent.stream().map(Child::name).toList();
@@ -172,7 +172,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
         if (Verdicts.firstFailure(this::leftWithTheirSession, this::persistentOnesStayed) instanceof Verdict.Fail) {
             return Verdicts.skipped("the session must end first, and no child may be deleted by hand");
         }
-        Set<Kind> left = kinds(children.stream().filter(this::isThere).toList());
+        Set<Kind> left = kinds(children.stream().filter(this::stillExists).toList());
         return prediction.compare(left, "left: {0}", left);
     }
 
@@ -182,7 +182,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
         return found;
     }
 
-    private boolean isThere(Child child) {
+    private boolean stillExists(Child child) {
         return evidence.tree()
                 .find(path(child))
                 .filter(znode -> znode.czxid() == child.czxid())

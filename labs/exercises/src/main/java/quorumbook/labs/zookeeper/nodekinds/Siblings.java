@@ -94,7 +94,7 @@ record Siblings(String parent, int base, List<String> names) {
         return CREATIONS.in(prediction).orElse(-1L).intValue();
     }
 
-    static boolean wasThere(Event.Predicted prediction, String name) {
+    static boolean existedAt(Event.Predicted prediction, String name) {
         return CHILD.of(name).in(prediction).isPresent();
     }
 
@@ -116,8 +116,8 @@ record Siblings(String parent, int base, List<String> names) {
                 .toList();
     }
 
-    boolean wasGone(Event.Predicted prediction, String name) {
-        return base + names.lastIndexOf(name) < creationsAt(prediction) && !wasThere(prediction, name);
+    boolean wasRemovedBefore(Event.Predicted prediction, String name) {
+        return base + names.lastIndexOf(name) < creationsAt(prediction) && !existedAt(prediction, name);
     }
 
     /** The children that still exist, and those that the end of a session has removed. */
@@ -173,7 +173,7 @@ record Siblings(String parent, int base, List<String> names) {
         int next = creationsAt(answer);
         return isSequential(next)
                 && created(next - 1)
-                        .map(name -> isSequential(next - 1) && !wasThere(answer, name))
+                        .map(name -> isSequential(next - 1) && !existedAt(answer, name))
                         .orElse(true);
     }
 

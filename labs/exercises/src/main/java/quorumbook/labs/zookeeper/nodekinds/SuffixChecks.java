@@ -25,7 +25,7 @@ final class SuffixChecks {
             if (!siblings.isSequential(last)) {
                 return failure.actual("the last one then was {0}, which is not sequential", name);
             }
-            if (Siblings.wasThere(prediction.event(), name)) {
+            if (Siblings.existedAt(prediction.event(), name)) {
                 return failure.actual("{0} was still there then", name);
             }
         }
