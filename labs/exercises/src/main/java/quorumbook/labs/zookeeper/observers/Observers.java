@@ -33,7 +33,7 @@ import quorumbook.labs.probe.MembersProbe;
 
 /** The learner turns two remote servers into observers, and predicts what their clients can do when voters fail. */
 public final class Observers extends Exercise {
-    private static final List<NodeId> CENTRE = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
+    private static final List<NodeId> DATA_CENTRE = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     private static final List<NodeId> BRANCH = List.of(NodeId.zk(4), NodeId.zk(5));
     private static final AnswerType<String> ACCESS = AnswerType.oneOf("read", "write", "both", "neither");
     private static final Question<String> ONE_DOWN = new Question<>(
@@ -53,12 +53,13 @@ public final class Observers extends Exercise {
                 .on(Ensemble.of(5).reconfigurable(0).stopped(), Capability.PAUSE)
                 .given(draw -> draw.word("stock", "/stock-"))
                 .setUp(bench -> {
-                    Ensembles.start(bench.cluster(), NodeId.zk(3), CENTRE.toArray(NodeId[]::new));
+                    Ensembles.start(bench.cluster(), NodeId.zk(3), DATA_CENTRE.toArray(NodeId[]::new));
                     Ensembles.start(bench.cluster(), NodeId.zk(3), BRANCH.toArray(NodeId[]::new));
                 })
                 .znode("$stock", "40")
                 .asks(ONE_DOWN, TWO_DOWN)
-                .experiment(Observers::pauseVoters, Observers::branchObserves, answered(ONE_DOWN, TWO_DOWN)));
+                .experiment(
+                        Observers::pauseVoters, Observers::branchServersAreObservers, answered(ONE_DOWN, TWO_DOWN)));
     }
 
     @Override
@@ -79,11 +80,11 @@ public final class Observers extends Exercise {
                 .predicts("two-down-was-predicted", TWO_DOWN, "neither"));
     }
 
-    private static boolean branchObserves(Trial trial) throws InterruptedException {
+    private static boolean branchServersAreObservers(Trial trial) throws InterruptedException {
         Ensembles.repair(trial.cluster());
         Members members = MembersProbe.await(trial.cluster()).members();
         trial.note(MembersProbe.MEMBERS, members);
-        return members.equals(new Members(CENTRE, BRANCH));
+        return members.equals(new Members(DATA_CENTRE, BRANCH));
     }
 
     private static void pauseVoters(Trial trial) throws Exception {
@@ -92,7 +93,7 @@ public final class Observers extends Exercise {
         trial.phase(OUTAGE);
         NodeId leader = Ensembles.awaitLeader(cluster);
         List<NodeId> followers =
-                CENTRE.stream().filter(server -> !server.equals(leader)).toList();
+                DATA_CENTRE.stream().filter(server -> !server.equals(leader)).toList();
         String path = trial.freshZnode("stock");
         ZooKeeper client = trial.client(cluster.client(BRANCH.get(0)).toString());
         trial.during(new Fault.Pause(followers.get(0)), () -> {
@@ -156,9 +157,9 @@ public final class Observers extends Exercise {
 
     private static Verdict branchIsNotNeeded(Evidence evidence) {
         Members members = evidence.lastTrial().get(MembersProbe.MEMBERS);
-        for (NodeId down : CENTRE) {
+        for (NodeId down : DATA_CENTRE) {
             long left = members.votersAmong(
-                    CENTRE.stream().filter(server -> !server.equals(down)).toList());
+                    DATA_CENTRE.stream().filter(server -> !server.equals(down)).toList());
             if (left < members.majority()) {
                 return evidence.expected("a majority of the voters is left without the branch and {0}", down)
                         .see("zk config")
