@@ -76,7 +76,7 @@ final class FollowScenarios {
         for (int burst = 0; burst < BURSTS; burst++) {
             burst(burst < SINGLE_WRITES ? 1 : 1 + run.random().nextInt(5));
             worker.awaitThat("the last value reported", newest(), this::newestReport);
-            expectTheRules();
+            expectTaskRules();
         }
         then(run::settle);
     }
@@ -128,7 +128,7 @@ final class FollowScenarios {
     private void then(Trial.Action action) throws Exception {
         action.run();
         awaitNewest();
-        expectTheRules();
+        expectTaskRules();
     }
 
     private void awaitNewest() throws Exception {
@@ -141,7 +141,7 @@ final class FollowScenarios {
         return reports().contains(newest) ? newest : worker.lastReport(VALUE).orElse("no such report");
     }
 
-    private void expectTheRules() throws Exception {
+    private void expectTaskRules() throws Exception {
         run.charge(OneShotWatches.NO_POLLING, () -> Polling.expectWatch(run, worker));
         run.detail(OneShotWatches.NO_POLLING, this::expectFewRequests);
         run.detail(OneShotWatches.VALUES_WERE_READ, this::expectOnlyValuesRead);
