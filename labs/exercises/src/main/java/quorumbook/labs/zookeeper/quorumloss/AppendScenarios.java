@@ -37,7 +37,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
     /** Both of these ids contain {@link #ID}, which exposes a program that looks for its entry by a substring of a name or value. */
     private static final String EARLIER_ID = "order-10";
 
-    private static final String RIVAL_ID = "reorder-1";
+    private static final String OTHER_ID = "reorder-1";
 
     /** For a case in which the leader may have changed. A new session sees all writes so far. */
     static AppendScenarios withCurrentLeader(Trial trial) throws Exception {
@@ -74,29 +74,29 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
     private void busyLog(Case run) throws Exception {
         String log = createLog(run);
         Worker client = worker(run, "client 1");
-        Worker rival = worker(run, "client 2").prepare();
+        Worker other = worker(run, "client 2").prepare();
         client.call(Call.of("append", log, EARLIER_ID));
-        AtomicBoolean rivalStarted = new AtomicBoolean();
-        Trial.Action rivalAppends = () -> {
-            rivalStarted.set(true);
+        AtomicBoolean otherStarted = new AtomicBoolean();
+        Trial.Action otherAppends = () -> {
+            otherStarted.set(true);
             // Client 2 may have to wait for a lock that client 1 holds, so its call need not end here.
-            rival.start(Call.of("append", log, RIVAL_ID)).awaitEnd(run.bench().patience(), Polling.SILENCE);
+            other.start(Call.of("append", log, OTHER_ID)).awaitEnd(run.bench().patience(), Polling.SILENCE);
         };
         run.disturb(
                 client,
-                Disturbance.disconnection("this reply is lost, and client 2 appends", rivalAppends)
-                        .where(any -> !rivalStarted.get()),
-                Disturbance.disconnection("this request is lost, and client 2 appends", rivalAppends)
-                        .where(any -> !rivalStarted.get())
+                Disturbance.disconnection("this reply is lost, and client 2 appends", otherAppends)
+                        .where(any -> !otherStarted.get()),
+                Disturbance.disconnection("this request is lost, and client 2 appends", otherAppends)
+                        .where(any -> !otherStarted.get())
                         .beforeRequest(),
                 Disturbance.lostReply().onlyInRecovery());
         client.call(Call.of("append", log, ID));
         run.stopDisturbing();
         expectOnce(run, log, ID);
         expectOnce(run, log, EARLIER_ID);
-        if (rivalStarted.get()) {
-            rival.awaitReturn();
-            expectOnce(run, log, RIVAL_ID);
+        if (otherStarted.get()) {
+            other.awaitReturn();
+            expectOnce(run, log, OTHER_ID);
         }
     }
 
@@ -111,8 +111,8 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
         if (returned || !entries(run, log, ID).isEmpty()) {
             expectOnce(run, log, ID);
         }
-        worker(run, "client 2").call(Call.of("append", log, RIVAL_ID));
-        expectOnce(run, log, RIVAL_ID);
+        worker(run, "client 2").call(Call.of("append", log, OTHER_ID));
+        expectOnce(run, log, OTHER_ID);
     }
 
     private List<Znode> entries(Case run, String log, String id) throws Exception {

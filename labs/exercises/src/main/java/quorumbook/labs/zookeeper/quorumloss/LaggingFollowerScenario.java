@@ -28,7 +28,7 @@ final class LaggingFollowerScenario {
 
     private final Case run;
     private final Cluster cluster;
-    private final AppendScenarios before;
+    private final AppendScenarios initial;
     private final Worker client;
     private final CompletableFuture<ClientRequest> firstWrite = new CompletableFuture<>();
     private final Halt heldWrite = new Halt();
@@ -37,8 +37,8 @@ final class LaggingFollowerScenario {
     private LaggingFollowerScenario(Case run) throws Exception {
         this.run = run;
         this.cluster = run.cluster();
-        this.before = AppendScenarios.withCurrentLeader(run);
-        this.client = before.worker(run, "client 1");
+        this.initial = AppendScenarios.withCurrentLeader(run);
+        this.client = initial.worker(run, "client 1");
     }
 
     static Search search() {
@@ -49,7 +49,7 @@ final class LaggingFollowerScenario {
     }
 
     private void append() throws Exception {
-        String log = before.createLog(run);
+        String log = initial.createLog(run);
         run.disturbAlways(
                 client,
                 Disturbance.changeAt("two followers pause, so the leader cannot commit the next write yet", write -> {
@@ -67,7 +67,9 @@ final class LaggingFollowerScenario {
                     "append(…) sends a write",
                     "it is still running, and has sent none");
             if (firstWrite.isDone()) {
-                run.during(new Fault.Pause(follower(0)), () -> run.during(new Fault.Pause(follower(1)), this::lag));
+                run.during(
+                        new Fault.Pause(follower(0)),
+                        () -> run.during(new Fault.Pause(follower(1)), this::reconnectToLaggingFollower));
             }
         } finally {
             heldWrite.goOn();
@@ -88,12 +90,12 @@ final class LaggingFollowerScenario {
     }
 
     /** Returns when the program's next request waits for the leader, as a write or a sync does. */
-    private void lag() throws Exception {
+    private void reconnectToLaggingFollower() throws Exception {
         Patience patience = run.bench().patience();
-        ClientLink link = client.link(before.leader());
+        ClientLink link = client.link(initial.leader());
         NodeId lagging = follower(2);
         heldWrite.goOn();
-        patience.holds(MAX_LAG, () -> Ensembles.hasOutstandingRequest(cluster, before.leader()));
+        patience.holds(MAX_LAG, () -> Ensembles.hasOutstandingRequest(cluster, initial.leader()));
         waitsForLeader = false;
         run.step(
                 "your {0} reaches the leader, which logs it",
@@ -110,6 +112,6 @@ final class LaggingFollowerScenario {
     }
 
     private NodeId follower(int index) {
-        return OutageScript.follower(cluster, before.leader(), index);
+        return OutageScript.follower(cluster, initial.leader(), index);
     }
 }

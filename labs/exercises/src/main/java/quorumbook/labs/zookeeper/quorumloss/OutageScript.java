@@ -80,7 +80,7 @@ final class OutageScript {
                 .awaitThat(
                         "the log after append(…)",
                         List.of("order-1", "order-2"),
-                        () -> new Subtree(see(reader, log))
+                        () -> new Subtree(readTree(reader, log))
                                 .childData().values().stream().sorted().toList());
 
         trial.phase(OUTAGE);
@@ -90,7 +90,7 @@ final class OutageScript {
             client.awaitReturn();
         }
         ZooKeeper nextReader = trial.client(cluster.client(next).toString());
-        trial.bench().note(see(nextReader, log));
+        trial.bench().note(readTree(nextReader, log));
         if (survivedOutage()) {
             trial.closeWorkers();
             trial.search(new AppendScenarios(next, nextReader).search(), LaggingFollowerScenario.search());
@@ -158,7 +158,7 @@ final class OutageScript {
         }
     }
 
-    private Event.TreeSeen see(ZooKeeper client, String path) throws KeeperException, InterruptedException {
+    private Event.TreeSeen readTree(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         return TreeWalk.see(client, path, trial.bench().clock());
     }
 
