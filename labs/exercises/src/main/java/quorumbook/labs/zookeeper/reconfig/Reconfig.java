@@ -64,7 +64,8 @@ public final class Reconfig extends Exercise {
                 .parts(
                         "one-failure-was-always-tolerated",
                         changed,
-                        (e, server) -> hasItsNewRole(e, server) && firstRisk(e).isEmpty()));
+                        (e, server) ->
+                                hasItsNewRole(e, server) && firstUnsafeStep(e).isEmpty()));
     }
 
     private static boolean hasItsNewRole(Evidence evidence, NodeId server) {
@@ -103,7 +104,7 @@ public final class Reconfig extends Exercise {
 
     @Override
     public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
-        return firstRisk(Evidence.of(history))
+        return firstUnsafeStep(Evidence.of(history))
                 .map(any ->
                         "After one of your steps, the ensemble could not have survived the failure of one more voter.");
     }
@@ -163,11 +164,12 @@ public final class Reconfig extends Exercise {
                 || evidence.actions().of(Verb.STARTED).all().isEmpty()) {
             return unknownThen("/reset", "the lab has not recorded each step of the change");
         }
-        return firstRisk(evidence).orElseGet(() -> pass("more than a majority of the voters ran after each step"));
+        return firstUnsafeStep(evidence)
+                .orElseGet(() -> pass("more than a majority of the voters ran after each step"));
     }
 
     /** Returns a failure for the first step after which the ensemble could not have lost another voter. Empty if there was none. */
-    private static Optional<Verdict> firstRisk(Evidence evidence) {
+    private static Optional<Verdict> firstUnsafeStep(Evidence evidence) {
         Members members = Members.atFirst(SERVERS);
         Set<NodeId> running = new HashSet<>(members.voters());
         for (Event event : evidence.history().events()) {
