@@ -63,7 +63,7 @@ public final class RollingRestart extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         Judge touchedAll = PartialCredit.actedOn(SERVERS);
-        Judge tookSeveralInTurn = PartialCredit.when(RollingRestart::tookSeveralInTurn);
+        Judge actedOnSeveralInTurn = PartialCredit.when(RollingRestart::actedOnSeveralInTurn);
         return Optional.of(new PartialCredit()
                 .shares(3, "majority-was-kept")
                 .shares(2, "each-server-was-restarted", "one-down-at-a-time", "leader-went-last")
@@ -71,11 +71,11 @@ public final class RollingRestart extends Exercise {
                 .ifSkipped("leader-went-last", touchedAll.and(RollingRestart::leaderWentLast))
                 .revised()
                 .parts("each-server-was-restarted", SERVERS, RollingRestart::wasRestartedOnce)
-                .ifSkipped("one-down-at-a-time", tookSeveralInTurn.and(RollingRestart::oneDownAtATime))
+                .ifSkipped("one-down-at-a-time", actedOnSeveralInTurn.and(RollingRestart::oneDownAtATime))
                 .ifSkipped(
                         "majority-was-kept",
-                        tookSeveralInTurn
-                                .and(PartialCredit.when(RollingRestart::tookFollowersFirst))
+                        actedOnSeveralInTurn
+                                .and(PartialCredit.when(RollingRestart::actedOnFollowersFirst))
                                 .and(RollingRestart::majorityWasKept)));
     }
 
@@ -86,7 +86,7 @@ public final class RollingRestart extends Exercise {
     }
 
     /** Whether the learner acted on more than one server, and each time brought the previous one back up before moving on. */
-    private static boolean tookSeveralInTurn(Evidence evidence) {
+    private static boolean actedOnSeveralInTurn(Evidence evidence) {
         Actions actions = evidence.actions();
         List<Integer> changes = IntStream.range(1, actions.all().size())
                 .filter(at -> !actions.nodes().get(at).equals(actions.nodes().get(at - 1)))
@@ -97,7 +97,7 @@ public final class RollingRestart extends Exercise {
                         .allMatch(at -> Actions.verb(actions.all().get(at - 1)).bringsUp());
     }
 
-    private static boolean tookFollowersFirst(Evidence evidence) {
+    private static boolean actedOnFollowersFirst(Evidence evidence) {
         return evidence.actions().nodes().stream().distinct().limit(2).noneMatch(LEADER::equals);
     }
 
@@ -266,13 +266,13 @@ public final class RollingRestart extends Exercise {
             Note<Long> joined = EnsembleProbe.JOINED.of(follower);
             if (evidence.events(joined).stream().map(joined::read).noneMatch(evidence.get(FIRST_EPOCH)::equals)) {
                 Event.Done next = evidence.actions().on(order.get(each)).first().orElseThrow();
-                List<Event> returns = Stream.<Event>concat(
+                List<Event> rejoins = Stream.<Event>concat(
                                 evidence.events(joined).stream(),
                                 elections.leaders().stream()
                                         .filter(led -> led.server().equals(follower)))
                         .toList();
-                require(!returns.isEmpty(), "the log of {0} does not say when it was back", follower);
-                return returns.stream().noneMatch(back -> ElectionOrder.wasBefore(evidence, follower, back, next))
+                require(!rejoins.isEmpty(), "the log of {0} does not say when it was back", follower);
+                return rejoins.stream().noneMatch(rejoin -> ElectionOrder.wasBefore(evidence, follower, rejoin, next))
                         ? evidence.expected("{0} is a follower again before {1} stops", follower, order.get(each))
                                 .at(next)
                                 .needsReset()
