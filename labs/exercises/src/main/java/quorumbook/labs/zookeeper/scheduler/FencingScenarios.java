@@ -80,7 +80,7 @@ final class FencingScenarios extends SchedulerScenario {
 
     private void replace() throws Exception {
         replaced = true;
-        masters.excuse(first);
+        masters.ignoreFailure(first);
         first.link().hold();
         removeFromElection(first);
         if (run.requests(second).isEmpty()) {

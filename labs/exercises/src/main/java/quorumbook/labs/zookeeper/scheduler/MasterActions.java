@@ -19,10 +19,10 @@ final class MasterActions {
     private final Walk walk;
     private final Masters masters;
     private final Set<Worker> removedByOperator = new HashSet<>();
-    private Map<Worker, Seen> lastSeen = Map.of();
+    private Map<Worker, MasterState> lastSeen = Map.of();
 
     /** A master's state at one call of {@link #expectOneWriter}. It is active if it has changed an assignment while owning these znodes. */
-    private record Seen(List<Masters.ElectionZnode> owned, int requests, boolean isActive) {}
+    private record MasterState(List<Masters.ElectionZnode> owned, int requests, boolean isActive) {}
 
     private interface Condition {
         boolean holdsFor(Worker master, List<Masters.ElectionZnode> election);
@@ -35,7 +35,7 @@ final class MasterActions {
     }
 
     void declare(Worker first, boolean withPauses) throws Exception {
-        lastSeen = Map.of(first, new Seen(masters.electionZnodes(first), 0, true));
+        lastSeen = Map.of(first, new MasterState(masters.electionZnodes(first), 0, true));
         walk.actionOnOneOf("{0} starts", () -> List.of(masters.nextName()), name -> start(masters.add()))
                 .when(() -> masters.running().size() < MAX_RUNNING)
                 .weight(4);
@@ -96,15 +96,15 @@ final class MasterActions {
 
     /** Whether any master must work. A paused master may be the elected one, and one whose znode was deleted may not have noticed. */
     boolean isWorkExpected() throws Exception {
-        boolean someoneCanWork = false;
+        boolean anyMasterCanWork = false;
         for (Worker master : masters.running()) {
             if (!walk.isPaused(master)) {
-                someoneCanWork |= !removedByOperator.contains(master) || isInElection(master, masters.election());
+                anyMasterCanWork |= !removedByOperator.contains(master) || isInElection(master, masters.election());
             } else if (isInElection(master, masters.election())) {
                 return false;
             }
         }
-        return someoneCanWork;
+        return anyMasterCanWork;
     }
 
     /** Replies to different masters are recorded in no defined order, so this compares with the state at the previous call. */
@@ -113,7 +113,7 @@ final class MasterActions {
         masters.running()
                 .forEach(master -> requests.put(master, run.requests(master).size()));
         List<Masters.ElectionZnode> election = masters.election();
-        Map<Worker, Seen> now = new HashMap<>();
+        Map<Worker, MasterState> now = new HashMap<>();
         requests.forEach((master, count) -> {
             List<Masters.ElectionZnode> owned =
                     election.stream().filter(znode -> znode.belongsTo(master)).toList();
@@ -125,12 +125,12 @@ final class MasterActions {
             }
             boolean hasWorked = before(master).isActive()
                     || masters.hasAssigned(master, before(master).requests(), count);
-            now.put(master, new Seen(owned, count, keptItsPlace && hasWorked));
+            now.put(master, new MasterState(owned, count, keptItsPlace && hasWorked));
         });
         lastSeen = now;
     }
 
-    private Seen before(Worker master) {
-        return lastSeen.getOrDefault(master, new Seen(List.of(), 0, false));
+    private MasterState before(Worker master) {
+        return lastSeen.getOrDefault(master, new MasterState(List.of(), 0, false));
     }
 }

@@ -78,7 +78,7 @@ final class Masters {
     }
 
     /** Ignores an exception of this master until {@link #expectToRun} is called, where it can count against another claim. */
-    void excuse(Worker master) {
+    void ignoreFailure(Worker master) {
         running.remove(master);
     }
 
@@ -175,8 +175,8 @@ final class Masters {
                     "The session of {0} ended before the lab was ready. Is the machine busy?", active.name()));
         }
         expectNoWrite(standby, skipped, requests, active);
-        waited.doubt().ifPresent(doubt -> {
-            throw new ClusterException(doubt);
+        waited.doubt().ifPresent(reason -> {
+            throw new ClusterException(reason);
         });
     }
 

@@ -55,7 +55,7 @@ final class OutageScenario extends SchedulerScenario {
             expectWorking();
         });
         if (!recovered) {
-            masters.excuse(first);
+            masters.ignoreFailure(first);
             faults.end();
         }
     }
@@ -80,7 +80,7 @@ final class OutageScenario extends SchedulerScenario {
             masters.expectInElection(second);
         });
         if (!recovered) {
-            masters.excuse(second);
+            masters.ignoreFailure(second);
             faults.end();
             if (masters.isRunning(first)) {
                 masters.crash(first);

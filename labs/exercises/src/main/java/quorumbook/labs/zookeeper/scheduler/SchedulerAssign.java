@@ -25,8 +25,8 @@ public final class SchedulerAssign extends Exercise {
                                 .budget(18),
                         EARLY.holdsWhen("the tasks are there first", run -> new AssignScenarios(run).tasksComeFirst())
                                 .budget(15),
-                        Stages.silence(NO_POLLING),
-                        SchedulerWalk.proving(ASSIGNED, SchedulerWalk.Stage.ASSIGN))
+                        Stages.noPollingSearch(NO_POLLING),
+                        SchedulerWalk.search(ASSIGNED, SchedulerWalk.Stage.ASSIGN))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.ASSIGN)));
     }
 

@@ -27,9 +27,9 @@ public final class SchedulerFencing extends Exercise {
                         REJOINS.holdsWhen(
                                 "the session of a standby expires",
                                 run -> new FencingScenarios(run, Loss.EXPIRY).standbyLosesItsPlace()),
-                        Stages.repeatFirst(3, EARLIER),
-                        Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
-                        SchedulerWalk.proving(EARLIER, SchedulerWalk.Stage.FENCING))
+                        Stages.repeatEarlierStages(3, EARLIER),
+                        Stages.noPollingSearch(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
+                        SchedulerWalk.search(EARLIER, SchedulerWalk.Stage.FENCING))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.FENCING)));
     }
 

@@ -25,9 +25,9 @@ public final class SchedulerReassign extends Exercise {
                                         run -> new ReassignScenarios(run).lastWorkerDies())
                                 .budget(33),
                         FINISHED.holdsWhen("workers finish tasks", run -> new ReassignScenarios(run).tasksFinish()),
-                        Stages.repeatFirst(1, EARLIER),
-                        Stages.silence(EARLIER),
-                        SchedulerWalk.proving(MOVED, SchedulerWalk.Stage.REASSIGN))
+                        Stages.repeatEarlierStages(1, EARLIER),
+                        Stages.noPollingSearch(EARLIER),
+                        SchedulerWalk.search(MOVED, SchedulerWalk.Stage.REASSIGN))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.REASSIGN)));
     }
 

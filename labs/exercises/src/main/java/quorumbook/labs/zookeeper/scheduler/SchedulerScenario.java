@@ -71,9 +71,9 @@ abstract class SchedulerScenario {
         } while (!tracker.waitingTasks().isEmpty());
     }
 
-    final void awaitAssigned(Callable<Boolean> excused) throws Exception {
+    final void awaitAssigned(Callable<Boolean> mayStayUnassigned) throws Exception {
         awaitNone(
-                () -> excused.call() ? List.of() : tracker.waitingTasks(),
+                () -> mayStayUnassigned.call() ? List.of() : tracker.waitingTasks(),
                 "each unfinished task is assigned to a live worker",
                 "no live worker has {0}");
     }

@@ -29,9 +29,9 @@ public final class SchedulerTakeOver extends Exercise {
                                         run -> new TakeOverScenarios(run).crashAtWork(),
                                         run -> new TakeOverScenarios(run).crashWhileStandbyJoins())
                                 .budget(33),
-                        Stages.repeatFirst(2, EARLIER),
-                        Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
-                        SchedulerWalk.proving(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER)
+                        Stages.repeatEarlierStages(2, EARLIER),
+                        Stages.noPollingSearch(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
+                        SchedulerWalk.search(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER)
                                 .keep(19))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.TAKE_OVER)));
     }

@@ -33,7 +33,7 @@ final class SchedulerWalk extends SchedulerScenario {
         this.masterActions = new MasterActions(run, walk, masters);
     }
 
-    static Search proving(Claim claim, Stage stage) {
+    static Search search(Claim claim, Stage stage) {
         return claim.holdsInWalks(
                         "faults and changes come in a random order",
                         (run, walk) -> new SchedulerWalk(run, walk, stage).play())

@@ -96,14 +96,14 @@ final class Stages {
                 .after(added);
     }
 
-    static Search repeatFirst(int stages, Claim claim) {
+    static Search repeatEarlierStages(int stages, Claim claim) {
         return claim.holdsWhen(
                         "cases of the earlier stages run again",
                         REPEATED.stream().limit(stages).flatMap(List::stream).toArray(Search.Scenario[]::new))
                 .budget(9);
     }
 
-    static Search silence(Claim claim, Search.Scenario... more) {
+    static Search noPollingSearch(Claim claim, Search.Scenario... more) {
         Stream<Search.Scenario> oneMaster = Stream.of(
                 run -> new AssignScenarios(run).nothingChanges(), run -> new AssignScenarios(run).noWorkerComes());
         return claim.holdsWhen(

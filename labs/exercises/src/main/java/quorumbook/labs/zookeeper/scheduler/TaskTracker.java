@@ -129,21 +129,21 @@ final class TaskTracker {
             case Jobs.ASSIGN -> assignChanged(event, names);
             case Jobs.TASKS -> {
                 boolean isSubmission = event.getType() == EventType.NodeCreated && names.size() == 2;
-                expectFromLab(isSubmission || jobs.caused(event), names);
+                expectOwnChange(isSubmission || jobs.caused(event), names);
                 update(unfinished, names.get(1), event);
             }
             case Jobs.WORKERS -> {
-                expectFromLab(jobs.caused(event), names);
+                expectOwnChange(jobs.caused(event), names);
                 unnoticed.removeAll(noticedAtNextChange);
                 update(liveWorkers, names.get(1), event);
             }
-            case Jobs.DONE -> expectFromLab(jobs.caused(event), names);
+            case Jobs.DONE -> expectOwnChange(jobs.caused(event), names);
             default -> {}
         }
     }
 
-    private void expectFromLab(boolean isFromLab, List<String> names) {
-        if (!isFromLab) {
+    private void expectOwnChange(boolean isOwnChange, List<String> names) {
+        if (!isOwnChange) {
             violated("a master only reads tasks, workers and done", "it changed {0}", String.join("/", names));
         }
     }
