@@ -56,16 +56,16 @@ final class KilledClient {
         }
         trial.phase("a client is killed");
         // Retry, because with so short a timeout the client may lose its session before it has created its znode.
-        Eventually.Sight<Boolean> sight = Eventually.look(TIMEOUT, () -> kill(trial), Boolean::booleanValue);
-        if (!sight.satisfied()) {
+        Eventually.Sight<Boolean> result = Eventually.look(TIMEOUT, () -> kill(trial), Boolean::booleanValue);
+        if (!result.satisfied()) {
             throw new ClusterException(Message.of(
                     "The lab could not run its own client ({0}). Look at /cluster: does the server run?",
-                    sight.failure().map(Exception::getMessage).orElse("timeout")));
+                    result.failure().map(Exception::getMessage).orElse("timeout")));
         }
     }
 
     private static boolean kill(Trial trial) throws IOException, InterruptedException, KeeperException {
-        ZooKeeper witness = trial.bench().zooKeeper();
+        ZooKeeper observer = trial.bench().zooKeeper();
         try (ClientLinks links = ClientLinks.to(trial.cluster())) {
             ZooKeeper client =
                     new ZooKeeper(links.connectString(), trial.bench().given().number("asked"), event -> {});
@@ -82,7 +82,7 @@ final class KilledClient {
             long granted = client.getSessionTimeout();
             long killed = System.nanoTime();
             links.to(NodeId.zk(1)).close();
-            if (!Eventually.holds(TIMEOUT, () -> witness.exists(path, false) == null)) {
+            if (!Eventually.holds(TIMEOUT, () -> observer.exists(path, false) == null)) {
                 return false;
             }
             trial.note(GRANTED_MILLIS, granted);

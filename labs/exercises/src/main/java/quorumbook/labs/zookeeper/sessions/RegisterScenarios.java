@@ -50,7 +50,7 @@ final class RegisterScenarios {
 
     static void earlyExpiry(Case run) throws Exception {
         Registration program = Registration.observe(run);
-        program.renewAfterGivingUp(program.register());
+        program.renewAfterEarlyExpiry(program.register());
     }
 
     static void lossInFirstSession(Case run) throws Exception {

@@ -160,7 +160,7 @@ final class Registration {
     }
 
     void expectUnchanged(Entry entry, Duration duration) throws Exception {
-        awaitSilence(duration, () -> hasChanged(entry));
+        expectNoDuplicateFor(duration, () -> hasChanged(entry));
         List<Znode> znodes = run.inspect(folder).descendants();
         run.expect(
                 znodes.stream().anyMatch(znode -> znode.czxid() == entry.znode().czxid()),
@@ -188,7 +188,7 @@ final class Registration {
     }
 
     /** Makes the client report Expired while its old znode still exists. The task allows a new znode beside that one. */
-    void renewAfterGivingUp(Entry entry) throws Exception {
+    void renewAfterEarlyExpiry(Entry entry) throws Exception {
         present.remove(entry.znode().path());
         EarlyExpiry.inflict(run, worker, folder);
         WatchQueue.drain(observer);
@@ -205,7 +205,7 @@ final class Registration {
                 "a new session has one znode within {1} s",
                 "{0}",
                 REGISTER_WITHIN.toSeconds());
-        awaitSilence(REACTION, () -> false);
+        expectNoDuplicateFor(REACTION, () -> false);
         return expectOneEntry();
     }
 
@@ -214,14 +214,14 @@ final class Registration {
         run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> !present.isEmpty() || run.wasDisturbed());
         run.settle();
         if (run.wasDisturbed()) {
-            awaitSilence(ConnectionErrors.RECONNECT_DELAY.plus(REACTION), () -> false);
+            expectNoDuplicateFor(ConnectionErrors.RECONNECT_DELAY.plus(REACTION), () -> false);
         }
         run.stopDisturbing();
         expectNoDuplicate();
     }
 
-    private void awaitSilence(Duration duration, Callable<Boolean> broken) throws Exception {
-        run.bench().patience().staysQuiet(duration, () -> !duplicates.isEmpty() || broken.call());
+    private void expectNoDuplicateFor(Duration duration, Callable<Boolean> stopWaiting) throws Exception {
+        run.bench().patience().staysQuiet(duration, () -> !duplicates.isEmpty() || stopWaiting.call());
         expectNoDuplicate();
     }
 
