@@ -14,7 +14,7 @@ final class PacketLimit {
 
     static final String CONNECTION_LOSS = "connection-loss";
     static final Note<Long> LARGEST = Note.number("largest value");
-    static final Note<String> BEYOND = Note.text("result of one byte more");
+    static final Note<String> RESULT_BEYOND_LIMIT = Note.text("result of one byte more");
 
     /** The request's id and type, the lengths of path and value, and the version. */
     private static final int SET_DATA_OVERHEAD = 5 * Integer.BYTES;
@@ -34,7 +34,7 @@ final class PacketLimit {
             client.setData(path, new byte[largest + 1], -1);
             throw new ClusterException("This server's jute.maxbuffer is not the default that the lesson describes.");
         } catch (KeeperException.ConnectionLossException e) {
-            trial.note(BEYOND, CONNECTION_LOSS);
+            trial.note(RESULT_BEYOND_LIMIT, CONNECTION_LOSS);
         }
     }
 }

@@ -107,7 +107,7 @@ public final class SizeLimit extends Exercise {
     }
 
     private static Verdict errorWasPredicted(Evidence evidence) {
-        String seen = evidence.get(PacketLimit.BEYOND);
+        String seen = evidence.get(PacketLimit.RESULT_BEYOND_LIMIT);
         return TOO_LARGE.answer(evidence).compare(seen, "{0}: the server closed the connection", seen);
     }
 
