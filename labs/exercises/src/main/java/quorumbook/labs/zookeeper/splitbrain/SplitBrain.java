@@ -143,18 +143,18 @@ public final class SplitBrain extends Exercise {
     }
 
     private static List<Event> inspect(Bench bench) throws KeeperException, InterruptedException {
-        Eventually.Sight<Observation> sight = settle(bench);
+        Eventually.Sight<Observation> settled = settle(bench);
         Counter counter = bench.background(Counter.class);
         long lost = 0;
-        for (String server : ServerLists.withRole(sight.value(), Role.LEADER, Role.FOLLOWER)) {
+        for (String server : ServerLists.withRole(settled.value(), Role.LEADER, Role.FOLLOWER)) {
             try (ZooKeeperClient client = open(bench, NodeId.parse(server).orElseThrow())) {
                 lost = Math.max(lost, counter.lostWrites(client.zooKeeper()));
             }
         }
         Instant now = bench.clock().instant();
         List<Event> seen = new ArrayList<>(Load.of(bench).totals(now));
-        seen.add(new Event.Observed(now, sight.value()));
-        seen.add(EnsembleProbe.SETTLED.event(now, sight.satisfied()));
+        seen.add(new Event.Observed(now, settled.value()));
+        seen.add(EnsembleProbe.SETTLED.event(now, settled.satisfied()));
         seen.add(GrowthChecks.LOST.event(now, lost));
         return seen;
     }
