@@ -29,13 +29,13 @@ import quorumbook.labs.program.Reach;
  * amount of sleeping or reading again gets a newer value.
  *
  * @param writer a client of the leader
- * @param witness a client of the follower, which proves that it lags
+ * @param followerClient a client of the follower, which proves that it lags
  */
-record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
+record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient) {
     private static final String MISSING = "null";
     private static final Duration INTERVAL = Duration.ofMillis(50);
     /** A request that is outstanding in this many polls in a row waits for the leader: the follower answers others sooner. */
-    private static final int LOOKS = 4;
+    private static final int POLLS_IN_A_ROW = 4;
 
     static ReadScenarios in(Trial trial) throws Exception {
         Cluster cluster = trial.cluster();
@@ -54,11 +54,11 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
         reader.expect(read(path), MISSING);
         run.step("another client creates the znode", () -> {
             create(path, "10");
-            witness.sync(path);
+            followerClient.sync(path);
         });
         run.disturb(reader, Disturbance.change("another client deletes the znode", () -> {
             writer.delete(path, -1);
-            witness.sync(path);
+            followerClient.sync(path);
         }));
         String result = reader.call(read(path));
         run.stopDisturbing();
@@ -95,7 +95,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 result);
         run.step("another client sets the znode's data to null", () -> {
             writer.setData(path, null, -1);
-            witness.sync(path);
+            followerClient.sync(path);
         });
         result = reader.call(read(path));
         run.expect(
@@ -151,11 +151,11 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
     }
 
     private void readAfter(Case run, Worker reader, String path, Trial.Action write) throws Exception {
-        witness.sync(path);
+        followerClient.sync(path);
         run.step("the reader's server, {0}, begins to lag", () -> run.cluster().isolate(follower), follower);
         try {
             write.run();
-            if (value(witness, path).equals(value(writer, path))) {
+            if (value(followerClient, path).equals(value(writer, path))) {
                 throw new ClusterException("The isolated follower has received the write, so no read could be stale.");
             }
             reader.start(read(path));
@@ -183,7 +183,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                     boolean waits = Ensembles.hasOutstandingRequest(run.cluster(), follower);
                     return inARow.updateAndGet(count -> waits ? count + 1 : 0);
                 },
-                count -> count >= LOOKS || reader.end().isPresent(),
+                count -> count >= POLLS_IN_A_ROW || reader.end().isPresent(),
                 "readLatest(…) returns, or waits for the leader",
                 "it is still running, and none of its requests is waiting");
     }
