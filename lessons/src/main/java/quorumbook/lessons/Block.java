@@ -146,22 +146,22 @@ public sealed interface Block {
     }
 
     /** The hints of one check, from the vaguest to the most specific. They are shown one at a time on request, never with the text. */
-    record CheckHints(String check, List<String> rungs, int line) implements Block {
+    record CheckHints(String check, List<String> hints, int line) implements Block {
         public CheckHints {
-            rungs = List.copyOf(rungs);
+            hints = List.copyOf(hints);
         }
 
         @Override
         public CheckHints filledWith(Map<String, String> values) {
             return new CheckHints(
                     check,
-                    rungs.stream().map(rung -> Placeholders.fill(rung, values)).toList(),
+                    hints.stream().map(hint -> Placeholders.fill(hint, values)).toList(),
                     line);
         }
 
         @Override
         public List<String> texts() {
-            return rungs;
+            return hints;
         }
     }
 

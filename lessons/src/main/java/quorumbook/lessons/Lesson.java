@@ -26,11 +26,11 @@ public record Lesson(
 
     /** The cluster that a lesson without an exercise names in its front matter. */
     public record Servers(boolean kafka, int count) {
-        private static final Pattern WRITTEN = Pattern.compile("(zookeeper|kafka)(?: +([1-5]))?");
+        private static final Pattern SYNTAX = Pattern.compile("(zookeeper|kafka)(?: +([1-5]))?");
 
         /** Parses {@code zookeeper}, {@code zookeeper 3} or {@code kafka 3}. */
         static Optional<Servers> parse(String text) {
-            return Optional.of(WRITTEN.matcher(text))
+            return Optional.of(SYNTAX.matcher(text))
                     .filter(Matcher::matches)
                     .map(found -> new Servers(
                             found.group(1).equals("kafka"),
@@ -64,24 +64,24 @@ public record Lesson(
         return checks().stream()
                 .filter(block -> block.check().equals(check))
                 .findFirst()
-                .map(Block.CheckHints::rungs)
+                .map(Block.CheckHints::hints)
                 .orElse(List.of());
     }
 
     public List<Block.CheckHints> checks() {
-        return only(Block.CheckHints.class);
+        return blocksOfType(Block.CheckHints.class);
     }
 
     public Optional<Block.Details> details() {
-        return only(Block.Details.class).stream().findFirst();
+        return blocksOfType(Block.Details.class).stream().findFirst();
     }
 
     public List<Block.Run> runs() {
-        return only(Block.Run.class);
+        return blocksOfType(Block.Run.class);
     }
 
     public List<Block.Predict> predictions() {
-        return only(Block.Predict.class);
+        return blocksOfType(Block.Predict.class);
     }
 
     /** The names of the placeholders in the text, for which the exercise must give values. */
@@ -93,7 +93,7 @@ public record Lesson(
         return names;
     }
 
-    private <B extends Block> List<B> only(Class<B> kind) {
+    private <B extends Block> List<B> blocksOfType(Class<B> kind) {
         return blocks.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 }

@@ -34,13 +34,13 @@ public record LessonId(String track, String name) {
     static boolean isWord(String text) {
         boolean wordMayEnd = false;
         for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            boolean plain = (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9');
-            boolean joint = letter == '-' && wordMayEnd;
-            if (!plain && !joint) {
+            char character = text.charAt(i);
+            boolean isAlphanumeric = (character >= 'a' && character <= 'z') || (character >= '0' && character <= '9');
+            boolean isInnerHyphen = character == '-' && wordMayEnd;
+            if (!isAlphanumeric && !isInnerHyphen) {
                 return false;
             }
-            wordMayEnd = plain;
+            wordMayEnd = isAlphanumeric;
         }
         return wordMayEnd;
     }

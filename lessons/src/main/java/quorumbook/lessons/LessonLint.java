@@ -13,36 +13,36 @@ final class LessonLint {
 
     private final Path file;
     private final List<String> lines;
-    private final Manuscript manuscript;
+    private final LessonFile lessonFile;
     private final Set<String> ids = new HashSet<>();
     private final List<Problem> problems = new ArrayList<>();
 
     LessonLint(Path file) {
         this.file = file;
         this.lines = LessonReader.lines(file);
-        this.manuscript = Manuscript.of(lines);
+        this.lessonFile = LessonFile.of(lines);
     }
 
     List<Problem> problems() {
         checkFrontMatter();
-        for (Manuscript.Piece piece : manuscript.pieces()) {
-            if (piece instanceof Manuscript.Fence fence) {
+        for (LessonFile.Piece piece : lessonFile.pieces()) {
+            if (piece instanceof LessonFile.Fence fence) {
                 checkFence(fence);
             }
         }
         checkPlaceholders();
-        new ProseLint(file, lines, manuscript).addTo(problems);
+        new ProseLint(file, lines, lessonFile).addTo(problems);
         return List.copyOf(problems);
     }
 
     private void checkFrontMatter() {
-        if (manuscript.title().isEmpty()) {
+        if (lessonFile.title().isEmpty()) {
             error(
                     1,
                     "the lesson has no title",
                     "begin the file with three lines: ---, title: The words of the title, ---");
         }
-        manuscript.frontMatter().forEach((key, entry) -> {
+        lessonFile.frontMatter().forEach((key, entry) -> {
             if (key.equals("cluster") && Lesson.Servers.parse(entry.value()).isEmpty()) {
                 error(
                         entry.line(),
@@ -55,35 +55,35 @@ final class LessonLint {
         });
     }
 
-    private void checkFence(Manuscript.Fence fence) {
+    private void checkFence(LessonFile.Fence fence) {
         if (!fence.closed()) {
             error(fence.line(), "this fence is never closed", "a line of the same marks after the block");
         }
-        if (!FenceWords.isUnderstood(fence)) {
-            List<String> near = Nearest.of(fence.info(), FenceWords.FORMS);
+        if (!FenceInfo.isValid(fence)) {
+            List<String> near = Nearest.of(fence.info(), FenceInfo.FORMS);
             error(
                     fence.line(),
                     "'" + fence.info() + "' is no kind of block",
-                    near.isEmpty() ? "one of: " + String.join(", ", FenceWords.FORMS) : String.join(" or ", near));
+                    near.isEmpty() ? "one of: " + String.join(", ", FenceInfo.FORMS) : String.join(" or ", near));
         }
-        FenceWords.block(fence).ifPresent(this::checkBlock);
-        if (FenceWords.isQuestion(fence)) {
+        FenceInfo.block(fence).ifPresent(this::checkBlock);
+        if (FenceInfo.isQuestion(fence)) {
             checkQuestion(fence);
-        } else if (FenceWords.isUngradedPrediction(fence)) {
+        } else if (FenceInfo.isUngradedPrediction(fence)) {
             problems.addAll(QuestionParser.parse(file, fence).problems());
-            checkUnique(FenceWords.name(fence), "predict", fence.line());
+            checkUnique(FenceInfo.name(fence), "predict", fence.line());
         } else if (fence.info().equals("demo")) {
             checkDemo(fence);
-        } else if (FenceWords.isAnswerNote(fence)) {
+        } else if (FenceInfo.isAnswerNote(fence)) {
             checkAnswerNote(fence);
-        } else if (FenceWords.isFigure(fence)) {
-            FenceWords.figure(fence)
+        } else if (FenceInfo.isFigure(fence)) {
+            FenceInfo.figure(fence)
                     .mistakes()
                     .forEach(mistake -> error(fence.line() + mistake.line(), mistake.what(), mistake.instead()));
         }
     }
 
-    private void checkQuestion(Manuscript.Fence fence) {
+    private void checkQuestion(LessonFile.Fence fence) {
         QuestionParser.Result parsed = QuestionParser.parse(file, fence);
         problems.addAll(parsed.problems());
         parsed.question().ifPresent(question -> {
@@ -92,7 +92,7 @@ final class LessonLint {
         });
     }
 
-    private void checkDemo(Manuscript.Fence fence) {
+    private void checkDemo(LessonFile.Fence fence) {
         String script = String.valueOf(file.getFileName()).replaceFirst("\\.md$", ".demo.jsh");
         if (!Files.exists(file.resolveSibling(script))) {
             error(
@@ -111,20 +111,20 @@ final class LessonLint {
         }
     }
 
-    private void checkAnswerNote(Manuscript.Fence fence) {
-        if (FenceWords.name(fence).isEmpty() || fence.text().isBlank()) {
+    private void checkAnswerNote(LessonFile.Fence fence) {
+        if (FenceInfo.name(fence).isEmpty() || fence.text().isBlank()) {
             error(
                     fence.line(),
                     "a compare block needs the name of a right answer, and a sentence",
                     "```compare answer-by-code, and below it when to choose that answer");
         }
-        checkUnique(FenceWords.name(fence), "compare", fence.line());
+        checkUnique(FenceInfo.name(fence), "compare", fence.line());
     }
 
     private void checkBlock(Block block) {
         if (block instanceof Block.CheckHints check) {
             checkId(check.check(), "check", check.line());
-            if (check.rungs().isEmpty()) {
+            if (check.hints().isEmpty()) {
                 error(
                         check.line(),
                         "check '" + check.check() + "' has an empty ladder",
@@ -164,7 +164,7 @@ final class LessonLint {
 
     private void checkPlaceholders() {
         for (int i = 0; i < lines.size(); i++) {
-            for (int column : Placeholders.broken(lines.get(i))) {
+            for (int column : Placeholders.malformedColumns(lines.get(i))) {
                 error(
                         i + 1,
                         "the placeholder at column " + (column + 1) + " is not closed or not named",

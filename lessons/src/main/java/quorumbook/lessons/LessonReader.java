@@ -28,29 +28,29 @@ public final class LessonReader {
 
     /** @throws LessonException if there is no such file or it cannot be read */
     public Lesson read(LessonId id) {
-        Manuscript manuscript = Manuscript.of(lines(file(id)));
+        LessonFile lessonFile = LessonFile.of(lines(file(id)));
         List<Block> blocks = new ArrayList<>();
-        List<Manuscript.Piece> prose = new ArrayList<>();
+        List<LessonFile.Piece> prose = new ArrayList<>();
         List<Question> questions = new ArrayList<>();
         List<AnswerNote> notes = new ArrayList<>();
-        for (Manuscript.Piece piece : manuscript.pieces()) {
-            Optional<Block> block = FenceWords.block(piece);
+        for (LessonFile.Piece piece : lessonFile.pieces()) {
+            Optional<Block> block = FenceInfo.block(piece);
             if (block.isPresent()) {
                 if (block.get() instanceof Block.CheckHints) {
                     endDetails(prose, blocks);
                 }
                 endProse(prose, blocks);
                 blocks.add(block.get());
-            } else if (piece instanceof Manuscript.Fence fence && FenceWords.isUngradedPrediction(fence)) {
+            } else if (piece instanceof LessonFile.Fence fence && FenceInfo.isUngradedPrediction(fence)) {
                 endProse(prose, blocks);
                 QuestionParser.parse(file(id), fence)
                         .question()
                         .map(Block.UngradedPredict::new)
                         .ifPresent(blocks::add);
-            } else if (piece instanceof Manuscript.Fence fence && FenceWords.isQuestion(fence)) {
+            } else if (piece instanceof LessonFile.Fence fence && FenceInfo.isQuestion(fence)) {
                 QuestionParser.parse(file(id), fence).question().ifPresent(questions::add);
-            } else if (piece instanceof Manuscript.Fence fence && FenceWords.isAnswerNote(fence)) {
-                notes.add(new AnswerNote(FenceWords.name(fence), fence.text().strip(), fence.line()));
+            } else if (piece instanceof LessonFile.Fence fence && FenceInfo.isAnswerNote(fence)) {
+                notes.add(new AnswerNote(FenceInfo.name(fence), fence.text().strip(), fence.line()));
             } else {
                 prose.add(piece);
             }
@@ -58,10 +58,10 @@ public final class LessonReader {
         endProse(prose, blocks);
         return new Lesson(
                 id,
-                manuscript.title().orElse(id.name()),
+                lessonFile.title().orElse(id.name()),
                 blocks,
                 file(id),
-                Optional.ofNullable(manuscript.frontMatter().get("cluster"))
+                Optional.ofNullable(lessonFile.frontMatter().get("cluster"))
                         .flatMap(entry -> Lesson.Servers.parse(entry.value())),
                 questions,
                 notes);
@@ -79,8 +79,8 @@ public final class LessonReader {
     }
 
     /** Splits off the details section. Its heading counts only directly before the checks; elsewhere it is ordinary prose. */
-    private static void endDetails(List<Manuscript.Piece> prose, List<Block> blocks) {
-        int heading = prose.stream().map(Manuscript.Piece::source).toList().indexOf(Block.Details.HEADING);
+    private static void endDetails(List<LessonFile.Piece> prose, List<Block> blocks) {
+        int heading = prose.stream().map(LessonFile.Piece::source).toList().indexOf(Block.Details.HEADING);
         if (heading >= 0) {
             Block details = new Block.Details(
                     markdown(prose.subList(heading + 1, prose.size())),
@@ -91,14 +91,14 @@ public final class LessonReader {
         }
     }
 
-    private static void endProse(List<Manuscript.Piece> prose, List<Block> blocks) {
+    private static void endProse(List<LessonFile.Piece> prose, List<Block> blocks) {
         if (!prose.isEmpty()) {
             blocks.add(new Block.Prose(markdown(prose), prose.get(0).line()));
             prose.clear();
         }
     }
 
-    private static String markdown(List<Manuscript.Piece> pieces) {
-        return pieces.stream().map(Manuscript.Piece::source).collect(Collectors.joining("\n\n"));
+    private static String markdown(List<LessonFile.Piece> pieces) {
+        return pieces.stream().map(LessonFile.Piece::source).collect(Collectors.joining("\n\n"));
     }
 }

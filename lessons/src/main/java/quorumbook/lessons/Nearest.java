@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Finds suggestions for "did you mean": the known words with the smallest edit distance to what was written. */
 public final class Nearest {
-    private static final int MOST = 3;
+    private static final int MAX_SUGGESTIONS = 3;
 
     private Nearest() {}
 
@@ -20,7 +20,7 @@ public final class Nearest {
                 .filter(word -> word.startsWith(written) || isNear(written, word))
                 .sorted(Comparator.comparingInt((String word) -> distance(written, word))
                         .thenComparing(Comparator.naturalOrder()))
-                .limit(MOST)
+                .limit(MAX_SUGGESTIONS)
                 .toList();
     }
 

@@ -29,7 +29,7 @@ final class Placeholders {
     }
 
     /** Returns the indexes in the line at which a dollar sign and a brace begin a malformed placeholder. */
-    static List<Integer> broken(String line) {
+    static List<Integer> malformedColumns(String line) {
         List<Integer> columns = new ArrayList<>();
         Matcher matcher = PLACEHOLDER.matcher(line);
         for (int at = line.indexOf("${"); at >= 0; at = line.indexOf("${", at + 2)) {

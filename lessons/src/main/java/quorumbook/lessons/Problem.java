@@ -9,28 +9,29 @@ import java.nio.file.Path;
  * @param what describes the mistake
  * @param instead the suggested correction
  */
-public record Problem(Weight weight, Path file, int line, String what, String instead) {
+public record Problem(Severity severity, Path file, int line, String what, String instead) {
     /** The command that the author should run after the correction. */
-    public static final String NEXT = "mvn -q -pl lessons test";
+    public static final String LINT_COMMAND = "mvn -q -pl lessons test";
 
     /** The build fails on an error, but not on a warning. */
-    public enum Weight {
+    public enum Severity {
         ERROR,
         WARNING
     }
 
     static Problem error(Path file, int line, String what, String instead) {
-        return new Problem(Weight.ERROR, file, line, what, instead);
+        return new Problem(Severity.ERROR, file, line, what, instead);
     }
 
     static Problem warning(Path file, int line, String what, String instead) {
-        return new Problem(Weight.WARNING, file, line, what, instead);
+        return new Problem(Severity.WARNING, file, line, what, instead);
     }
 
     /** Formats the problem like a compiler's message, so that an editor can jump to its line. */
     @Override
     public String toString() {
-        String word = weight == Weight.ERROR ? "error" : "warning";
-        return file + ":" + line + ": " + word + ": " + what + "\n    instead  " + instead + "\n    then     " + NEXT;
+        String word = severity == Severity.ERROR ? "error" : "warning";
+        return file + ":" + line + ": " + word + ": " + what + "\n    instead  " + instead + "\n    then     "
+                + LINT_COMMAND;
     }
 }

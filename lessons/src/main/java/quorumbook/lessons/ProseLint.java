@@ -18,19 +18,20 @@ import org.commonmark.renderer.text.TextContentRenderer;
 
 /** Checks a lesson with a full Markdown parser: a Git host must show the same blocks as the workbook. Also warns of discouraged words. */
 final class ProseLint extends AbstractVisitor {
-    private static final Pattern UNKIND = Pattern.compile("\\b(simply|just|obviously)\\b", Pattern.CASE_INSENSITIVE);
+    private static final Pattern DISCOURAGED_WORDS =
+            Pattern.compile("\\b(simply|just|obviously)\\b", Pattern.CASE_INSENSITIVE);
 
     private final Path file;
     private final Node document;
     private final Set<Integer> fencesSeen;
     private final List<Problem> problems = new ArrayList<>();
-    private final TextContentRenderer words = TextContentRenderer.builder().build();
+    private final TextContentRenderer plainText = TextContentRenderer.builder().build();
 
-    ProseLint(Path file, List<String> lines, Manuscript manuscript) {
+    ProseLint(Path file, List<String> lines, LessonFile lessonFile) {
         this.file = file;
         this.fencesSeen = new TreeSet<>();
-        for (Manuscript.Piece piece : manuscript.pieces()) {
-            if (piece instanceof Manuscript.Fence) {
+        for (LessonFile.Piece piece : lessonFile.pieces()) {
+            if (piece instanceof LessonFile.Fence) {
                 fencesSeen.add(piece.line());
             }
         }
@@ -38,7 +39,7 @@ final class ProseLint extends AbstractVisitor {
                 .extensions(List.of(TablesExtension.create()))
                 .includeSourceSpans(IncludeSourceSpans.BLOCKS)
                 .build();
-        document = parser.parse(String.join("\n", withoutFrontMatter(lines, manuscript)));
+        document = parser.parse(String.join("\n", withoutFrontMatter(lines, lessonFile)));
     }
 
     void addTo(List<Problem> all) {
@@ -67,13 +68,13 @@ final class ProseLint extends AbstractVisitor {
 
     @Override
     public void visit(Paragraph paragraph) {
-        String text = words.render(paragraph);
-        Matcher unkind = UNKIND.matcher(text);
-        if (unkind.find()) {
+        String text = plainText.render(paragraph);
+        Matcher discouraged = DISCOURAGED_WORDS.matcher(text);
+        if (discouraged.find()) {
             problems.add(Problem.warning(
                     file,
                     line(paragraph),
-                    "'" + unkind.group() + "' tells who is stuck that it is easy",
+                    "'" + discouraged.group() + "' tells who is stuck that it is easy",
                     "take the word out"));
         }
     }
@@ -83,10 +84,10 @@ final class ProseLint extends AbstractVisitor {
     }
 
     /** Replaces the front matter with blank lines, so that line numbers stay the same. */
-    private static List<String> withoutFrontMatter(List<String> lines, Manuscript manuscript) {
+    private static List<String> withoutFrontMatter(List<String> lines, LessonFile lessonFile) {
         List<String> body = new ArrayList<>(lines);
         int first =
-                manuscript.pieces().isEmpty() ? 0 : manuscript.pieces().get(0).line();
+                lessonFile.pieces().isEmpty() ? 0 : lessonFile.pieces().get(0).line();
         for (int i = 0; i < first - 1; i++) {
             body.set(i, "");
         }

@@ -35,9 +35,9 @@ public record Question(String id, String text, List<Option> options, Optional<Re
 
     /** The contents of the fenced blocks in the text. */
     public List<String> code() {
-        return Manuscript.of(text.lines().toList()).pieces().stream()
-                .filter(Manuscript.Fence.class::isInstance)
-                .map(piece -> ((Manuscript.Fence) piece).text())
+        return LessonFile.of(text.lines().toList()).pieces().stream()
+                .filter(LessonFile.Fence.class::isInstance)
+                .map(piece -> ((LessonFile.Fence) piece).text())
                 .toList();
     }
 

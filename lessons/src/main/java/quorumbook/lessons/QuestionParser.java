@@ -16,27 +16,27 @@ final class QuestionParser {
     private static final Pattern OPTION = Pattern.compile("[-*] +\\[([ xX]?)] *(.*)");
 
     private final Path file;
-    private final Manuscript.Fence fence;
+    private final LessonFile.Fence fence;
     private final List<String> lines;
     private final List<Problem> problems = new ArrayList<>();
 
     /** @param question empty if there is a problem, because a learner could not answer it */
     record Result(Optional<Question> question, List<Problem> problems) {}
 
-    private QuestionParser(Path file, Manuscript.Fence fence) {
+    private QuestionParser(Path file, LessonFile.Fence fence) {
         this.file = file;
         this.fence = fence;
         this.lines = fence.text().lines().toList();
     }
 
-    static Result parse(Path file, Manuscript.Fence fence) {
+    static Result parse(Path file, LessonFile.Fence fence) {
         QuestionParser parser = new QuestionParser(file, fence);
         Question question = parser.question();
         return new Result(
                 parser.problems.isEmpty() ? Optional.of(question) : Optional.empty(), List.copyOf(parser.problems));
     }
 
-    static boolean hasOptions(Manuscript.Fence fence) {
+    static boolean hasOptions(LessonFile.Fence fence) {
         return fence.text().lines().anyMatch(OPTION.asMatchPredicate());
     }
 
@@ -48,7 +48,7 @@ final class QuestionParser {
         int optionsFrom = nextOption(textFrom);
         String text = String.join("\n", lines.subList(textFrom, optionsFrom)).strip();
         Question question =
-                new Question(FenceWords.name(fence), text, options(optionsFrom), header(textFrom), fence.line());
+                new Question(FenceInfo.name(fence), text, options(optionsFrom), header(textFrom), fence.line());
         if (text.lines().filter(line -> line.startsWith("```")).count() % 2 == 1) {
             error(-1, "the code in this question ends the block", "four backticks around the question: ````quiz");
         } else {

@@ -26,10 +26,10 @@ public record Syllabus(
         Set<LessonId> core,
         Map<LessonId, Integer> newer) {
     /** The Java release of the sandbox's default image. */
-    static final int USUAL_JAVA_LEVEL = 17;
+    static final int DEFAULT_JAVA_LEVEL = 17;
 
     public Syllabus(List<Track> tracks) {
-        this(tracks, USUAL_JAVA_LEVEL, true, Map.of(), Set.of(), Map.of());
+        this(tracks, DEFAULT_JAVA_LEVEL, true, Map.of(), Set.of(), Map.of());
     }
 
     /** The lessons on one subject. A track that names no chapters has a single one without a title. */
@@ -160,13 +160,13 @@ public record Syllabus(
                 return Optional.of(id);
             }
         }
-        List<LessonId> begun = lessons.stream()
+        List<LessonId> prefixMatches = lessons.stream()
                 .filter(id -> id.toString().startsWith(text) || id.name().startsWith(text))
                 .toList();
-        int oldest = begun.stream().mapToInt(this::generation).min().orElse(0);
-        List<LessonId> meant =
-                begun.stream().filter(id -> generation(id) == oldest).toList();
-        return meant.size() == 1 ? Optional.of(meant.get(0)) : Optional.empty();
+        int oldest = prefixMatches.stream().mapToInt(this::generation).min().orElse(0);
+        List<LessonId> oldestMatches =
+                prefixMatches.stream().filter(id -> generation(id) == oldest).toList();
+        return oldestMatches.size() == 1 ? Optional.of(oldestMatches.get(0)) : Optional.empty();
     }
 
     /** 0 for the course's original lessons, and higher for each later addition. An ambiguous prefix means the oldest lesson. */
@@ -188,7 +188,7 @@ public record Syllabus(
 
     private Optional<LessonId> at(int index, int step) {
         List<LessonId> lessons = lessons();
-        boolean there = index >= 0 && index + step >= 0 && index + step < lessons.size();
-        return there ? Optional.of(lessons.get(index + step)) : Optional.empty();
+        boolean exists = index >= 0 && index + step >= 0 && index + step < lessons.size();
+        return exists ? Optional.of(lessons.get(index + step)) : Optional.empty();
     }
 }

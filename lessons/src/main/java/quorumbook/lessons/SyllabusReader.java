@@ -56,7 +56,7 @@ final class SyllabusReader {
                 list(settings.get("tracks")).stream().map(this::track).toList();
         int javaLevel = Optional.ofNullable(settings.get("java-level"))
                 .map(this::javaLevel)
-                .orElse(Syllabus.USUAL_JAVA_LEVEL);
+                .orElse(Syllabus.DEFAULT_JAVA_LEVEL);
         return new Syllabus(
                 tracks,
                 javaLevel,
@@ -192,7 +192,7 @@ final class SyllabusReader {
 
     private int javaLevel(Node node) {
         String text = text(node);
-        if (!text.matches("\\d\\d") || Integer.parseInt(text) < Syllabus.USUAL_JAVA_LEVEL) {
+        if (!text.matches("\\d\\d") || Integer.parseInt(text) < Syllabus.DEFAULT_JAVA_LEVEL) {
             throw error(
                     node.getStartMark(),
                     "'" + text + "' is no release of Java from 17 on; write, for example, 'java-level: 21'");

@@ -114,7 +114,7 @@ class LintTest {
     @Test
     void warnsOfWordsThatBelittleButNotOfLongSentences() {
         assertThat(ofTree(TITLE + "word ".repeat(26) + "end.\n\nYou just type it.\n"))
-                .allMatch(problem -> problem.weight() == Problem.Weight.WARNING)
+                .allMatch(problem -> problem.severity() == Problem.Severity.WARNING)
                 .extracting(Problem::what)
                 .containsExactly("'just' tells who is stuck that it is easy");
     }

@@ -131,7 +131,7 @@ final class CourseLint {
             return;
         }
         Lint.ofLesson(own.file(id)).stream()
-                .filter(problem -> problem.weight() == Problem.Weight.ERROR)
+                .filter(problem -> problem.severity() == Problem.Severity.ERROR)
                 .forEach(problem ->
                         error(problem.file(), problem.line(), "%s. Try: %s", problem.what(), problem.instead()));
         Lesson lesson = own.read(id);

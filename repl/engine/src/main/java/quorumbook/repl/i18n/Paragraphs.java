@@ -64,7 +64,7 @@ public final class Paragraphs {
         if (block instanceof Block.CheckHints hints) {
             return new Block.CheckHints(
                     hints.check(),
-                    hints.rungs().stream()
+                    hints.hints().stream()
                             .map(hint -> ofMarkdown(hint, replace))
                             .toList(),
                     block.line());

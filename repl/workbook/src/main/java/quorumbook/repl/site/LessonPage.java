@@ -101,7 +101,7 @@ public record LessonPage(Location location, LessonId id, String title, List<Part
                 .map(check -> Texts.of(check.claim()))
                 .findFirst()
                 .orElse(hints.check());
-        return new CheckHints(claim, hints.rungs().stream().map(markdown::html).toList());
+        return new CheckHints(claim, hints.hints().stream().map(markdown::html).toList());
     }
 
     private static Quiz quiz(Question question, Markdown markdown) {

@@ -10,8 +10,8 @@ import java.util.Optional;
  * A lesson's file, split by lines into front matter, text, and fenced blocks at the left margin. Loading a full Markdown parser would delay
  * the first prompt by 30 ms. The lint does use one, and reports where the two parsers disagree.
  */
-record Manuscript(Map<String, Entry> frontMatter, List<Piece> pieces) {
-    private static final String RULE = "---";
+record LessonFile(Map<String, Entry> frontMatter, List<Piece> pieces) {
+    private static final String FRONT_MATTER_DELIMITER = "---";
 
     /** A value of the front matter and its line. */
     record Entry(String value, int line) {}
@@ -27,18 +27,18 @@ record Manuscript(Map<String, Entry> frontMatter, List<Piece> pieces) {
 
     record Fence(String info, String text, int line, boolean closed, String source) implements Piece {}
 
-    static Manuscript of(List<String> lines) {
+    static LessonFile of(List<String> lines) {
         Map<String, Entry> frontMatter = new LinkedHashMap<>();
         int body = 0;
-        if (!lines.isEmpty() && lines.get(0).stripTrailing().equals(RULE)) {
+        if (!lines.isEmpty() && lines.get(0).stripTrailing().equals(FRONT_MATTER_DELIMITER)) {
             body = 1;
-            while (body < lines.size() && !lines.get(body).stripTrailing().equals(RULE)) {
+            while (body < lines.size() && !lines.get(body).stripTrailing().equals(FRONT_MATTER_DELIMITER)) {
                 entry(lines.get(body), body + 1, frontMatter);
                 body++;
             }
             body++;
         }
-        return new Manuscript(frontMatter, pieces(lines, body));
+        return new LessonFile(frontMatter, pieces(lines, body));
     }
 
     Optional<String> title() {
@@ -111,7 +111,7 @@ record Manuscript(Map<String, Entry> frontMatter, List<Piece> pieces) {
         if (!line.startsWith("```") && !line.startsWith("~~~")) {
             return "";
         }
-        int length = run(line);
+        int length = leadingRunLength(line);
         boolean inlineCode = line.charAt(0) == '`' && line.indexOf('`', length) >= 0;
         return inlineCode ? "" : line.substring(0, length);
     }
@@ -127,10 +127,10 @@ record Manuscript(Map<String, Entry> frontMatter, List<Piece> pieces) {
     private static boolean closes(String line, String mark) {
         String stripped = line.strip();
         int indent = line.indexOf(stripped);
-        return indent <= 3 && stripped.startsWith(mark) && run(stripped) == stripped.length();
+        return indent <= 3 && stripped.startsWith(mark) && leadingRunLength(stripped) == stripped.length();
     }
 
-    private static int run(String text) {
+    private static int leadingRunLength(String text) {
         int length = 0;
         while (length < text.length() && text.charAt(length) == text.charAt(0)) {
             length++;

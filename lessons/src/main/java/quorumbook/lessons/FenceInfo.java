@@ -6,48 +6,48 @@ import java.util.Optional;
 import quorumbook.lessons.figure.FigureParser;
 
 /** Interprets the info string of a Markdown code fence, the words after its backticks, such as {@code zk run} or {@code quiz <id>}. */
-final class FenceWords {
+final class FenceInfo {
     /** The languages of fences whose code is shown but not run. */
-    static final List<String> SHOWN =
+    static final List<String> DISPLAY_LANGUAGES =
             List.of("text", "java", "zk", "kafka", "command", "sh", "yaml", "properties", "json", "xml", "markdown");
 
     /** The info strings that an author may write, for error messages. */
     static final List<String> FORMS = forms();
 
-    private FenceWords() {}
+    private FenceInfo() {}
 
-    static boolean isQuestion(Manuscript.Fence fence) {
+    static boolean isQuestion(LessonFile.Fence fence) {
         return fence.info().matches("quiz(\\s.*)?");
     }
 
     /** A {@code predict} block is ungraded if it has options, like a quiz question. */
-    static boolean isUngradedPrediction(Manuscript.Fence fence) {
+    static boolean isUngradedPrediction(LessonFile.Fence fence) {
         return fence.info().matches("predict\\s.*") && QuestionParser.hasOptions(fence);
     }
 
-    static boolean isAnswerNote(Manuscript.Fence fence) {
+    static boolean isAnswerNote(LessonFile.Fence fence) {
         return fence.info().matches("compare(\\s.*)?");
     }
 
-    static boolean isFigure(Manuscript.Fence fence) {
+    static boolean isFigure(LessonFile.Fence fence) {
         return fence.info().matches("figure(\\s.*)?");
     }
 
-    static FigureParser.Result figure(Manuscript.Fence fence) {
+    static FigureParser.Result figure(LessonFile.Fence fence) {
         return FigureParser.parse(name(fence), fence.text());
     }
 
     /** Returns the info string without its first word, such as a question's id. */
-    static String name(Manuscript.Fence fence) {
+    static String name(LessonFile.Fence fence) {
         return fence.info().replaceFirst("\\S+\\s*", "");
     }
 
     /** Converts the piece to a block. Empty for plain text, for code that is only shown, and for a fence that is not recognized. */
-    static Optional<Block> block(Manuscript.Piece piece) {
-        return piece instanceof Manuscript.Fence fence ? block(fence) : Optional.empty();
+    static Optional<Block> block(LessonFile.Piece piece) {
+        return piece instanceof LessonFile.Fence fence ? block(fence) : Optional.empty();
     }
 
-    private static Optional<Block> block(Manuscript.Fence fence) {
+    private static Optional<Block> block(LessonFile.Fence fence) {
         String[] words = fence.info().split("\\s+");
         if (fence.info().equals("demo")) {
             return Optional.of(new Block.Demo(fence.line()));
@@ -65,9 +65,9 @@ final class FenceWords {
     }
 
     /** Whether the fence's info string is valid: empty, a kind of block, or a known language. */
-    static boolean isUnderstood(Manuscript.Fence fence) {
+    static boolean isValid(LessonFile.Fence fence) {
         return fence.info().isEmpty()
-                || SHOWN.contains(fence.info())
+                || DISPLAY_LANGUAGES.contains(fence.info())
                 || isQuestion(fence)
                 || isUngradedPrediction(fence)
                 || isAnswerNote(fence)
@@ -75,7 +75,7 @@ final class FenceWords {
                 || block(fence).isPresent();
     }
 
-    private static Optional<Block> run(String word, Manuscript.Fence fence) {
+    private static Optional<Block> run(String word, LessonFile.Fence fence) {
         for (Block.Language language : Block.Language.values()) {
             if (language.word().equals(word)) {
                 return Optional.of(new Block.Run(language, fence.text().stripTrailing(), fence.line()));
@@ -105,7 +105,7 @@ final class FenceWords {
         forms.add("demo");
         forms.add("quiz <id>");
         forms.add("compare <answer>");
-        forms.addAll(SHOWN);
+        forms.addAll(DISPLAY_LANGUAGES);
         return List.copyOf(forms);
     }
 }
