@@ -12,7 +12,7 @@ import quorumbook.lessons.figure.Figure.Shape;
 /** Parses what follows the colon of a row. Each kind of figure has its own form. */
 final class Contents {
     static final int LAST_TIME = 30;
-    static final int MOST_CELLS = 14;
+    static final int MAX_CELLS = 14;
 
     private static final Pattern CELL = Pattern.compile("(~?)(.+?)(\\??)(?:@(\\d+))?(\\??)");
     private static final Pattern BAR = Pattern.compile("(\\d{1,4})(?:-(\\d{1,4}))?(?: +(.*))?");
@@ -61,7 +61,7 @@ final class Contents {
             }
             column++;
         }
-        atMost(MOST_CELLS, "cells in a row", column);
+        atMost(MAX_CELLS, "cells in a row", column);
         return cells;
     }
 

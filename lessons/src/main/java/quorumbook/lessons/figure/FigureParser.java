@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /** Parses the text of a {@code figure} block: the title, the state at the start, and the steps. */
 public final class FigureParser {
     private static final Pattern STEP = Pattern.compile("(\\d{1,3})\\.(?: +(.*))?");
-    private static final int FEWEST_STEPS = 2;
-    private static final int MOST_STEPS = 9;
+    private static final int MIN_STEPS = 2;
+    private static final int MAX_STEPS = 9;
 
     private final Statements statements;
     private final List<Scene> scenes = new ArrayList<>(List.of(new Scene("")));
@@ -52,10 +52,10 @@ public final class FigureParser {
         }
         int steps = scenes.size() - 1;
         List<String> names = statements.names();
-        if (steps < FEWEST_STEPS || steps > MOST_STEPS) {
+        if (steps < MIN_STEPS || steps > MAX_STEPS) {
             mistakes.add(new Mistake(
                     0,
-                    "the figure has too %s steps: %d".formatted(steps < FEWEST_STEPS ? "few" : "many", steps),
+                    "the figure has too %s steps: %d".formatted(steps < MIN_STEPS ? "few" : "many", steps),
                     "three to seven steps, each a line such as '1. The client connects.'"));
         }
         if (names.isEmpty() && mistakes.isEmpty()) {

@@ -65,7 +65,7 @@ final class Statements {
         } else if (mark.matches()) {
             mark(mark.group(1), mark.group(2), scene);
         } else if (group.matches() && isGroup(group, scene)) {
-            scene.groups.put(atMost(LABEL_LENGTH, "label", group.group(1)), known(group.group(2), scene));
+            scene.groups.put(atMost(LABEL_LENGTH, "label", group.group(1)), requireRows(group.group(2), scene));
             atMost(4, "groups", scene.groups.size());
         } else if (message.matches()) {
             message(message, scene);
@@ -95,7 +95,7 @@ final class Statements {
             }
             return;
         }
-        for (String name : known(what, scene)) {
+        for (String name : requireRows(what, scene)) {
             scene.rows.keySet().removeIf(each -> kind == Kind.TREE ? isWithin(each, name) : each.equals(name));
         }
     }
@@ -104,7 +104,7 @@ final class Statements {
         if (kind != Kind.LOGS && kind != Kind.TIMELINE) {
             throw new FigureMistake("only logs and timeline figures have marks", "a status: NAME [status]");
         }
-        int last = kind == Kind.LOGS ? Contents.MOST_CELLS : Contents.LAST_TIME;
+        int last = kind == Kind.LOGS ? Contents.MAX_CELLS : Contents.LAST_TIME;
         if (!at.matches("\\d{1,4}") || Integer.parseInt(at) > last) {
             throw new FigureMistake("'" + at + "' is not a place for a mark", "a whole number from 0 to " + last);
         }
@@ -116,8 +116,8 @@ final class Statements {
         if (kind != Kind.LANES) {
             throw new FigureMistake("only a lanes figure has messages", "```figure lanes, or NAME [status]: content");
         }
-        List<String> from = known(message.group(1), scene);
-        List<String> to = known(message.group(3), scene);
+        List<String> from = requireRows(message.group(1), scene);
+        List<String> to = requireRows(message.group(3), scene);
         if (from.stream().anyMatch(to::contains)) {
             throw new FigureMistake("a lane cannot send a message to itself", "a note: " + from.get(0) + ": text");
         }
@@ -138,7 +138,7 @@ final class Statements {
         String content = line.group(3);
         boolean isNote = kind == Kind.LANES && content != null && !content.isEmpty();
         if (isNote) {
-            known(name, scene);
+            requireRows(name, scene);
         }
         boolean isNew = !scene.rows.containsKey(name);
         Row old = existingOrAdded(name, scene);
@@ -172,12 +172,12 @@ final class Statements {
             atMost(24, "name", name);
         }
         if (names.add(name)) {
-            atMost(mostRows(), kind == Kind.LANES ? "lanes" : "rows", names.size());
+            atMost(maxRows(), kind == Kind.LANES ? "lanes" : "rows", names.size());
         }
         return scene.rows.computeIfAbsent(name, any -> new Row(name, "", Role.ORDINARY, List.of(), Change.NONE));
     }
 
-    private int mostRows() {
+    private int maxRows() {
         return switch (kind) {
             case LANES -> 5;
             case TREE -> 14;
@@ -201,7 +201,7 @@ final class Statements {
         };
     }
 
-    private List<String> known(String list, Scene scene) throws FigureMistake {
+    private List<String> requireRows(String list, Scene scene) throws FigureMistake {
         for (String name : split(list)) {
             if (!scene.rows.containsKey(name)) {
                 throw new FigureMistake(
