@@ -39,9 +39,9 @@ public record DecodedText(String text, Charset encoding) {
 
     /** Decodes without rejecting formats such as HTML or RTF. This is for data that is passed on unparsed. */
     public static DecodedText ofAnyFormat(byte[] bytes) throws NotTextException {
-        Optional<Charset> unicode = marked(bytes).or(() -> unmarkedUtf16(bytes));
+        Optional<Charset> unicode = encodingFromByteOrderMark(bytes).or(() -> unmarkedUtf16(bytes));
         Charset expected = unicode.orElse(UTF_8);
-        Optional<DecodedText> decoded = strictly(bytes, expected);
+        Optional<DecodedText> decoded = decodeStrictly(bytes, expected);
         if (decoded.isEmpty() && unicode.isEmpty()) {
             decoded = LegacyEncoding.decode(bytes);
         }
@@ -50,7 +50,7 @@ public record DecodedText(String text, Charset encoding) {
 
     /** Returns an encoding that can decode all file names of a zip. {@code names} has one name per line. */
     public static Charset encodingOfFileNames(byte[] names) {
-        return strictly(names, UTF_8).isPresent() ? UTF_8 : LegacyEncoding.ofFileNames(names);
+        return decodeStrictly(names, UTF_8).isPresent() ? UTF_8 : LegacyEncoding.ofFileNames(names);
     }
 
     /** Whether the encoding was guessed from the content. UTF-8 and UTF-16 are recognised reliably. */
@@ -59,7 +59,7 @@ public record DecodedText(String text, Charset encoding) {
     }
 
     /** Empty if any byte is invalid in that encoding. */
-    static Optional<DecodedText> strictly(byte[] bytes, Charset encoding) {
+    static Optional<DecodedText> decodeStrictly(byte[] bytes, Charset encoding) {
         try {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             return Optional.of(new DecodedText(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text, encoding));
@@ -68,7 +68,7 @@ public record DecodedText(String text, Charset encoding) {
         }
     }
 
-    private static Optional<Charset> marked(byte[] bytes) {
+    private static Optional<Charset> encodingFromByteOrderMark(byte[] bytes) {
         if (startsWith(bytes, 0xff, 0xfe) || startsWith(bytes, 0xfe, 0xff)) {
             return Optional.of(UTF_16);
         }

@@ -36,17 +36,17 @@ final class LegacyEncoding {
         if (asUtf8.indexOf('\0') >= 0 || isDamagedUtf8(asUtf8)) {
             return Optional.empty();
         }
-        Optional<DecodedText> chinese = DecodedText.strictly(bytes, GB18030);
+        Optional<DecodedText> chinese = DecodedText.decodeStrictly(bytes, GB18030);
         return detected(bytes)
                 .or(() -> chinese.filter(decoded -> looksChinese(decoded.text())))
-                .or(() -> DecodedText.strictly(bytes, WINDOWS_1252))
+                .or(() -> DecodedText.decodeStrictly(bytes, WINDOWS_1252))
                 .or(() -> chinese);
     }
 
     /** Windows writes the names in a zip in its OEM code page, which in Western Europe is 850 and not 1252. */
     static Charset ofFileNames(byte[] names) {
         return detected(names)
-                .or(() -> DecodedText.strictly(names, GB18030).filter(decoded -> looksChinese(decoded.text())))
+                .or(() -> DecodedText.decodeStrictly(names, GB18030).filter(decoded -> looksChinese(decoded.text())))
                 .map(DecodedText::encoding)
                 .orElseGet(() -> Charset.forName("IBM850"));
     }
@@ -68,7 +68,7 @@ final class LegacyEncoding {
         detector.dataEnd();
         return Optional.ofNullable(detector.getDetectedCharset())
                 .filter(TRUSTED::contains)
-                .flatMap(name -> DecodedText.strictly(bytes, Charset.forName(name)));
+                .flatMap(name -> DecodedText.decodeStrictly(bytes, Charset.forName(name)));
     }
 
     /** Western text is often valid GB18030 too, but then yields single rare characters in the middle of Latin words. */
