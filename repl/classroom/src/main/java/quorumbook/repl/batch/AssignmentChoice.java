@@ -29,7 +29,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
             return request.named();
         }
         List<Assignment> chosen =
-                request.isNamedByTeacher() && downloads.size() == 1 ? named(download) : found(download);
+                request.isNamedByTeacher() && downloads.size() == 1 ? named(download) : detected(download);
         List<String> all =
                 chosen.stream().flatMap(each -> each.exercises().stream()).toList();
         boolean isNamed = request.isNamedByTeacher() && !Collections.disjoint(all, request.named());
@@ -60,7 +60,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                 .toList();
     }
 
-    private List<Assignment> found(SiteDownload download) {
+    private List<Assignment> detected(SiteDownload download) {
         Optional<Assignment> only = Optional.of(request.assignments().get(0))
                 .filter(first -> request.assignments().size() == 1)
                 .filter(first -> downloads.size() == 1
@@ -110,16 +110,16 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
     }
 
     /** Returns warnings about signs that the teacher meant another assignment. */
-    List<String> doubts(SiteDownload download, List<String> exercises) {
+    List<String> warnings(SiteDownload download, List<String> exercises) {
         List<Assignment> chosen = term().with(exercises);
         if (chosen.isEmpty()) {
             return List.of();
         }
         Assignment last = chosen.get(chosen.size() - 1);
-        List<String> doubts = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         for (Assignment former : earlierAssignments(download)) {
             if (!chosen.contains(former) && !hasOtherDownload(former, download)) {
-                doubts.add(Message.of(
+                warnings.add(Message.of(
                         "The uploads in {0} no longer count for {1}, which now has no download. If they are meant for both, give --assignment \"{1}\" --assignment \"{2}\".",
                         download.path(), former.name(), last.name()));
             }
@@ -128,10 +128,10 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                 .or(() -> download.lastThatMostHaveWorkFor(term())
                         .filter(other -> other.due().isAfter(last.due())))
                 .filter(other -> !chosen.contains(other))
-                .ifPresent(other -> doubts.add(Message.of(
+                .ifPresent(other -> warnings.add(Message.of(
                         "{0} counts for {1}, but it looks like the download of {2}. If it is, give it again with --assignment \"{2}\".",
                         download.path(), last.name(), other.name())));
-        return doubts;
+        return warnings;
     }
 
     private GradeRequest.UnclearException unclear(String why) {

@@ -124,12 +124,12 @@ final class ClassScorer {
                 .filter(each -> each.is(Adjustment.Flag.CHANGED))
                 .map(ClassScorer::describeChange)
                 .toList();
-        GradeClass present = group.with(overrides);
-        List<String> focus = ClassScores.focus(present, exercises);
+        GradeClass current = group.with(overrides);
+        List<String> focus = ClassScores.focus(current, exercises);
         List<HandIn> unreadable =
-                group.handIns().unreadable().filter(present::isUnmarked).toList();
-        List<String> allNotices = notices(present, focus, unreadable);
-        boolean wantsAPerson = present.hasUnmatched()
+                group.handIns().unreadable().filter(current::isUnmarked).toList();
+        List<String> allNotices = notices(current, focus, unreadable);
+        boolean needsManualReview = current.hasUnmatched()
                 || shown.stream().anyMatch(Scored::isForAPerson)
                 || !changed.isEmpty()
                 || !unreadable.isEmpty()
@@ -143,7 +143,7 @@ final class ClassScorer {
                 .distinct()
                 .toList();
         return new ClassScores(
-                present,
+                current,
                 grades,
                 shown,
                 exercises,
@@ -152,16 +152,16 @@ final class ClassScorer {
                 remarks,
                 review.marks(),
                 uncounted,
-                wantsAPerson,
+                needsManualReview,
                 PointChanges.NONE);
     }
 
     /** {@code unreadable} has the uploads that the teacher has not marked yet. They are reported even if an earlier text still counts. */
-    private List<String> notices(GradeClass present, List<String> focus, List<HandIn> unreadable) {
-        List<String> all = new ArrayList<>(present.overrides().remarks());
-        all.addAll(new ImportNotices(present, focus).all());
+    private List<String> notices(GradeClass current, List<String> focus, List<HandIn> unreadable) {
+        List<String> all = new ArrayList<>(current.overrides().remarks());
+        all.addAll(new ImportNotices(current, focus).all());
         all.addAll(notices);
-        for (String id : present.overrides().exercises()) {
+        for (String id : current.overrides().exercises()) {
             if (!exercises.assigned().contains(id)) {
                 all.add(Message.of("The overrides of {0} count once that exercise is graded.", id));
             }
@@ -199,7 +199,7 @@ final class ClassScorer {
         if (!others.isEmpty()) {
             notes.add(Message.of(
                     "A run without --term has also graded {0}. To include that work, name it with --assignment or --exercise.",
-                    Remarks.some(others)));
+                    Remarks.joinAbbreviated(others)));
         }
         return stored.stream().filter(each -> named.contains(each.exercise())).toList();
     }

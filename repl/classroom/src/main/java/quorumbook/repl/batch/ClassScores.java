@@ -22,7 +22,7 @@ import quorumbook.repl.grading.term.Assignment;
  * @param remarks the remarks of the class report. Marks to check again are not among them: the report lists those as work to read.
  * @param marks the flags of the submission review, by the id of the attempt
  * @param uncounted work that does not count, by the id of the result that it could replace
- * @param wantsAPerson whether points are open, or a submission is unmatched, unreadable or changed since its mark
+ * @param needsManualReview whether points are open, or a submission is unmatched, unreadable or changed since its mark
  */
 public record ClassScores(
         GradeClass group,
@@ -34,11 +34,21 @@ public record ClassScores(
         List<String> remarks,
         Map<String, Set<SubmissionMark>> marks,
         Map<String, ServedReport.Uncounted> uncounted,
-        boolean wantsAPerson,
+        boolean needsManualReview,
         PointChanges changes) {
     ClassScores with(PointChanges others) {
         return new ClassScores(
-                group, grades, shown, exercises, notices, findings, remarks, marks, uncounted, wantsAPerson, others);
+                group,
+                grades,
+                shown,
+                exercises,
+                notices,
+                findings,
+                remarks,
+                marks,
+                uncounted,
+                needsManualReview,
+                others);
     }
 
     /** Returns the exercises, with the current ones narrowed to those that are exported to a course site. */

@@ -76,7 +76,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
                         .map(request.out().resolve(name)::resolve))
                 .filter(Files::exists)
                 .map(file -> Message.of(
-                        scores.changes().needTheTeacher()
+                        scores.changes().hasPendingLosses()
                                 ? "{0} is outdated, so do not import it."
                                 : "{0} is outdated, so do not import it. To renew it, give the roster or the grading worksheet that it was written with.",
                         file))
@@ -84,7 +84,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
     }
 
     boolean canWrite(String name) {
-        if (scores.changes().needTheTeacher()) {
+        if (scores.changes().hasPendingLosses()) {
             return request.formats().names().contains(name)
                     && gradebook(name).filter(GradebookFormat::isForASite).isEmpty();
         }

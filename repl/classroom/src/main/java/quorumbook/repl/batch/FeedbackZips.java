@@ -33,11 +33,11 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
         Optional<Path> current = Optional.empty();
         for (MoodleWeek week : files.moodleWeeks()) {
             List<String> exercises = files.exercises(week);
-            List<String> unreached = new ArrayList<>();
+            List<String> withoutOwnPage = new ArrayList<>();
             List<MoodleFeedback.Page> pages = new ArrayList<>();
             recipients(week, rows)
                     .forEach((number, entries) ->
-                            page(number, entries, exercises, unreached).ifPresent(pages::add));
+                            page(number, entries, exercises, withoutOwnPage).ifPresent(pages::add));
             if (pages.isEmpty()) {
                 continue;
             }
@@ -45,10 +45,10 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
             written.add(zip);
             if (!Collections.disjoint(exercises, scores.focus())) {
                 current = Optional.of(zip);
-                if (!unreached.isEmpty()) {
+                if (!withoutOwnPage.isEmpty()) {
                     warnings.accept(Message.of(
                             "{0} has no individual page for {1}, because Moodle takes one file for a whole group, and none for the default group. Attach them from {2}.",
-                            zip, Remarks.some(unreached), out.resolve(ReportPages.LEARNERS)));
+                            zip, Remarks.joinAbbreviated(withoutOwnPage), out.resolve(ReportPages.LEARNERS)));
                 }
             }
         }
@@ -88,7 +88,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
 
     /** If the points or comments of a group's members differ, the page has only the verdicts, to hide their marks and lateness. */
     private Optional<MoodleFeedback.Page> page(
-            String number, List<Entry> members, List<String> exercises, List<String> unreached) {
+            String number, List<Entry> members, List<String> exercises, List<String> withoutOwnPage) {
         List<Entry> graded = members.stream()
                 .filter(entry -> entry.of(exercises)
                         .anyMatch(each -> !entry.absent().contains(each.result().exercise())))
@@ -99,7 +99,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
                         .count()
                 > 1;
         if (differ || number.isEmpty()) {
-            graded.forEach(each -> unreached.add(each.name()));
+            graded.forEach(each -> withoutOwnPage.add(each.name()));
         }
         if (graded.isEmpty() || number.isEmpty()) {
             return Optional.empty();

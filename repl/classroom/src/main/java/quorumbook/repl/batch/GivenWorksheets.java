@@ -42,18 +42,18 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
         Map<Path, Roster> others = new LinkedHashMap<>(byPath);
         downloads.forEach(each -> others.keySet().removeAll(each.worksheets().keySet()));
         boolean isForExport = Exports.isWanted(Exports.MOODLE, request);
-        boolean lacksItsOwn = downloads.stream()
+        boolean hasDownloadWithoutWorksheet = downloads.stream()
                 .anyMatch(each -> each.isFromMoodle() && each.worksheets().isEmpty());
         Map<Path, List<String>> found = new LinkedHashMap<>();
         others.forEach((file, worksheet) -> {
-            if (lacksItsOwn && isForExport) {
+            if (hasDownloadWithoutWorksheet && isForExport) {
                 throw new IllegalArgumentException(Message.of(
                         "{0} and the download are of different assignments, because their participants' numbers or their names differ. Give the grading worksheet of the download's assignment.",
                         file));
             }
             Optional<List<String>> exercises = scopes.downloadOf(worksheet.participants())
                     .map(scopes::named)
-                    .or(() -> lacksItsOwn ? Optional.empty() : exercisesOf(file));
+                    .or(() -> hasDownloadWithoutWorksheet ? Optional.empty() : exercisesOf(file));
             if (exercises.isEmpty() && isForExport) {
                 throw new GradeRequest.UnclearException(
                         "A grading worksheet takes the grade of one assignment, and it is not clear which.",

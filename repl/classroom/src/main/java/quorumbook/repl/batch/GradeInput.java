@@ -17,10 +17,14 @@ import quorumbook.repl.grading.term.Term;
  *
  * @param intakes the submissions, with the exercises that the command has named
  * @param learners the learners of this run and of earlier ones
- * @param doubts warnings about signs that the teacher meant another assignment
+ * @param warnings warnings about signs that the teacher meant another assignment
  */
 public record GradeInput(
-        List<Addition> additions, Intakes intakes, Learners learners, List<ClassRecords> classes, List<String> doubts) {
+        List<Addition> additions,
+        Intakes intakes,
+        Learners learners,
+        List<ClassRecords> classes,
+        List<String> warnings) {
     public record Addition(Imports.Reading reading, Scope scope, List<Path> worksheets) {
         Import addTo(Imports imports, Term term) throws IOException {
             return imports.add(reading, scope, worksheets, term);

@@ -72,8 +72,8 @@ public final class GradeOutputs {
             path = out.resolve(name);
         }
 
-        synchronized Optional<Path> renew(Supplier<ClassScores> present, Writer writer) {
-            ClassScores scores = present.get();
+        synchronized Optional<Path> renew(Supplier<ClassScores> currentScores, Writer writer) {
+            ClassScores scores = currentScores.get();
             if (!written.equals(Optional.of(scores))
                     || file.filter(Files::notExists).isPresent()) {
 
@@ -89,31 +89,31 @@ public final class GradeOutputs {
     GradeOutputs(Path out, StoredAttempts attempts) {
         this.out = out;
         this.attempts = attempts;
-        pages = new ReportPages(out, attempts::stored, known(attempts.book()), failures);
+        pages = new ReportPages(out, attempts::stored, knownMistakes(attempts.book()), failures);
     }
 
-    Written write(Supplier<ClassScores> present, GradeListener.Step step) {
+    Written write(Supplier<ClassScores> currentScores, GradeListener.Step step) {
         List<Path> exported = new ArrayList<>();
         // The exports are written first, so that the class report can warn of one that failed.
-        for (String format : exports(present.get()).wanted()) {
+        for (String format : exports(currentScores.get()).wanted()) {
             step.next(Message.of("writing the format {0}", format));
-            export(format, present)
+            export(format, currentScores)
                     .filter(any -> !siteFiles.containsKey(format))
                     .ifPresent(exported::add);
         }
         step.next("writing the tables");
-        output(MoodleFeedback.FILE).renew(present, this::writeMoodleFeedback);
+        output(MoodleFeedback.FILE).renew(currentScores, this::writeMoodleFeedback);
         output(VerdictTable.FILE)
                 .renew(
-                        present,
+                        currentScores,
                         scores -> Optional.of(VerdictTable.write(
                                 out,
                                 scores.grades().results().stream()
                                         .map(Scored::result)
                                         .toList())));
-        output(Remarks.FILE).renew(present, this::writeRemarks);
-        writePages(present, step.next("writing the pages"));
-        ClassScores scores = present.get();
+        output(Remarks.FILE).renew(currentScores, this::writeRemarks);
+        writePages(currentScores, step.next("writing the pages"));
+        ClassScores scores = currentScores.get();
         return new Written(
                 exported,
                 fromAdvice(scores, SiteAdvice::steps),
@@ -132,7 +132,7 @@ public final class GradeOutputs {
 
     private <T> List<T> fromAdvice(ClassScores scores, Function<SiteAdvice, List<T>> part) {
         return siteFiles.values().stream()
-                .filter(any -> !scores.changes().needTheTeacher())
+                .filter(any -> !scores.changes().hasPendingLosses())
                 .flatMap(files -> part.apply(new SiteAdvice(scores, files)).stream())
                 .distinct()
                 .toList();
@@ -158,8 +158,8 @@ public final class GradeOutputs {
         return outputs.computeIfAbsent(name, Output::new);
     }
 
-    private Optional<Path> export(String format, Supplier<ClassScores> present) {
-        return output(format).renew(present, scores -> {
+    private Optional<Path> export(String format, Supplier<ClassScores> currentScores) {
+        return output(format).renew(currentScores, scores -> {
             if (!exports(scores).canWrite(format)) {
                 siteFiles.remove(format);
                 return Optional.empty();
@@ -175,7 +175,7 @@ public final class GradeOutputs {
     }
 
     private Optional<Path> writeMoodleFeedback(ClassScores scores) throws IOException {
-        if (scores.changes().needTheTeacher()) {
+        if (scores.changes().hasPendingLosses()) {
             return Optional.empty();
         }
         List<String> warnings = new ArrayList<>();
@@ -186,8 +186,8 @@ public final class GradeOutputs {
         }
     }
 
-    private synchronized void writePages(Supplier<ClassScores> present, Progress progress) {
-        ClassScores scores = present.get();
+    private synchronized void writePages(Supplier<ClassScores> currentScores, Progress progress) {
+        ClassScores scores = currentScores.get();
         Path folder = out.resolve(ReportPages.LEARNERS);
         try (Translator.Scope ignored = attempts.book().translator().selectForThread()) {
             List<Path> files = pages.write(scores.shown(), info(scores), progress);
@@ -196,8 +196,8 @@ public final class GradeOutputs {
     }
 
     /** @throws IllegalArgumentException if that page cannot be rewritten with the current points */
-    void renewPage(Path page, Supplier<ClassScores> present) {
-        writePages(present, Progress.NONE);
+    void renewPage(Path page, Supplier<ClassScores> currentScores) {
+        writePages(currentScores, Progress.NONE);
         failures.of(page).ifPresent(message -> {
             throw new IllegalArgumentException(message);
         });
@@ -208,12 +208,12 @@ public final class GradeOutputs {
      *
      * @param name a format, or one of the {@link #changedFiles}
      */
-    Download download(String name, Supplier<ClassScores> present) throws IOException {
+    Download download(String name, Supplier<ClassScores> currentScores) throws IOException {
         String format = name.replaceFirst("/.*", "");
-        export(format, present);
+        export(format, currentScores);
         Path folder = Files.createTempDirectory("quorumbook-download");
         try {
-            Path main = exports(present.get()).write(format, folder).path();
+            Path main = exports(currentScores.get()).write(format, folder).path();
             Path written = name.equals(format) ? main : folder.resolve(name);
             Path file = Files.isDirectory(written) ? written.resolve("gradebook.csv") : written;
             return new Download(format + "-" + file.getFileName(), Files.readAllBytes(file));
@@ -262,17 +262,17 @@ public final class GradeOutputs {
                 .toList();
     }
 
-    private static Optional<KnownMistakes> known(Book book) {
+    private static Optional<KnownMistakes> knownMistakes(Book book) {
         Path answers = Places.ofThisUser().home().resolve("answers");
         Optional<KnownMistakes> own =
-                book.course().flatMap(course -> known(course.root().resolve("answers")));
-        return known(answers)
+                book.course().flatMap(course -> knownMistakes(course.root().resolve("answers")));
+        return knownMistakes(answers)
                 .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
                 .or(() -> own);
     }
 
     /** Loads the wrong answers by which reports name a mistake. Empty if no answers are installed in that folder. */
-    static Optional<KnownMistakes> known(Path answers) {
+    static Optional<KnownMistakes> knownMistakes(Path answers) {
         try {
             return Files.isDirectory(answers) ? Optional.of(KnownMistakes.in(answers)) : Optional.empty();
         } catch (IllegalArgumentException | UncheckedIOException e) {

@@ -47,7 +47,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
 
     /** Releases these assignments, and warns of others whose released grades differ from the present ones. */
     public Page release(Term term, List<Assignment> released) throws IOException {
-        if (term.equals(Term.NONE) || scores.changes().needTheTeacher()) {
+        if (term.equals(Term.NONE) || scores.changes().hasPendingLosses()) {
             return Page.empty();
         }
         Page.Writing page = Page.writing();
@@ -93,7 +93,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 .filter(any -> !lost.isEmpty())
                 .map(any -> Message.of(
                         "This work passed /check at the prompt, and is released as failed: {0}. To change its points, write them into overrides.csv and release again.",
-                        Remarks.some(lost)));
+                        Remarks.joinAbbreviated(lost)));
     }
 
     private static long changedPoints(List<FeedbackFiles.Addressed> before, List<FeedbackFiles.Addressed> now) {

@@ -36,11 +36,11 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Results prepare();
 
         /** Judges the grading tasks. Returns empty if judging was stopped. */
-        Optional<Judged> judge(List<Paper> papers, Results results) throws IOException, InterruptedException;
+        Optional<Judged> judge(List<Paper> tasks, Results results) throws IOException, InterruptedException;
     }
 
     /** The judged results. If servers could no longer be started, it also has the reason why the remaining tasks were not judged. */
-    public record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
+    public record Judged(List<AttemptResult> results, Spent spent, Optional<String> abortReason) {}
 
     public record Finished(
             Judged judged,
@@ -71,7 +71,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
     }
 
     /** Returns a run of the same submissions, after reading the imports and the teacher's files of that request again. */
-    GradeRun again(GradeRequest request) throws IOException {
+    GradeRun reread(GradeRequest request) throws IOException {
         try {
             Imports imports = Imports.in(request.out());
             List<Import> added = input.applyTo(imports, request);
@@ -102,7 +102,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         GradeRun run = listener.during("recording the imports", step -> {
             migrate(store);
             // The imports were read before the folder was locked, so another run may have changed them since.
-            GradeRun current = group.work().imports().areOutdated() ? again(request()) : this;
+            GradeRun current = group.work().imports().areOutdated() ? reread(request()) : this;
             current.save(store);
             return current;
         });
@@ -110,14 +110,14 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Results results = judge.prepare();
         long seed = RunSeed.in(request().out(), store, request().seed());
         boolean rejudges = judge.ledger().rejudgingVersion().isPresent();
-        List<Paper> papers =
-                listener.during("listing the work", step -> new WorkPlan(run.group, store).papers(seed, rejudges));
-        List<AttemptResult> finished = papers.stream()
+        List<Paper> tasks =
+                listener.during("listing the work", step -> new WorkPlan(run.group, store).tasks(seed, rejudges));
+        List<AttemptResult> finished = tasks.stream()
                 .flatMap(each -> judge.ledger().finished(each).stream())
                 .toList();
-        Optional<Judged> judged = finished.size() == papers.size()
+        Optional<Judged> judged = finished.size() == tasks.size()
                 ? Optional.of(new Judged(finished, Spent.nothing(), Optional.empty()))
-                : judge.judge(papers, results);
+                : judge.judge(tasks, results);
         if (judged.isEmpty()) {
             return Optional.empty();
         }
@@ -140,7 +140,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Map<String, List<String>> students =
                 group.matching().map(new RosterHistory(before)::after).orElse(before);
         store.keep(Learners.FILE, learners.withStudents(students).json());
-        group.overrides().record(this::seen, request().out(), store);
+        group.overrides().record(this::textsSeenByTeacher, request().out(), store);
         group.work().imports().save(store);
         for (String format : request().formats().names()) {
             // A failure is ignored here, because the export reports a folder that cannot be written.
@@ -150,7 +150,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
     }
 
     /** Finds the texts that a new override refers to: those that the earlier pages showed, or the current ones if there were none. */
-    private BiFunction<Person, String, List<String>> seen() {
+    private BiFunction<Person, String, List<String>> textsSeenByTeacher() {
         Scopes scopes = new Scopes(
                 Imports.in(request().out()), request().term(), request().book().exerciseIds());
         HandIns stored = new HandIns(

@@ -55,7 +55,9 @@ record ImportList(GradeClass group) {
         if (exercises.containsAll(scopes.course())) {
             return Message.of("all exercises");
         }
-        return exercises.isEmpty() ? Message.of("no assignment") : Remarks.some(names(exercises, scopes.term()));
+        return exercises.isEmpty()
+                ? Message.of("no assignment")
+                : Remarks.joinAbbreviated(names(exercises, scopes.term()));
     }
 
     static List<String> names(List<String> exercises, Term term) {

@@ -43,12 +43,12 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         "Import {0}, {1}, counts for no assignment. Give it again with --assignment, or add --withdraw {0}.",
                         each.number(), each.name()));
             }
-            Stream.of(goneFrom(each), namedTwice(each), unconfirmed(each), withoutDownload(each))
+            Stream.of(workRemovedFromFolder(each), namedTwice(each), unconfirmed(each), withoutDownload(each))
                     .flatMap(Optional::stream)
                     .forEach(notices::add);
         }
         notices.addAll(uncounted());
-        Stream.of(unmatchedInMoodle(), perhapsSplit(), undated(), doubtfulTimes(), anonymous())
+        Stream.of(unmatchedInMoodle(), possibleDuplicates(), undated(), doubtfulTimes(), anonymous())
                 .flatMap(Optional::stream)
                 .forEach(notices::add);
         for (MoodleWeek week : group.work().moodleWeeks()) {
@@ -61,7 +61,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
         return notices;
     }
 
-    private Optional<String> goneFrom(Import earlier) {
+    private Optional<String> workRemovedFromFolder(Import earlier) {
         Imports imports = group.work().imports();
         Term term = group.request().term();
         return group.added().stream()
@@ -70,7 +70,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                 .findFirst()
                 .map(later -> Message.of(
                         "{0} no longer has all work of {1}, which still counts from import {2}. To remove it, add --withdraw {2}.",
-                        later.name(), Remarks.some(imports.onlyIn(earlier, later, term)), earlier.number()));
+                        later.name(), Remarks.joinAbbreviated(imports.onlyIn(earlier, later, term)), earlier.number()));
     }
 
     /** Warns of a folder that was given for a second assignment. The first import stays, since one folder may hold the whole term. */
@@ -110,7 +110,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         && each.upload().identity().site() == Identity.Site.MOODLE)
                 .map(HandIn::exercise)
                 .toList();
-        return some(ImportList.names(
+        return joinNames(ImportList.names(
                         graded.stream().distinct().toList(), group.request().term())
                         .stream())
                 .map(weeks -> Message.of(
@@ -118,8 +118,8 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         weeks));
     }
 
-    private Optional<String> perhapsSplit() {
-        return some(group.work().participants().perhapsSplit().stream())
+    private Optional<String> possibleDuplicates() {
+        return joinNames(group.work().participants().perhapsSplit().stream())
                 .map(names -> Message.of(
                         "These names have two rows with different addresses or ids: {0}. If that is one student, run grade with a new worksheet of an earlier week, or a new roster.",
                         names));
@@ -135,7 +135,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                 .candidates()
                 .filter(each -> each.source().equals(earlier) && downloaded.contains(each.exercise()))
                 .filter(each -> each.upload().identity().site().isCourseSite());
-        return naming(doubtful)
+        return describeHandIns(doubtful)
                 .map(names -> Message.of(
                         "An earlier release has stored work that this download does not have: {0}. If it came with another week's download, add --withdraw {1}. Marks are kept.",
                         names, earlier.number()));
@@ -150,11 +150,11 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         || group.isAdded(each.source()))
                 .collect(Collectors.partitioningBy(group.work()::isDraft));
         return Stream.of(
-                        naming(isDraft.getOrDefault(true, List.of()).stream())
+                        describeHandIns(isDraft.getOrDefault(true, List.of()).stream())
                                 .map(names -> Message.of(
                                         "Moodle has only a draft of this work, which was not submitted: {0}. Read it with --web, and give it points or a 0.",
                                         names)),
-                        naming(isDraft.getOrDefault(false, List.of()).stream())
+                        describeHandIns(isDraft.getOrDefault(false, List.of()).stream())
                                 .map(names -> Message.of(
                                         "This work arrived only in another assignment's upload, where it does not count: {0}. Read it with --web, and give it points or a 0.",
                                         names)))
@@ -168,14 +168,14 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                 .filter(each -> each.isUndated() && each.upload().identity().site() == Identity.Site.MOODLE)
                 .filter(each -> exercises.contains(each.exercise())
                         && group.request().term().with(each.exercise()).isPresent());
-        return some(undated.map(each -> name(each.learner())))
+        return joinNames(undated.map(each -> name(each.learner())))
                 .map(names -> Message.of(
                         "No grading worksheet has the time of the uploads of {0}, so they count as punctual. Give the download again with a new worksheet.",
                         names));
     }
 
     private Optional<String> doubtfulTimes() {
-        return some(group.work().withDoubtfulTimes().stream().map(this::name))
+        return joinNames(group.work().withDoubtfulTimes().stream().map(this::name))
                 .map(names -> Message.of(
                         "Two different uploads of {0} have the same time, so a worksheet is older or newer than its download. Give each download again with its own worksheet.",
                         names));
@@ -203,7 +203,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                 .flatMap(row -> group.person(row).stream()
                         .filter(person -> !downloaded.contains(List.of(person.key(), row.submitted()))))
                 .map(Person::name);
-        return some(names)
+        return joinNames(names)
                 .map(all -> Message.of(
                         "The worksheet has an upload of {0} that no download has. Download the submissions and the worksheet again, and grade both.",
                         all));
@@ -228,31 +228,31 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                     && person.isPresent()
                     && !row.cells().cell(Column.STATUS).isEmpty()) {
                 String key = person.get().key();
-                long ours = deadlines.daysLate(key, assignment.exercises().get(0), row.submitted());
-                if (ours != row.daysLate() && !time.get().isEqual(deadlines.due(key, assignment))) {
+                long daysLate = deadlines.daysLate(key, assignment.exercises().get(0), row.submitted());
+                if (daysLate != row.daysLate() && !time.get().isEqual(deadlines.due(key, assignment))) {
                     names.add(Message.of(
                             "{0} (days late: {1} here, {2} in Moodle)",
-                            person.get().name(), ours, row.daysLate()));
+                            person.get().name(), daysLate, row.daysLate()));
                 }
             }
         }
-        return some(names.stream())
+        return joinNames(names.stream())
                 .map(all -> Message.of(
                         "Lateness differs from Moodle's for {0}. Check that {1} is due at the same time there, and that your profile has the time zone {2}. Then grade the download with a new worksheet.",
                         all, assignment.name(), assignment.due().getZone().getId()));
     }
 
-    private Optional<String> naming(Stream<HandIn> handIns) {
-        return some(handIns.map(each -> Texts.of("{0} ({1})", name(each.learner()), each.exercise())));
+    private Optional<String> describeHandIns(Stream<HandIn> handIns) {
+        return joinNames(handIns.map(each -> Texts.of("{0} ({1})", name(each.learner()), each.exercise())));
     }
 
     private String name(String learner) {
         return group.people().owner(learner).map(Person::name).orElse(learner);
     }
 
-    private static Optional<String> some(Stream<String> names) {
+    private static Optional<String> joinNames(Stream<String> names) {
         return Optional.of(names.distinct().sorted().toList())
                 .filter(all -> !all.isEmpty())
-                .map(Remarks::some);
+                .map(Remarks::joinAbbreviated);
     }
 }

@@ -93,12 +93,12 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                 rows.stream().flatMap(row -> row.exercises().keySet().stream()).collect(Collectors.toSet());
         Set<String> changed = new TreeSet<>();
         for (Row row : later.rows) {
-            row.exercises().forEach((exercise, is) -> {
-                Optional<Cell> was = Optional.ofNullable(before.get(row.key()))
+            row.exercises().forEach((exercise, newCell) -> {
+                Optional<Cell> oldCell = Optional.ofNullable(before.get(row.key()))
                         .map(old -> old.exercises().get(exercise));
                 if (graded.contains(exercise)
-                        && was.map(old -> !old.points().equals(is.points()))
-                                .orElse(!is.counted().isEmpty())) {
+                        && oldCell.map(old -> !old.points().equals(newCell.points()))
+                                .orElse(!newCell.counted().isEmpty())) {
                     changed.add(exercise);
                 }
             });

@@ -38,8 +38,9 @@ final class Leftovers {
         Path list = folder.resolve(LIST);
         for (String name : Files.exists(list) ? StoredFile.text(list).lines().toList() : List.<String>of()) {
             Path file = folder.resolve(name).normalize();
-            boolean ours = file.startsWith(folder.normalize()) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
-            if (ours && !now.contains(name)) {
+            boolean isFileInFolder =
+                    file.startsWith(folder.normalize()) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
+            if (isFileInFolder && !now.contains(name)) {
                 Files.delete(file);
             }
         }

@@ -56,7 +56,7 @@ final class LiveScores {
     }
 
     private Rules readRules(FilesVersion version) throws IOException {
-        GradeRun again = run.again(options.request(run.request().book()));
+        GradeRun again = run.reread(options.request(run.request().book()));
         List<String> ofOptions = options.check(again);
         new WorkPlan(again.group(), store).requireJudged(run.request());
         again.save(store);

@@ -131,10 +131,10 @@ public final class MarkingServer implements AutoCloseable {
         config.routes.post(guard.path("accept"), request -> live.acceptChanges(request.body()));
         config.routes.exception(
                 IllegalArgumentException.class,
-                (wrong, request) -> say(request.status(HttpStatus.CONFLICT), String.valueOf(wrong.getMessage())));
+                (wrong, request) -> respond(request.status(HttpStatus.CONFLICT), String.valueOf(wrong.getMessage())));
         config.routes.exception(
                 IOException.class,
-                (failure, request) -> say(
+                (failure, request) -> respond(
                         request.status(HttpStatus.SERVICE_UNAVAILABLE),
                         Message.of(
                                 "{0} Free some disk space, or close the program that has the file open, and try again.",
@@ -160,7 +160,7 @@ public final class MarkingServer implements AutoCloseable {
                 problem,
                 !live.watch().lostMarks(scores).isEmpty(),
                 Optional.of(scores.changes())
-                        .filter(PointChanges::needTheTeacher)
+                        .filter(PointChanges::hasPendingLosses)
                         .map(PointChanges::version),
                 marking.nextUndo(),
                 scores.exercises().assigned().stream()
@@ -187,13 +187,13 @@ public final class MarkingServer implements AutoCloseable {
     }
 
     private void confirm(Context request, List<Change> changes) {
-        say(request, Message.of("Saved in overrides.csv for {0}.", learnersOf(changes)));
+        respond(request, Message.of("Saved in overrides.csv for {0}.", learnersOf(changes)));
     }
 
     private void undo(Context request) throws IOException {
         List<Change> undone = marking.undo(Integer.parseInt(request.body()));
         if (undone.isEmpty()) {
-            say(
+            respond(
                     request,
                     Message.of("Nothing was taken back, because those lines of overrides.csv have been edited since."));
             return;
@@ -203,7 +203,7 @@ public final class MarkingServer implements AutoCloseable {
         request.header(
                 "Location",
                 MarkingScreen.link(undone.get(0).person().key(), undone.get(0).exercise()));
-        say(request, Message.of("The change for {0} is taken back.", learnersOf(undone)));
+        respond(request, Message.of("The change for {0} is taken back.", learnersOf(undone)));
     }
 
     private static String learnersOf(List<Change> changes) {
@@ -230,7 +230,7 @@ public final class MarkingServer implements AutoCloseable {
     private void download(Context request) throws IOException {
         String format = request.pathParam("format");
         ClassScores scores = live.current();
-        if (scores.changes().needTheTeacher()) {
+        if (scores.changes().hasPendingLosses()) {
             throw new IllegalArgumentException(
                     scores.changes().sentences().stream().collect(Texts.joining(" ")));
         }
@@ -250,7 +250,7 @@ public final class MarkingServer implements AutoCloseable {
         }
     }
 
-    private void say(Context request, String message) {
+    private void respond(Context request, String message) {
         request.contentType(TEXT).result(translator.text(message));
     }
 

@@ -9,7 +9,7 @@ import quorumbook.repl.grading.rubric.Scored;
 
 /** Adds notes that explain why an autograder has found no answer. The autograder's results are all that the student sees. */
 final class MissingFileNotes {
-    private static final int MOST_NAMES = 12;
+    private static final int MAX_NAMES = 12;
 
     private MissingFileNotes() {}
 
@@ -47,9 +47,9 @@ final class MissingFileNotes {
         if (names.isEmpty()) {
             return Sentence.of("The submission has no file that the grader can open.");
         }
-        List<String> first = names.stream().sorted().limit(MOST_NAMES).toList();
-        return names.size() > MOST_NAMES
-                ? Sentence.of("The submission has these files and {1} more: {0}.", first, names.size() - MOST_NAMES)
+        List<String> first = names.stream().sorted().limit(MAX_NAMES).toList();
+        return names.size() > MAX_NAMES
+                ? Sentence.of("The submission has these files and {1} more: {0}.", first, names.size() - MAX_NAMES)
                 : Sentence.of("The submission has these files: {0}.", first);
     }
 }

@@ -29,7 +29,7 @@ final class MixedPoints {
                     if (!earlier.isEmpty()) {
                         remarks.add(Message.of(
                                 "{0}: the partial points of {1} come from an earlier release than those of the other learners, and its rules may differ. To judge them by the same rules, repeat this command with --rejudge. Their points may rise or fall.",
-                                exercise, Remarks.some(earlier)));
+                                exercise, Remarks.joinAbbreviated(earlier)));
                     }
                 });
         return remarks;

@@ -20,7 +20,7 @@ public record PointChanges(List<String> differences, List<String> losses, List<S
         return new PointChanges(differences, losses, changed);
     }
 
-    public boolean needTheTeacher() {
+    public boolean hasPendingLosses() {
         return !losses.isEmpty();
     }
 
@@ -28,7 +28,7 @@ public record PointChanges(List<String> differences, List<String> losses, List<S
         return Optional.of(
                         Message.of(
                                 "Nothing is released, and no file for a course site is renewed, until you bring back what has gone. If it is meant to be gone, grade once with --accept-changes."))
-                .filter(any -> needTheTeacher());
+                .filter(any -> hasPendingLosses());
     }
 
     /** The sentences with which the terminal output and the report begin. */

@@ -21,7 +21,7 @@ import quorumbook.repl.input.JavaWords;
 /** Finds the submissions to one exercise whose points may be far from what a human grader would give. */
 record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, SamePrograms programs) {
     /** About two statements. */
-    private static final int LEAST_OWN_TOKENS = 25;
+    private static final int MIN_OWN_TOKENS = 25;
 
     private static final double HALF = 1.0 / 2;
     private static final double THIRD = 1.0 / 3;
@@ -74,7 +74,7 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
     private boolean isRealAttempt(String text) {
         Book book = attempts.book();
         if (book.asksForProgram(exercise)) {
-            return programs.ownTokens(text) >= LEAST_OWN_TOKENS;
+            return programs.ownTokens(text) >= MIN_OWN_TOKENS;
         }
         Set<String> examples = book.lesson(exercise).runs().stream()
                 .flatMap(run -> run.source().lines())

@@ -29,12 +29,12 @@ final class PointsWatch {
         pageMarks.forgetEdited(scores);
         LastRun now = LastRun.of(scores);
         PointChanges changes = new RunComparison(accepted, now, scores.group()).changes(pageMarks.lost(scores));
-        boolean isNews = !isChangedByPage && !changes.differences().isEmpty();
+        boolean hasNewDifferences = !isChangedByPage && !changes.differences().isEmpty();
         isChangedByPage = false;
-        if (changes.needTheTeacher()) {
+        if (changes.hasPendingLosses()) {
             return scores.with(changes);
         }
-        return moveTo(now, isNews ? changes : shown, scores);
+        return moveTo(now, hasNewDifferences ? changes : shown, scores);
     }
 
     /** Accepts the losses in scores that {@link #compare} has returned. */
@@ -54,7 +54,7 @@ final class PointsWatch {
     synchronized void savedInPage(List<Change> changes, ClassScores before) throws IOException {
         // While a loss was pending, the files may have had other changes too, so the next differences cannot all be
         // attributed to the page.
-        isChangedByPage = !before.changes().needTheTeacher();
+        isChangedByPage = !before.changes().hasPendingLosses();
         pageMarks.add(changes, before);
     }
 

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.imports.Submitted;
 /** Collects what was assumed or left out when the submissions were read. A remark is shown as long as part of its upload counts. */
 public final class Remarks {
     public static final String FILE = "remarks.txt";
-    private static final int MOST_NAMES = 12;
+    private static final int MAX_NAMES = 12;
 
     private Remarks() {}
 
@@ -37,9 +37,9 @@ public final class Remarks {
         return List.copyOf(remarks);
     }
 
-    static String some(List<String> names) {
-        return names.size() <= MOST_NAMES
+    static String joinAbbreviated(List<String> names) {
+        return names.size() <= MAX_NAMES
                 ? names.stream().collect(Texts.joining(", "))
-                : Message.of("{0} and {1} more", names.subList(0, MOST_NAMES), names.size() - MOST_NAMES);
+                : Message.of("{0} and {1} more", names.subList(0, MAX_NAMES), names.size() - MAX_NAMES);
     }
 }

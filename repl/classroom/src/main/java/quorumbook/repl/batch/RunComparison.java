@@ -65,7 +65,7 @@ final class RunComparison {
             }
         }
         List<String> sentences = new ArrayList<>();
-        differences.forEach((reason, results) -> sentences.add(Message.of(reason, Remarks.some(results))));
+        differences.forEach((reason, results) -> sentences.add(Message.of(reason, Remarks.joinAbbreviated(results))));
         if (!sentences.isEmpty()) {
             sentences.add(
                     0,
@@ -106,40 +106,42 @@ final class RunComparison {
                             .filter(each -> !row.extensions().contains(each))
                             .toList());
         }
-        old.exercises().forEach((exercise, was) -> {
-            Cell is = row.exercises().get(exercise);
-            if (is == null) {
+        old.exercises().forEach((exercise, oldCell) -> {
+            Cell newCell = row.exercises().get(exercise);
+            if (newCell == null) {
                 return;
             }
-            boolean mayBeDeletedByHand = was.mark().isEmpty()
+            boolean mayBeDeletedByHand = oldCell.mark().isEmpty()
                     || (old.ids().equals(row.ids())
-                            && Files.exists(group.request().out().resolve(was.markFile())));
-            if (is.mark().isEmpty() && !mayBeDeletedByHand) {
-                addLostMark(name, exercise, was);
+                            && Files.exists(group.request().out().resolve(oldCell.markFile())));
+            if (newCell.mark().isEmpty() && !mayBeDeletedByHand) {
+                addLostMark(name, exercise, oldCell);
             }
-            if (was.versions().containsAll(is.versions()) && !was.points().equals(is.points())) {
+            if (oldCell.versions().containsAll(newCell.versions())
+                    && !oldCell.points().equals(newCell.points())) {
                 differences
-                        .computeIfAbsent(reason(was, is), any -> new ArrayList<>())
-                        .add(Message.of("{0} ({1}) from {2} to {3}", name, exercise, was.points(), is.points()));
+                        .computeIfAbsent(reason(oldCell, newCell), any -> new ArrayList<>())
+                        .add(Message.of(
+                                "{0} ({1}) from {2} to {3}", name, exercise, oldCell.points(), newCell.points()));
             }
         });
     }
 
-    private static String reason(Cell was, Cell is) {
-        if (!was.mark().equals(is.mark())) {
+    private static String reason(Cell oldCell, Cell newCell) {
+        if (!oldCell.mark().equals(newCell.mark())) {
             return "The mark has changed: {0}.";
         }
-        boolean isSameText = was.counted().equals(is.counted());
-        if (isSameText && !is.counted().isEmpty() && !was.attempt().equals(is.attempt())) {
+        boolean isSameText = oldCell.counted().equals(newCell.counted());
+        if (isSameText && !newCell.counted().isEmpty() && !oldCell.attempt().equals(newCell.attempt())) {
             return "The work was judged again: {0}.";
         }
-        if (isSameText && !was.byRubric().equals(is.byRubric())) {
+        if (isSameText && !oldCell.byRubric().equals(newCell.byRubric())) {
             return "The rubric has changed: {0}.";
         }
-        if (!was.deadline().equals(is.deadline())) {
+        if (!oldCell.deadline().equals(newCell.deadline())) {
             return "The due time, the extension or the late rule has changed: {0}.";
         }
-        return isSameText && !is.counted().isEmpty()
+        return isSameText && !newCell.counted().isEmpty()
                 ? "The time of the hand-in is now a different one: {0}."
                 : "Another version or submission counts now, or none: {0}.";
     }
@@ -153,9 +155,9 @@ final class RunComparison {
                         "The extension for '{0}' in {1} no longer names {2}.", each.student(), each.where(), name)));
     }
 
-    private void addLostMark(String name, String exercise, Cell was) {
-        if (!was.mark().isEmpty()) {
-            losses.add(lostMark(name, exercise, was.mark()));
+    private void addLostMark(String name, String exercise, Cell oldCell) {
+        if (!oldCell.mark().isEmpty()) {
+            losses.add(lostMark(name, exercise, oldCell.mark()));
         }
     }
 

@@ -22,17 +22,17 @@ final class RunSeed {
      *
      * @param store the store that has locked the folder
      */
-    static long in(Path out, Store store, Optional<Long> wanted) throws IOException {
+    static long in(Path out, Store store, Optional<Long> requested) throws IOException {
         Path file = out.resolve(FILE);
-        if (wanted.isEmpty() && Files.exists(file)) {
-            return kept(file);
+        if (requested.isEmpty() && Files.exists(file)) {
+            return readStored(file);
         }
-        long seed = wanted.orElseGet(() -> (long) new SecureRandom().nextInt(BOUND));
+        long seed = requested.orElseGet(() -> (long) new SecureRandom().nextInt(BOUND));
         store.keep(FILE, seed + "\n");
         return seed;
     }
 
-    private static long kept(Path file) throws IOException {
+    private static long readStored(Path file) throws IOException {
         String text = StoredFile.text(file).strip();
         try {
             return Long.parseLong(text);

@@ -25,10 +25,10 @@ import quorumbook.repl.input.JavaScanner;
 /** Finds submissions to one exercise that are the same as each other, or as a published answer. It works on tokens, so they need not compile. */
 final class SamePrograms {
     /** About five lines. Shorter programs are often the same by chance. */
-    private static final int LEAST_OWN_TOKENS = 60;
+    private static final int MIN_OWN_TOKENS = 60;
 
     /** A shorter program is compared only if it has at least this many names that are not from the lesson, and they must match too. */
-    private static final int LEAST_OWN_NAMES = 3;
+    private static final int MIN_OWN_NAMES = 3;
 
     /** This many consecutive words of a published comment do not appear in a submission by chance. */
     private static final int COMMENT_RUN = 8;
@@ -107,7 +107,7 @@ final class SamePrograms {
     /** The tokens to compare: a long program without its names, and a short one with them. Empty if a match could be by chance. */
     private Optional<List<String>> distinctive(List<String> tokens) {
         List<String> nameless = withoutNames(tokens);
-        if (ownTokens(nameless) >= LEAST_OWN_TOKENS) {
+        if (ownTokens(nameless) >= MIN_OWN_TOKENS) {
             return Optional.of(nameless);
         }
         long ownNames = IntStream.range(0, tokens.size())
@@ -118,7 +118,7 @@ final class SamePrograms {
                         && !provided.contains(List.of(name)))
                 .distinct()
                 .count();
-        return ownTokens(tokens) >= LEAST_OWN_TOKENS || ownNames >= LEAST_OWN_NAMES
+        return ownTokens(tokens) >= MIN_OWN_TOKENS || ownNames >= MIN_OWN_NAMES
                 ? Optional.of(tokens)
                 : Optional.empty();
     }

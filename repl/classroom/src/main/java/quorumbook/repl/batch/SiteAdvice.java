@@ -17,12 +17,12 @@ import quorumbook.repl.batch.SiteFiles.SiteFile;
  * @param files all that were written for that site
  */
 record SiteAdvice(ClassScores scores, List<SiteFile> files) {
-    private static final int MOST_FILES = 2;
+    private static final int MAX_LISTED_FILES = 2;
 
     /** The instructions for importing this run's files, which are shown in every run. */
     List<String> steps() {
         List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
-        Stream<String> steps = current.size() <= MOST_FILES
+        Stream<String> steps = current.size() <= MAX_LISTED_FILES
                 ? current.stream().map(this::step).sorted()
                 : Stream.of(Message.of(
                         "{0} has a file for each assignment. Upload a worksheet before its zip of feedback in {1}.",
@@ -112,6 +112,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
     }
 
     private String names(List<String> exercises) {
-        return Remarks.some(ImportList.names(exercises, scores.request().term()));
+        return Remarks.joinAbbreviated(
+                ImportList.names(exercises, scores.request().term()));
     }
 }

@@ -45,7 +45,7 @@ record SiteFiles(ClassScores scores) {
     }
 
     List<SiteFile> writeGradebooks(GradebookFormat format, Path folder, Optional<Roster> roster) throws IOException {
-        ClassGrades grades = new ClassGrades(withoutEarlyZeros(), roster);
+        ClassGrades grades = new ClassGrades(entriesWithoutPrematureZeros(), roster);
         GradebookFormat.Exercises run = scores.forSites();
         List<SiteFile> files = new ArrayList<>();
         files.add(new SiteFile(SiteFile.Kind.WHOLE_RUN, run.current(), format.write(folder, grades, run)));
@@ -60,7 +60,8 @@ record SiteFiles(ClassScores scores) {
     }
 
     List<SiteFile> writeWorksheets(Path folder) throws IOException {
-        ClassGrades grades = new ClassGrades(withoutEarlyZeros(), scores.group().roster());
+        ClassGrades grades =
+                new ClassGrades(entriesWithoutPrematureZeros(), scores.group().roster());
         Map<String, Entry> rows = grades.entries().stream().collect(Collectors.toMap(Entry::key, entry -> entry));
         SiteSelection selection = scores.group().forSites();
         List<SiteFile> files = new ArrayList<>();
@@ -151,7 +152,7 @@ record SiteFiles(ClassScores scores) {
         return chosen;
     }
 
-    private List<Entry> withoutEarlyZeros() {
+    private List<Entry> entriesWithoutPrematureZeros() {
         SiteSelection selection = scores.group().forSites();
         return scores.grades().entries().stream()
                 .map(entry -> entry.withAbsent(selection.unfinished(entry)))

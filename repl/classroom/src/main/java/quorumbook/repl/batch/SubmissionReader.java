@@ -41,7 +41,7 @@ final class SubmissionReader {
     private final List<Intake> intakes = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
     private final List<ClassRecords> classes = new ArrayList<>();
-    private final List<String> doubts = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private Learners learners;
 
     SubmissionReader(GradeRequest request, Imports imports) throws IOException {
@@ -89,7 +89,7 @@ final class SubmissionReader {
             Reading reading = new Reading(Kind.WORKSHEET, List.of(each.getKey()), List.of(), Map.of(), List.of());
             add(reading, List.of(), each.getValue(), Set.of(each.getKey()));
         }
-        return new GradeInput(additions, new Intakes(intakes, remarks, Map.of()), learners, classes, doubts);
+        return new GradeInput(additions, new Intakes(intakes, remarks, Map.of()), learners, classes, warnings);
     }
 
     List<Import> added() {
@@ -120,7 +120,7 @@ final class SubmissionReader {
                     .filter(other -> other.uploads().equals(download.uploads()))
                     .flatMap(other -> choice.exercises(other).stream())
                     .toList();
-            doubts.addAll(choice.doubts(download, exercises));
+            warnings.addAll(choice.warnings(download, exercises));
             Intakes named = open(List.of(download.path()), exercises, each.getValue());
             add(
                     Reading.of(Kind.DOWNLOAD, List.of(download.path()), named, download.uploads()),
@@ -173,22 +173,22 @@ final class SubmissionReader {
                 .orElse(found.learners());
         List<Intake> whole =
                 exercises.isEmpty() ? own : open(paths, List.of(), earlier).learners();
-        List<String> said = new ArrayList<>(found.remarks());
+        List<String> folderRemarks = new ArrayList<>(found.remarks());
         remember(own);
         for (Path root : roots) {
-            ClassRecords records = ClassRecords.read(root, folder -> key(folder, found, earlier), said::add);
+            ClassRecords records = ClassRecords.read(root, folder -> key(folder, found, earlier), folderRemarks::add);
             own = records.complete(own);
             whole = records.complete(whole);
             learners = learners.and(records.learners());
             classes.add(records);
             records.rows().stream()
                     .filter(row -> row.removed() && !records.keys(row).isEmpty())
-                    .forEach(row ->
-                            said.add(Message.of("{0} is removed from the class, and is not graded.", row.name())));
+                    .forEach(row -> folderRemarks.add(
+                            Message.of("{0} is removed from the class, and is not graded.", row.name())));
         }
-        doubts.addAll(found.remarks());
+        warnings.addAll(found.remarks());
         Kind kind = roots.isEmpty() ? Kind.FOLDER : Kind.CLASSROOM;
-        add(Reading.of(kind, paths, new Intakes(own, said, found.keys()), whole), own, exercises, Set.of());
+        add(Reading.of(kind, paths, new Intakes(own, folderRemarks, found.keys()), whole), own, exercises, Set.of());
     }
 
     /** A classroom's hand-ins have their own times, and belong to no week. So they count for every exercise ever named for its folder. */

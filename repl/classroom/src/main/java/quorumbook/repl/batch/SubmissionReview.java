@@ -39,7 +39,7 @@ final class SubmissionReview {
     private final Map<String, List<String>> remarksByExercise = new LinkedHashMap<>();
 
     // These three maps are keyed by the id of the attempt.
-    private final Map<String, List<VerdictReview>> doubts = new LinkedHashMap<>();
+    private final Map<String, List<VerdictReview>> verdictReviews = new LinkedHashMap<>();
     private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
     private final Map<String, List<Sentence>> notes = new HashMap<>();
 
@@ -71,7 +71,8 @@ final class SubmissionReview {
                 .flatMap(Optional::stream)
                 .forEach(review -> {
                     mark(result, review.mark());
-                    doubts.computeIfAbsent(result.attempt(), any -> new ArrayList<>())
+                    verdictReviews
+                            .computeIfAbsent(result.attempt(), any -> new ArrayList<>())
                             .add(review);
                 });
     }
@@ -170,7 +171,7 @@ final class SubmissionReview {
 
     /** A questionable verdict needs no remark once the teacher has marked the work. */
     List<String> remarks(List<Scored> marked, List<String> exercises) {
-        Map<String, List<VerdictReview>> unread = new LinkedHashMap<>(doubts);
+        Map<String, List<VerdictReview>> unread = new LinkedHashMap<>(verdictReviews);
         marked.forEach(each -> unread.remove(each.result().attempt()));
         return Stream.concat(
                         unread.values().stream()
@@ -189,8 +190,9 @@ final class SubmissionReview {
     Scored withNotes(Scored scored) {
         Adjustment adjustment = scored.adjustment();
         if (!scored.is(Adjustment.Flag.OVERRIDDEN)) {
-            for (VerdictReview doubt : doubts.getOrDefault(scored.result().attempt(), List.of())) {
-                adjustment = adjustment.with(doubt.note());
+            for (VerdictReview review :
+                    verdictReviews.getOrDefault(scored.result().attempt(), List.of())) {
+                adjustment = adjustment.with(review.note());
             }
         }
         for (Sentence note : notes.getOrDefault(scored.result().attempt(), List.of())) {

@@ -29,7 +29,7 @@ record WorkPlan(GradeClass group, Store store) {
      * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission names the seed that it answers
      *     for.
      */
-    List<Paper> papers(long seed, boolean rejudges) throws IOException {
+    List<Paper> tasks(long seed, boolean rejudges) throws IOException {
         GradeRequest request = group.request();
 
         Set<String> wanted = new HashSet<>(request.wanted());
@@ -39,7 +39,7 @@ record WorkPlan(GradeClass group, Store store) {
         Map<Import, List<HandIn>> byImport = group.toJudge().stream()
                 .filter(each -> isAskedFor.test(each) || lacksVerdict(each))
                 .collect(Collectors.groupingBy(HandIn::source, LinkedHashMap::new, Collectors.toList()));
-        Set<Paper> papers = new LinkedHashSet<>();
+        Set<Paper> tasks = new LinkedHashSet<>();
         for (Map.Entry<Import, List<HandIn>> each : byImport.entrySet()) {
             Map<String, String> texts = group.work()
                     .imports()
@@ -48,12 +48,12 @@ record WorkPlan(GradeClass group, Store store) {
                             each.getValue().stream().map(HandIn::submitted).collect(Collectors.toSet()));
             each.getValue()
                     .forEach(handIn ->
-                            papers.add(paper(handIn, Objects.requireNonNull(texts.get(handIn.submitted())), seed)));
+                            tasks.add(task(handIn, Objects.requireNonNull(texts.get(handIn.submitted())), seed)));
         }
-        return List.copyOf(papers);
+        return List.copyOf(tasks);
     }
 
-    private Paper paper(HandIn handIn, String text, long seed) {
+    private Paper task(HandIn handIn, String text, long seed) {
         GradeRequest request = group.request();
         LessonId exercise = LessonId.of(handIn.exercise());
         long drawn = Submission.draw(request.book().lab(exercise).orElseThrow(), text)

@@ -148,7 +148,9 @@ class GradeOutputsTest {
         Files.write(wrong.resolve("odd.jsh"), new byte[] {(byte) 0xff, 0});
         Files.writeString(wrong.resolve("odd.page.txt"), "✗ it holds  it-holds\n  expected  a\n  actual  b\n");
 
-        assertThat(GradeOutputs.known(temp.resolve("answers")).orElseThrow().byDigest("zookeeper/tree"))
+        assertThat(GradeOutputs.knownMistakes(temp.resolve("answers"))
+                        .orElseThrow()
+                        .byDigest("zookeeper/tree"))
                 .isEmpty();
     }
 
@@ -318,7 +320,7 @@ class GradeOutputsTest {
                     .grade(new TermGradingTest.FakeJudge(ledger), List.of())
                     .orElseThrow();
             return new Graded(
-                    finished.scores().wantsAPerson(), finished.written().steps());
+                    finished.scores().needsManualReview(), finished.written().steps());
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -151,7 +151,7 @@ class ImportsTest extends WeeklyClass {
         grade(download("revealed", "ana_101_11_tree.jsh=5", "team_1_LATE_102_12_tree.jsh=2"), "tree");
 
         assertThat(exported("canvas/gradebook.csv")).contains("ana,101,,,,10.00", "team_1,102,,,,7.00");
-        assertThat(last.scores().changes().needTheTeacher()).isFalse();
+        assertThat(last.scores().changes().hasPendingLosses()).isFalse();
         assertThat(notices()).isEqualTo("[]");
     }
 
@@ -193,7 +193,7 @@ class ImportsTest extends WeeklyClass {
 
         assertThat(points("tree")).containsExactly("ana 10", "ben open");
         assertThat(notices()).contains("The last upload of ana_101 cannot be graded, so an earlier version");
-        assertThat(last.scores().wantsAPerson()).isTrue();
+        assertThat(last.scores().needsManualReview()).isTrue();
     }
 
     @Test

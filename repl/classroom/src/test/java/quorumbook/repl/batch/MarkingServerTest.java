@@ -166,7 +166,7 @@ class MarkingServerTest {
         served.close();
         served.exercises = List.of("zookeeper/acl");
 
-        assertThat(served.serve().scores().wantsAPerson()).isTrue();
+        assertThat(served.serve().scores().needsManualReview()).isTrue();
         assertThat(get("learners/cy.html"))
                 .contains("has not been graded since")
                 .doesNotContain("nothing was handed in");
@@ -182,10 +182,10 @@ class MarkingServerTest {
         save("7.5", "Close", "ana");
         served.close();
         Files.writeString(temp.resolve("class/ana/tree.jsh"), "// 2");
-        assertThat(served.serve().scores().wantsAPerson()).isTrue();
+        assertThat(served.serve().scores().needsManualReview()).isTrue();
         save("7.5", "Close", "ana");
         served.close();
-        assertThat(served.serve().scores().wantsAPerson()).isFalse();
+        assertThat(served.serve().scores().needsManualReview()).isFalse();
     }
 
     @Test
@@ -282,7 +282,7 @@ class MarkingServerTest {
                 .asString()
                 .contains("from 10 to 20", "overrides-kim.csv:2");
         save("3", "", "ben");
-        assertThat(served.serve().scores().wantsAPerson()).isFalse();
+        assertThat(served.serve().scores().needsManualReview()).isFalse();
     }
 
     @ParameterizedTest
@@ -320,7 +320,7 @@ class MarkingServerTest {
         AtomicFiles.write(served.submissions.resolve("d17/tree.jsh"), "// 5");
         served.serve();
         AtomicFiles.write(served.roster, others);
-        assertThat(served.serve().scores().wantsAPerson()).isFalse();
+        assertThat(served.serve().scores().needsManualReview()).isFalse();
 
         AtomicFiles.write(served.roster, others + name + "," + login);
         served.serve();

@@ -110,7 +110,7 @@ class MoodleSaysTest extends WeeklyClass {
         Path repaired = download("b", file("Ana_1", 5));
         grade(repaired, "tree");
         assertThat(notices()).contains("Two different uploads of Ana have the same time");
-        assertThat(last.scores().wantsAPerson()).isTrue();
+        assertThat(last.scores().needsManualReview()).isTrue();
 
         worksheet("", row(1, "Ana", SUBMITTED + " - 1 day 10 hours late", LATE));
         grade(repaired, "tree");
@@ -206,7 +206,7 @@ class MoodleSaysTest extends WeeklyClass {
         gradeWithoutDownload();
 
         assertThat(points("tree")).containsExactly("Anna Schmidt 7", "Anna Schmidt 3");
-        assertThat(last.scores().changes().needTheTeacher()).isFalse();
+        assertThat(last.scores().changes().hasPendingLosses()).isFalse();
         assertThat(exported("remarks.txt")).contains("week-1-worksheet.csv: It has no row for Anna Schmidt");
     }
 
@@ -236,7 +236,7 @@ class MoodleSaysTest extends WeeklyClass {
         grade(download("b", file("Participant_9", 5), "Participant_9_assignsubmission_file/acl.jsh=4"), "acl");
 
         assertThat(exported("moodle/worksheet.csv")).contains("Participant 9,16.00");
-        assertThat(last.scores().wantsAPerson()).isFalse();
+        assertThat(last.scores().needsManualReview()).isFalse();
         assertThat(notices()).isEqualTo("[]");
     }
 

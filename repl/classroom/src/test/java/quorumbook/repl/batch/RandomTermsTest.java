@@ -302,7 +302,7 @@ class RandomTermsTest {
                         .toList();
         ledger.restart();
         ClassScores scores = served.serve().scores();
-        assertThat(scores.wantsAPerson() || scores.changes().needTheTeacher())
+        assertThat(scores.needsManualReview() || scores.changes().hasPendingLosses())
                 .as("exit code 2")
                 .isEqualTo(ledger.cells().stream().anyMatch(ledger::hasChanged));
     }
@@ -353,7 +353,7 @@ class RandomTermsTest {
     private void assertNeedsTheTeacher(String reason) throws Exception {
         Map<Path, String> forSites = outputs();
         forSites.keySet().removeIf(file -> !file.getParent().endsWith(format()));
-        assertThat(served.serve().scores().changes().needTheTeacher())
+        assertThat(served.serve().scores().changes().hasPendingLosses())
                 .as("the teacher is needed for %s", reason)
                 .isTrue();
         assertThat(served.get("")).containsSubsequence(reason, "<main>");

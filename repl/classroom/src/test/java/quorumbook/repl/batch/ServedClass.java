@@ -111,7 +111,7 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     }
 
     List<String> doubts() {
-        return run.input().doubts();
+        return run.input().warnings();
     }
 
     URI address(String path) {

@@ -308,7 +308,7 @@ class TermGradingTest {
         grade();
         override("21001,tree,7.25,Explained in the lab");
         assertThat(grade()).containsExactly("7.25", "0");
-        assertThat(scores.wantsAPerson()).isFalse();
+        assertThat(scores.needsManualReview()).isFalse();
         for (String file : List.of(
                 "index.html",
                 "learners/ana-ruiz.html",
@@ -344,7 +344,7 @@ class TermGradingTest {
         assertThat(grade(download)).containsExactly("open", "0");
         override("ana,tree,6,\nben,tree,3,Oral exam");
         assertThat(grade(download)).containsExactly("6", "3");
-        assertThat(scores.wantsAPerson()).isFalse();
+        assertThat(scores.needsManualReview()).isFalse();
         assertThat(out.resolve("moodle/gradebook.csv")).content().contains("Ben Okafor,3.00");
     }
 

@@ -321,15 +321,15 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
 
     private int finish(GradeRun run, GradeRun.Finished finished, StoredAttempts attempts, ProgressScreen screen)
             throws IOException {
-        screen.show(GradeSummary.page(finished, run.input().doubts(), web));
-        Optional<String> standstill = finished.judged().standstill();
+        screen.show(GradeSummary.page(finished, run.input().warnings(), web));
+        Optional<String> standstill = finished.judged().abortReason();
         if (standstill.isPresent()) {
             throw new ClusterException(
                     "Ended, since no servers could be had for several submissions in a row. What is judged is kept in %s. %s doctor may tell what is wrong here; once it is mended, type the same command to go on from there. The reason: %s"
                             .formatted(out, Platform.LAUNCHER, standstill.get()));
         }
         Term term = run.request().term();
-        if (finished.scores().changes().needTheTeacher()) {
+        if (finished.scores().changes().hasPendingLosses()) {
             return termOption.toRelease(term).isEmpty() ? UNKNOWN : Quorumbook.USAGE;
         }
         for (ClassRecords classroom : run.input().classes()) {
@@ -337,6 +337,6 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             screen.show(StepProgress.during(
                     screen, "preparing the feedback", step -> release.release(term, termOption.toRelease(term))));
         }
-        return finished.scores().wantsAPerson() || !finished.written().isComplete() ? UNKNOWN : 0;
+        return finished.scores().needsManualReview() || !finished.written().isComplete() ? UNKNOWN : 0;
     }
 }
