@@ -157,7 +157,7 @@ final class SubmissionReader {
     private void readFolders(List<Path> paths, List<String> named) throws IOException {
         Set<Path> roots = new TreeSet<>();
         for (Path path : paths) {
-            ClassRecords.around(path).ifPresent(roots::add);
+            ClassRecords.rootOf(path).ifPresent(roots::add);
         }
         List<String> exercises = roots.isEmpty() || named.isEmpty() ? named : withEarlierExercises(paths, named);
         Earlier earlier = new Earlier(keys, learners);

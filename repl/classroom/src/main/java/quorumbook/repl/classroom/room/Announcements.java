@@ -22,7 +22,7 @@ import quorumbook.repl.classroom.protocol.SafeText;
 
 /** The teacher's messages to the class, and answers to single learners. A request that waits for the next message blocks no thread. */
 public final class Announcements {
-    private static final int KEPT = 10;
+    private static final int MAX_STORED = 10;
 
     /** Messages to the class expire, so that a learner who connects later does not get last week's "ten minutes left". */
     private static final Duration LIFETIME = Duration.ofHours(1);
@@ -73,7 +73,7 @@ public final class Announcements {
                 .max()
                 .orElse(0);
         return Stream.concat(
-                        earlier.stream().skip(Math.max(0, earlier.size() - KEPT + 1)),
+                        earlier.stream().skip(Math.max(0, earlier.size() - MAX_STORED + 1)),
                         Stream.of(new Inbox.Message(lastId + 1, clock.instant(), text)))
                 .toList();
     }

@@ -41,7 +41,7 @@ public final class ClassRecords {
     }
 
     /** Returns the class's folder, if the path is its submissions folder or a learner's folder in that. An upload cannot imitate one. */
-    public static Optional<Path> around(Path given) throws IOException {
+    public static Optional<Path> rootOf(Path given) throws IOException {
         return Stream.iterate(given.toRealPath(), Objects::nonNull, Path::getParent)
                 .limit(2)
                 .filter(path -> path.endsWith(ClassFolder.SUBMISSIONS))

@@ -64,16 +64,18 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
     }
 
     /** Combines the progress of all workbooks. The open lesson is that of the workbook in use. */
-    Room.Presence presence(Function<Learner, Instant> lastHeard) {
+    Room.Presence presence(Function<Learner, Instant> lastContact) {
         Learner.Identity first = workbooks.get(0).identity();
         // Each connected workbook sends a request every few seconds, so among those the latest progress decides which
         // is in use.
-        Instant heard =
-                workbooks.stream().map(lastHeard).max(Comparator.naturalOrder()).orElseThrow();
-        Instant recently = heard.minus(Limits.LONG_POLL.multipliedBy(2));
+        Instant latestContact = workbooks.stream()
+                .map(lastContact)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        Instant recently = latestContact.minus(Limits.LONG_POLL.multipliedBy(2));
         List<Learner> byUse = workbooks.stream()
                 .sorted(Comparator.comparing((Learner each) -> !each.left())
-                        .thenComparing(each -> lastHeard.apply(each).isAfter(recently))
+                        .thenComparing(each -> lastContact.apply(each).isAfter(recently))
                         .thenComparing(each -> each.activity().advanced()))
                 .toList();
         Map<String, ExerciseProgress> exercises = new HashMap<>();
@@ -93,6 +95,6 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
                         exercises,
                         handedIn,
                         hand()),
-                heard);
+                latestContact);
     }
 }

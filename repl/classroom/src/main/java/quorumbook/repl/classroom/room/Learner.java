@@ -26,7 +26,7 @@ public record Learner(
         Optional<Hand> hand)
         implements Json.Translatable {
     /** The classroom has no timetable, so anything older than this counts as part of an earlier class meeting. */
-    public static final Duration LONGEST_LAB = Duration.ofHours(3);
+    public static final Duration LONGEST_MEETING = Duration.ofHours(3);
 
     public Learner {
         exercises = Map.copyOf(exercises);
@@ -43,8 +43,8 @@ public record Learner(
     public record Identity(int id, String name, String folder, String tokenHash) {}
 
     public record Hand(Instant raised, HelpRequest request) {
-        public boolean isFromEarlierLab(Instant now) {
-            return raised.plus(LONGEST_LAB).isBefore(now);
+        public boolean isFromEarlierMeeting(Instant now) {
+            return raised.plus(LONGEST_MEETING).isBefore(now);
         }
 
         /** Changes when the request changes, so that the teacher cannot dismiss a question that they have not seen. */

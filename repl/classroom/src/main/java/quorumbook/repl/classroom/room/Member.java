@@ -13,12 +13,12 @@ public final class Member {
 
     private final Path file;
     private volatile Learner learner;
-    private volatile Instant lastHeard;
+    private volatile Instant lastContact;
 
-    Member(Path file, Learner learner, Instant lastHeard) {
+    Member(Path file, Learner learner, Instant lastContact) {
         this.file = file;
         this.learner = learner;
-        this.lastHeard = lastHeard;
+        this.lastContact = lastContact;
     }
 
     public Learner.Identity identity() {
@@ -29,16 +29,16 @@ public final class Member {
         return learner;
     }
 
-    Instant lastHeard() {
-        return lastHeard;
+    Instant lastContact() {
+        return lastContact;
     }
 
     /** Records a request. A long absence does not count as time stuck; that is saved with the next update, or recomputed on restart. */
-    synchronized void heard(Instant now) {
-        if (lastHeard.plus(LONG_ABSENCE).isBefore(now)) {
+    synchronized void recordContact(Instant now) {
+        if (lastContact.plus(LONG_ABSENCE).isBefore(now)) {
             learner = learner.withActivity(Activity.opened(learner.activity().lesson(), now));
         }
-        lastHeard = now;
+        lastContact = now;
     }
 
     /** The new state becomes visible only once it is on the disk. */

@@ -51,7 +51,7 @@ public final class Room {
     }
 
     /** A learner, and when their workbook last sent a request. */
-    public record Presence(Learner learner, Instant lastHeard) {}
+    public record Presence(Learner learner, Instant lastContact) {}
 
     /** Loads the class. {@code warnings} gets a sentence for each unreadable learner's file; the class opens without that learner. */
     public static Room open(
@@ -89,7 +89,7 @@ public final class Room {
     public List<Presence> snapshot() {
         return rows().stream()
                 .filter(row -> !row.removed())
-                .map(row -> row.presence(workbook -> member(workbook).lastHeard()))
+                .map(row -> row.presence(workbook -> member(workbook).lastContact()))
                 .toList();
     }
 
@@ -127,7 +127,7 @@ public final class Room {
         store(register.draft(closed));
     }
 
-    synchronized void decide(Consumer<Register> change) throws IOException {
+    synchronized void updateRegister(Consumer<Register> change) throws IOException {
         Register draft = register.draft(register.joiningClosed());
         change.accept(draft);
         store(draft);
@@ -156,7 +156,7 @@ public final class Room {
         Member known = byTokenHash.get(tokenHash);
         if (known != null) {
             requireNotRemoved(known);
-            known.heard(clock.instant());
+            known.recordContact(clock.instant());
             update(known, learner -> learner.withLeft(false));
             return known;
         }
@@ -216,7 +216,7 @@ public final class Room {
         if (member.learner().left()) {
             throw new RefusedException(RefusedException.LEFT, "You have left the class.");
         }
-        member.heard(clock.instant());
+        member.recordContact(clock.instant());
         return member;
     }
 

@@ -8,7 +8,7 @@ public record RowEditor(Room room) {
 
     public void rename(int id, String typed) throws IOException {
         String name = SafeText.name(typed);
-        room.decide(register -> {
+        room.updateRegister(register -> {
             if (room.rows().stream()
                     .anyMatch(row ->
                             row.id() != id && !row.removed() && row.name().equalsIgnoreCase(name))) {
@@ -20,7 +20,7 @@ public record RowEditor(Room room) {
     }
 
     public void merge(int id, int intoId) throws IOException {
-        room.decide(register -> {
+        room.updateRegister(register -> {
             ClassRow from = room.row(id);
             ClassRow into = room.row(intoId);
             if (id == intoId || from.removed() || into.removed()) {
@@ -34,14 +34,14 @@ public record RowEditor(Room room) {
 
     /** Undoes the merges of that row. */
     public void separate(int id) throws IOException {
-        room.decide(register -> room.row(id).tokenHashes().forEach(register.mergedInto()::remove));
+        room.updateRegister(register -> room.row(id).tokenHashes().forEach(register.mergedInto()::remove));
     }
 
     public void remove(int id) throws IOException {
-        room.decide(register -> register.removed().addAll(room.row(id).tokenHashes()));
+        room.updateRegister(register -> register.removed().addAll(room.row(id).tokenHashes()));
     }
 
     public void restore(int id) throws IOException {
-        room.decide(register -> room.row(id).tokenHashes().forEach(register.removed()::remove));
+        room.updateRegister(register -> room.row(id).tokenHashes().forEach(register.removed()::remove));
     }
 }

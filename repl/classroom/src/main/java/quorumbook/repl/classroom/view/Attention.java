@@ -33,7 +33,7 @@ public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stu
                 .sorted(Comparator.comparing((LearnerStatus each) -> each.learner()
                                 .activity()
                                 .advanced()
-                                .plus(Learner.LONGEST_LAB)
+                                .plus(Learner.LONGEST_MEETING)
                                 .isBefore(each.now()))
                         .thenComparing(each -> each.learner().activity().advanced()))
                 .map(each -> stuck(each, projector))

@@ -55,7 +55,7 @@ public record Dashboard(
             Term term,
             Enrolment enrolment) {
         List<LearnerStatus> all = room.stream()
-                .map(each -> new LearnerStatus(each.learner(), each.lastHeard(), curriculum, now))
+                .map(each -> new LearnerStatus(each.learner(), each.lastContact(), curriculum, now))
                 .sorted(Comparator.comparing(LearnerStatus::name, Collator.getInstance(Locale.ROOT)))
                 .toList();
         List<LearnerStatus> members = where(all, each -> !each.learner().left());

@@ -25,7 +25,7 @@ record LearnerStatus(Learner learner, Instant lastHeard, Curriculum curriculum, 
     }
 
     boolean hasRecentHand() {
-        return learner.hand().filter(hand -> !hand.isFromEarlierLab(now)).isPresent();
+        return learner.hand().filter(hand -> !hand.isFromEarlierMeeting(now)).isPresent();
     }
 
     boolean hasOpen(Curriculum.Exercise exercise) {
