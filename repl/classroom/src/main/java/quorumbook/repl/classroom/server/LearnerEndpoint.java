@@ -63,8 +63,8 @@ record LearnerEndpoint(
         config.routes.get(Endpoints.FEEDBACK, request -> respond(request, room.feedback(sender(request))));
         config.routes.get(Endpoints.INBOX, this::poll);
         config.routes.exception(RefusedException.class, (refusal, request) -> refuse(request, refusal));
-        config.routes.exception(IOException.class, this::notStored);
-        config.routes.exception(InvalidPathException.class, this::notStored);
+        config.routes.exception(IOException.class, this::handleStorageFailure);
+        config.routes.exception(InvalidPathException.class, this::handleStorageFailure);
     }
 
     /** The question is shown only on the teacher's page, because the terminal with the invitation may be on a projector. */
@@ -143,7 +143,7 @@ record LearnerEndpoint(
         return body;
     }
 
-    private void notStored(Exception failure, Context request) {
+    private void handleStorageFailure(Exception failure, Context request) {
         storageFailures.accept(failure);
         refuse(
                 request,
