@@ -1,7 +1,7 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.classroom.view.Enrolment
 @param Enrolment enrolment
-!{int open = enrolment.problems().size() + enrolment.doubts().size();}
+!{int open = enrolment.problems().size() + enrolment.unclearRows().size();}
 @if(open > 0)
     <section id="to-check" class="panel" tabindex="0" aria-labelledby="to-check-title">
         <h2 id="to-check-title">${Texts.of("To check")} <span class="count stuck">${open}</span></h2>
@@ -9,7 +9,7 @@
             @for(var problem : enrolment.problems())
                 <li class="question failed">${problem}</li>
             @endfor
-            @for(var doubt : enrolment.doubts())
+            @for(var doubt : enrolment.unclearRows())
                 <li id="doubt-${doubt.learner()}">
                     <p class="person"><b><bdi>${doubt.name()}</bdi></b> <button data-learner="${doubt.learner()}" aria-label="${Texts.of("Edit {0}", doubt.name())}">${Texts.of("Edit")}</button></p>
                     <p class="detail">${doubt.reason()}</p>

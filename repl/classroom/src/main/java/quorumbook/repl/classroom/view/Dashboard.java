@@ -41,7 +41,7 @@ public record Dashboard(
         Grid grid,
         String lastMessage,
         Enrolment enrolment) {
-    private static final int MOST_FAILURES = 8;
+    private static final int MAX_FAILURES = 8;
 
     /** How many learners are in one state of the exercise in focus. */
     public record Share(CellState state, String label, int learners) {}
@@ -133,7 +133,7 @@ public record Dashboard(
                     return CommonFailure.in(exercise, counted).stream();
                 })
                 .sorted(Comparator.comparingInt(CommonFailure::learners).reversed())
-                .limit(MOST_FAILURES)
+                .limit(MAX_FAILURES)
                 .toList();
     }
 

@@ -15,18 +15,18 @@ import quorumbook.repl.grading.roster.Student;
  * @param problems mistakes in the teacher's files
  */
 public record Enrolment(
-        Optional<List<String>> notJoined, List<Doubt> doubts, List<String> problems, boolean joiningClosed) {
+        Optional<List<String>> notJoined, List<UnclearRow> unclearRows, List<String> problems, boolean joiningClosed) {
     public static final Enrolment NONE = new Enrolment(Optional.empty(), List.of(), List.of(), false);
 
-    public record Doubt(int learner, String name, String reason) {}
+    public record UnclearRow(int learner, String name, String reason) {}
 
     public static Enrolment of(List<ClassRow> rows, TermFiles.Applied files, boolean joiningClosed) {
         Optional<Matching> matching = files.people().matching();
-        List<Doubt> doubts = rows.stream()
+        List<UnclearRow> unclearRows = rows.stream()
                 .filter(row -> !row.removed())
-                .flatMap(row -> reason(row, matching).map(why -> new Doubt(row.id(), row.name(), why)).stream())
+                .flatMap(row -> reason(row, matching).map(why -> new UnclearRow(row.id(), row.name(), why)).stream())
                 .toList();
-        return new Enrolment(matching.map(Enrolment::notJoined), doubts, files.problems(), joiningClosed);
+        return new Enrolment(matching.map(Enrolment::notJoined), unclearRows, files.problems(), joiningClosed);
     }
 
     /** Returns the students who have not joined. A student whom two rows claim to be counts as joined. */

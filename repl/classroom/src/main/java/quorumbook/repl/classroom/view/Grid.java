@@ -52,7 +52,7 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
                 .map(each -> {
                     String flag = flag(each);
                     String text = switch (flag) {
-                        case "away" -> Texts.of("away {0}", Wording.duration(each.since(each.lastHeard())));
+                        case "away" -> Texts.of("away {0}", Wording.duration(each.since(each.lastContact())));
                         case "left" -> Texts.of("has left");
                         case "hand" -> Texts.of("hand");
                         case "stuck" -> Texts.of("stuck");

@@ -10,7 +10,7 @@ import quorumbook.repl.classroom.room.Curriculum;
 
 /** The learners' latest predictions for one question. The right one is not marked, since they are discussed before the experiment. */
 public record Histogram(String id, String question, int answered, List<Bar> bars) {
-    private static final int MOST_BARS = 6;
+    private static final int MAX_BARS = 6;
 
     public record Bar(String answer, int learners) {}
 
@@ -30,8 +30,8 @@ public record Histogram(String id, String question, int answered, List<Bar> bars
         List<Bar> bars = new ArrayList<>();
         counts.forEach((answer, count) -> bars.add(new Bar(answer, count)));
         bars.sort(Comparator.comparingInt(Bar::learners).reversed());
-        if (bars.size() > MOST_BARS) {
-            List<Bar> rare = bars.subList(MOST_BARS - 1, bars.size());
+        if (bars.size() > MAX_BARS) {
+            List<Bar> rare = bars.subList(MAX_BARS - 1, bars.size());
             Bar other = new Bar(Texts.of("{0} other answers", rare.size()), sum(rare));
             rare.clear();
             bars.add(other);

@@ -9,7 +9,7 @@ import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Learner;
 
 /** A learner at one moment: whether they are connected, and whether they are stuck. */
-record LearnerStatus(Learner learner, Instant lastHeard, Curriculum curriculum, Instant now) {
+record LearnerStatus(Learner learner, Instant lastContact, Curriculum curriculum, Instant now) {
     /** A workbook sends a request at least once per long poll; this allows for one that is lost. */
     private static final Duration AWAY_AFTER = Duration.ofSeconds(40);
 
@@ -21,7 +21,7 @@ record LearnerStatus(Learner learner, Instant lastHeard, Curriculum curriculum, 
     }
 
     boolean isConnected() {
-        return !learner.left() && since(lastHeard).compareTo(AWAY_AFTER) < 0;
+        return !learner.left() && since(lastContact).compareTo(AWAY_AFTER) < 0;
     }
 
     boolean hasRecentHand() {
