@@ -21,7 +21,7 @@ import quorumbook.repl.page.Span;
 
 /** The entry point. Without arguments it opens the prompt directly, and otherwise it passes them to the command line parser. */
 public final class Main {
-    static final int TROUBLE = 4;
+    static final int INFRASTRUCTURE_FAILURE = 4;
     private static final int USAGE = 3;
 
     private Main() {}
@@ -39,7 +39,7 @@ public final class Main {
             PlainScreen.ofStandardStreams().stream(
                     Screen.Stream.ERR, "Quorumbook has crashed: " + failure + ". " + request + "\n");
         } finally {
-            System.exit(TROUBLE);
+            System.exit(INFRASTRUCTURE_FAILURE);
         }
     }
 
@@ -57,8 +57,8 @@ public final class Main {
             if (arguments.length > 1 && arguments[0].equals(Training.COMMAND)) {
                 return Training.run(List.of(arguments).subList(1, arguments.length));
             }
-            if (arguments.length > 0 && arguments[0].equals(Built.COMMAND)) {
-                return Built.run(Path.of(System.getProperty("quorumbook.home", ".")));
+            if (arguments.length > 0 && arguments[0].equals(BuildCheck.COMMAND)) {
+                return BuildCheck.run(Path.of(System.getProperty("quorumbook.home", ".")));
             }
             Optional<String> level = LogSetup.level(System.getenv());
             if (level.isEmpty()) {
@@ -81,7 +81,7 @@ public final class Main {
         } catch (ClusterException | LessonException | TranslationException e) {
             Unexpected.logUnlessRefusal(e);
             PlainScreen.ofStandardStreams().show(Page.of(Span.bad(String.valueOf(e.getMessage()))));
-            return e instanceof TranslationException ? USAGE : TROUBLE;
+            return e instanceof TranslationException ? USAGE : INFRASTRUCTURE_FAILURE;
         }
     }
 }

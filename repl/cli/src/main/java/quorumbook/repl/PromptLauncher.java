@@ -56,57 +56,59 @@ final class PromptLauncher {
     /** Returns the exit code. */
     static int open(RuntimeChoice choice, Prompt.Start start) {
         // Detect the terminal in the background, because that takes as long as everything else before the first page.
-        FutureTask<Optional<InteractiveScreen>> finding =
+        FutureTask<Optional<InteractiveScreen>> terminalDetection =
                 new FutureTask<>(() -> InteractiveScreen.open(System.getenv()));
-        inBackground(finding);
+        inBackground(terminalDetection);
         try {
-            Places usual = Places.ofThisUser();
-            Book book = Book.of(usual, start.course());
+            Places defaultPlaces = Places.ofThisUser();
+            Book book = Book.of(defaultPlaces, start.course());
             Places places = book.course().isPresent()
-                    ? usual.forCourse(book.course().get().name())
-                    : usual;
+                    ? defaultPlaces.forCourse(book.course().get().name())
+                    : defaultPlaces;
             book.lesson(book.syllabus().first()); // Loads the lesson while the terminal is being detected.
             StandardInput input = new StandardInput(System.in);
-            boolean hasOnlyPage =
-                    start.opensPage() && found(finding).isEmpty() && (StandardInput.isTerminal() || input.isEmpty());
+            boolean hasOnlyPage = start.opensPage()
+                    && awaitTerminal(terminalDetection).isEmpty()
+                    && (StandardInput.isTerminal() || input.isEmpty());
             selectLanguage(
                     book.languages(),
                     start,
-                    new LanguageSetting(usual.data()),
-                    () -> hasOnlyPage || found(finding).isPresent());
+                    new LanguageSetting(defaultPlaces.data()),
+                    () -> hasOnlyPage || awaitTerminal(terminalDetection).isPresent());
             Program program = Program.begin(places, choice);
-            Optional<InteractiveScreen> terminal = found(finding);
+            Optional<InteractiveScreen> terminal = awaitTerminal(terminalDetection);
             if (terminal.isPresent()) {
                 return interactive(program, book, terminal.get(), start);
             }
 
             return hasOnlyPage ? pageOnly(program, book, start) : script(program, book, start, input);
         } catch (RuntimeException e) {
-            found(finding).ifPresent(InteractiveScreen::close);
+            awaitTerminal(terminalDetection).ifPresent(InteractiveScreen::close);
             throw e;
         }
     }
 
     /** A language that was not explicitly requested is used only in interactive use, so that the output of scripts does not change. */
     private static void selectLanguage(
-            Languages languages, Prompt.Start start, LanguageSetting setting, BooleanSupplier isAttended) {
+            Languages languages, Prompt.Start start, LanguageSetting setting, BooleanSupplier isInteractive) {
         Optional<String> requested = LanguageSetting.requested(start.language(), System.getenv());
         if (requested.isPresent()) {
             languages.load(requested.get()).select();
-            if (isAttended.getAsBoolean()) {
+            if (isInteractive.getAsBoolean()) {
                 setting.remember(Translator.current());
             }
             return;
         }
         String preferred = setting.preferred(languages, System.getenv());
-        if (!preferred.equals(Translator.ENGLISH.language()) && isAttended.getAsBoolean()) {
+        if (!preferred.equals(Translator.ENGLISH.language()) && isInteractive.getAsBoolean()) {
             languages.load(preferred).select();
         }
     }
 
-    private static Optional<InteractiveScreen> found(FutureTask<Optional<InteractiveScreen>> finding) {
+    private static Optional<InteractiveScreen> awaitTerminal(
+            FutureTask<Optional<InteractiveScreen>> terminalDetection) {
         try {
-            return finding.get();
+            return terminalDetection.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("looking for a terminal failed", e.getCause());
         } catch (InterruptedException e) {
@@ -115,12 +117,12 @@ final class PromptLauncher {
         }
     }
 
-    private static int interactive(Program begun, Book book, InteractiveScreen terminal, Prompt.Start start) {
+    private static int interactive(Program startedProgram, Book book, InteractiveScreen terminal, Prompt.Start start) {
         Optional<ClusterSpec> playground = start.playground();
-        Places places = begun.places();
+        Places places = startedProgram.places();
         LogSetup.reportUncaughtTo(message -> terminal.happened(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
-                Program program = begun;
+                Program program = startedProgram;
                 Workbook workbook = withJournal(program, book, screen);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             program.reportTo(workbook.screen());
@@ -130,7 +132,7 @@ final class PromptLauncher {
             }
             // Start the warm-up before the page is shown, because the first input has to wait for it, and another core
             // may be idle.
-            inBackground(() -> makeReady(program, workbook, screen));
+            inBackground(() -> warmUp(program, workbook, screen));
             Page first = workbook.navigator().resume().then(workbook.quizzes().reminder());
             if (start.opensPage()) {
                 screen.showWithoutPager(first);
@@ -143,22 +145,22 @@ final class PromptLauncher {
     }
 
     /** Runs the workbook with only its web page. Unlike a script, this mode has a learner, so it stores their progress. */
-    private static int pageOnly(Program begun, Book book, Prompt.Start start) {
+    private static int pageOnly(Program startedProgram, Book book, Prompt.Start start) {
         PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
-        try (Program program = begun;
+        try (Program program = startedProgram;
                 Workbook workbook = withJournal(program, book, screen);
                 PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
             program.reportTo(workbook.screen());
             prepare(workbook, start);
             if (start.playground().isEmpty()) {
-                inBackground(() -> makeReady(program, workbook, workbook.screen()));
+                inBackground(() -> warmUp(program, workbook, workbook.screen()));
                 workbook.mirror()
                         .keepForListener(workbook.navigator()
                                 .resume()
                                 .then(workbook.quizzes().reminder()));
             }
             if (conversation.submitAll(firstInput(start)) == Turn.FAILED) {
-                return Main.TROUBLE;
+                return Main.INFRASTRUCTURE_FAILURE;
             }
             screen.serve(conversation);
             return 0;
@@ -168,7 +170,7 @@ final class PromptLauncher {
     private static Workbook withJournal(Program program, Book book, Screen screen) {
         return new Workbook(
                 program, book, screen, Optional.of(Journal.at(program.places().journal())), SEEDS, () -> {
-                    sweep(program, screen);
+                    removeLeftovers(program, screen);
                     return program.clusters();
                 });
     }
@@ -176,7 +178,7 @@ final class PromptLauncher {
     private static void prepare(Workbook workbook, Prompt.Start start) {
         start.playground().ifPresent(workbook::startPlayground);
         workbook.host().keepSpareCluster();
-        if (!Boolean.getBoolean(Training.TRAINEE) && !Boolean.getBoolean(DEFER_WELCOME)) {
+        if (!Boolean.getBoolean(Training.IS_TRAINING_RUN) && !Boolean.getBoolean(DEFER_WELCOME)) {
             workbook.host().startWelcomeEarly();
         }
         moveReviewClock(workbook, System.getenv().getOrDefault(DAYS_AHEAD, ""));
@@ -203,10 +205,10 @@ final class PromptLauncher {
         }
     }
 
-    private static int script(Program begun, Book book, Prompt.Start start, StandardInput input) {
+    private static int script(Program startedProgram, Book book, Prompt.Start start, StandardInput input) {
         Optional<ClusterSpec> playground = start.playground();
         PlainScreen screen = PlainScreen.ofStandardStreams();
-        try (Program program = begun;
+        try (Program program = startedProgram;
                 Workbook workbook = Workbook.inMemory(program, book, screen, SEEDS);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             playground.ifPresent(workbook::startPlayground);
@@ -215,7 +217,7 @@ final class PromptLauncher {
             if (playground.isEmpty()) {
                 workbook.navigator().open(book.syllabus().first());
             } else if (conversation.submit(SHOW_PLAYGROUND) == Turn.FAILED) {
-                return Main.TROUBLE;
+                return Main.INFRASTRUCTURE_FAILURE;
             }
             if (start.opensPage()) {
                 conversation.submit(openPage(start));
@@ -229,7 +231,7 @@ final class PromptLauncher {
     }
 
     /** Removes leftovers, and reports them above the input line. The warm-up or the first exercise calls this, whichever is first. */
-    private static void sweep(Program program, Screen screen) {
+    private static void removeLeftovers(Program program, Screen screen) {
         List<String> removed = program.sweep();
         if (!removed.isEmpty()) {
             Page.Writing page = Page.writing();
@@ -239,12 +241,12 @@ final class PromptLauncher {
     }
 
     /** Warms up what the first inputs would wait for, in the order of need: the agent JVM, the runtime, and its CDS archives. */
-    private static void makeReady(Program program, Workbook workbook, Screen screen) {
+    private static void warmUp(Program program, Workbook workbook, Screen screen) {
         try {
             workbook.host().interpreters().warmUp();
             Backends.Chosen chosen = program.chosen();
-            sweep(program, screen);
-            if (Boolean.getBoolean(Training.TRAINEE)) {
+            removeLeftovers(program, screen);
+            if (Boolean.getBoolean(Training.IS_TRAINING_RUN)) {
                 // Only to load these classes into the CDS archive. A training run starts no containers.
                 Backends.choose(RuntimeChoice.AUTO);
             } else {

@@ -12,12 +12,12 @@ final class ScriptedInput {
     /** The escape sequence that enables bracketed paste. The prompt sends it when it begins to read a line. */
     private static final byte[] PROMPT = "\u001b[?2004h".getBytes(StandardCharsets.US_ASCII);
 
-    private final InputStream picture;
-    private final OutputStream keyboard;
+    private final InputStream terminalOutput;
+    private final OutputStream terminalInput;
 
-    ScriptedInput(InputStream picture, OutputStream keyboard) {
-        this.picture = picture;
-        this.keyboard = keyboard;
+    ScriptedInput(InputStream terminalOutput, OutputStream terminalInput) {
+        this.terminalOutput = terminalOutput;
+        this.terminalInput = terminalInput;
     }
 
     /** Types the lines on a daemon thread, which then keeps reading the terminal's output until the terminal is closed. */
@@ -31,10 +31,10 @@ final class ScriptedInput {
                 if (!awaitPrompt()) {
                     return;
                 }
-                keyboard.write((line + "\r").getBytes(StandardCharsets.UTF_8));
-                keyboard.flush();
+                terminalInput.write((line + "\r").getBytes(StandardCharsets.UTF_8));
+                terminalInput.flush();
             }
-            while (picture.read() >= 0) {
+            while (terminalOutput.read() >= 0) {
                 // Discard the output, so that the program does not block on a full terminal buffer.
             }
         } catch (IOException e) {
@@ -44,13 +44,13 @@ final class ScriptedInput {
     }
 
     private boolean awaitPrompt() throws IOException {
-        int seen = 0;
-        while (seen < PROMPT.length) {
-            int painted = picture.read();
-            if (painted < 0) {
+        int matched = 0;
+        while (matched < PROMPT.length) {
+            int next = terminalOutput.read();
+            if (next < 0) {
                 return false;
             }
-            seen = painted == PROMPT[seen] ? seen + 1 : painted == PROMPT[0] ? 1 : 0;
+            matched = next == PROMPT[matched] ? matched + 1 : next == PROMPT[0] ? 1 : 0;
         }
         return true;
     }

@@ -25,9 +25,9 @@ final class Training {
     static final String COMMAND = "__train";
 
     /** This system property is set in the JVM of a training run, which must not start further training runs. */
-    static final String TRAINEE = "quorumbook.trainee";
+    static final String IS_TRAINING_RUN = "quorumbook.trainee";
 
-    private static final List<String> TYPED = List.of(
+    private static final List<String> INPUTS = List.of(
             "1 + 1",
             "var words = java.util.List.of(\"zookeeper\", \"kafka\")",
             "int twice(int x) { return 2 * x; }",
@@ -55,20 +55,20 @@ final class Training {
             "/check",
             "/exit");
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final int UNTRAINED = 4;
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final int TRAINING_FAILED = 4;
 
     /** The exit code if the machine lacks the resources for the archives. The launcher tries again at its next start. */
-    private static final int NO_ROOM = 5;
+    private static final int INSUFFICIENT_RESOURCES = 5;
 
     private Training() {}
 
-    static int run(List<String> trainee) throws IOException, InterruptedException {
+    static int run(List<String> commandLine) throws IOException, InterruptedException {
         LearnerArchive archive = LearnerArchive.ofThisStart()
                 .orElseThrow(
                         () -> new ClusterException("Only the launcher ./quorumbook can say where an archive goes."));
         if (!Resources.of(archive.place().resolveSibling("")).allowArchives()) {
-            return NO_ROOM;
+            return INSUFFICIENT_RESOURCES;
         }
         archive.make();
         ToolsArchive.make(Places.ofThisUser().home());
@@ -84,8 +84,8 @@ final class Training {
                 "ACCESSIBLE", "");
         try (MadeTerminal terminal = MadeTerminal.open()) {
             NativeLibrary.keepIn(archive.place().resolveSibling("native"));
-            new ScriptedInput(terminal.picture(), terminal.keyboard()).type(TYPED);
-            return TrainingRun.run(trainee, terminal.file(), environment, PATIENCE) ? 0 : UNTRAINED;
+            new ScriptedInput(terminal.picture(), terminal.keyboard()).type(INPUTS);
+            return TrainingRun.run(commandLine, terminal.file(), environment, TIMEOUT) ? 0 : TRAINING_FAILED;
         } finally {
             Folders.delete(folder);
         }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks whether the last build is newer than all sources. {@code quorumbook.cmd} calls it, because cmd cannot compare file times. */
-final class Built {
+final class BuildCheck {
     /** The hidden command with which the launcher runs this check. */
     static final String COMMAND = "__built";
 
@@ -23,7 +23,7 @@ final class Built {
     /** The folders whose subfolders may be modules. */
     private static final List<String> PARENTS = List.of("labs", "labs/servers", "repl");
 
-    private Built() {}
+    private BuildCheck() {}
 
     /** Returns the exit code: 0 if no input of the build in that clone is newer than its last build, and otherwise 1. */
     static int run(Path home) throws IOException {

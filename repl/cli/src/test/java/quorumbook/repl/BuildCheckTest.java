@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BuiltTest {
+class BuildCheckTest {
     private static final FileTime BEFORE = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
     private static final FileTime BUILT = FileTime.from(Instant.parse("2026-01-02T00:00:00Z"));
     private static final FileTime AFTER = FileTime.from(Instant.parse("2026-01-03T00:00:00Z"));
@@ -52,24 +52,24 @@ class BuiltTest {
     void isCurrentWhileOnlyTestsChange() throws IOException {
         change("repl/cli/src/test/java/MainTest.java");
 
-        assertThat(Built.run(home)).isZero();
+        assertThat(BuildCheck.run(home)).isZero();
     }
 
     @Test
     void isStaleWhenASourceOrAPomIsNewer() throws IOException {
         change("labs/core/src/main/java/Lab.java");
-        assertThat(Built.run(home)).isOne();
+        assertThat(BuildCheck.run(home)).isOne();
 
         layAgain("labs/core/src/main/java/Lab.java");
         change("labs/servers/kafka-4/pom.xml");
-        assertThat(Built.run(home)).isOne();
+        assertThat(BuildCheck.run(home)).isOne();
     }
 
     @Test
     void isStaleWhenASourceWasTakenAway() throws IOException {
         Files.delete(home.resolve("repl/cli/src/main/java/Main.java"));
 
-        assertThat(Built.run(home)).isOne();
+        assertThat(BuildCheck.run(home)).isOne();
     }
 
     @Test
@@ -77,7 +77,7 @@ class BuiltTest {
         Files.setLastModifiedTime(
                 home.resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(7 * 3600)));
 
-        assertThat(Built.run(home)).isZero();
+        assertThat(BuildCheck.run(home)).isZero();
     }
 
     private void change(String file) throws IOException {
