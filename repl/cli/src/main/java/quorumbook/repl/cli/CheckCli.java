@@ -104,7 +104,7 @@ final class CheckCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Book book = Quorumbook.book(spec);
+        Book book = Quorumbook.loadCourse(spec);
         try (Translator.Scope ignored = book.translator().selectForThread()) {
             return check(book);
         }
@@ -138,7 +138,7 @@ final class CheckCli implements Callable<Integer> {
                     .ifPresent(
                             lab -> program.chosen().backend().pullRequired(lab.cluster(), lab.demands(), screen::busy));
             screen.idle();
-            return judged(
+            return runAndJudge(
                     program, book, id, SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()), screen);
         }
     }
@@ -147,9 +147,9 @@ final class CheckCli implements Callable<Integer> {
         return book.syllabus().find(exercise).isEmpty() && (exercise.contains(".") || new File(exercise).isFile());
     }
 
-    private int judged(Program program, Book book, LessonId id, String submission, Screen screen)
+    private int runAndJudge(Program program, Book book, LessonId id, String submission, Screen screen)
             throws InterruptedException {
-        long drawn = seed.orElseGet(
+        long attemptSeed = seed.orElseGet(
                 () -> Submission.draw(book.lab(id).orElseThrow(), submission).orElseGet(System::nanoTime));
         try (SubmissionRunner runner = SubmissionRunner.trusting(program, book)) {
             screen.busy(Message.of(
@@ -167,7 +167,7 @@ final class CheckCli implements Callable<Integer> {
                         cache::write));
             }
             Examined examined =
-                    runner.runOnce(Paper.of("", id, submission, drawn).withExtended(extended));
+                    runner.runOnce(Paper.of("", id, submission, attemptSeed).withExtended(extended));
             screen.idle();
             screen.stream(Screen.Stream.ERR, examined.transcript());
             examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", limit)));
@@ -188,10 +188,10 @@ final class CheckCli implements Callable<Integer> {
                     .lines()
                     .forEach(line -> screen.stream(Screen.Stream.ERR, line + "\n"));
 
-            screen.show(Page.of(Span.faint(Message.of("seed {0}", drawn))));
+            screen.show(Page.of(Span.faint(Message.of("seed {0}", attemptSeed))));
             writeFiles(examined.report(), submission, screen);
             if (examined.report().isSolved() && isTestOfIde()) {
-                recordPass(book, id, drawn, submission, screen);
+                recordPass(book, id, attemptSeed, submission, screen);
             }
             return examined.report().outcome().exitCode();
         }
@@ -226,10 +226,10 @@ final class CheckCli implements Callable<Integer> {
     }
 
     private static void recordPass(Book book, LessonId id, long seed, String source, Screen screen) {
-        Places usual = Places.ofThisUser();
+        Places defaultPlaces = Places.ofThisUser();
         Path journal = book.course()
-                .map(course -> usual.forCourse(course.name()))
-                .orElse(usual)
+                .map(course -> defaultPlaces.forCourse(course.name()))
+                .orElse(defaultPlaces)
                 .journal();
         try {
             IdePasses.record(Journal.at(journal), book.lab(id).orElseThrow(), seed, source);

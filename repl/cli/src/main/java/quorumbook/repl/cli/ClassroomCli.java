@@ -83,7 +83,7 @@ final class ClassroomCli implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Quorumbook.selectLanguage(spec);
         ListenOptions options = ListenArguments.parse(listen, port, advertise, spec);
-        Book book = Quorumbook.book(spec);
+        Book book = Quorumbook.loadCourse(spec);
         Curriculum curriculum = Curriculum.of(book);
         TermFiles files = Usage.checked(spec, () -> new TermFiles(roster, term, book));
         Screen screen = PlainScreen.ofStandardStreams();
@@ -113,7 +113,7 @@ final class ClassroomCli implements Callable<Integer> {
                     ? Texts.of("{0}. Name a folder that you can write to with --dir", e)
                     : e.getMessage();
             screen.stream(Screen.Stream.ERR, Texts.of("The class in {0} cannot start: {1}.\n", folder, reason));
-            return Quorumbook.TROUBLE;
+            return Quorumbook.INFRASTRUCTURE_FAILURE;
         } finally {
             printer.shutdown();
         }
@@ -138,14 +138,15 @@ final class ClassroomCli implements Callable<Integer> {
                   quorumbook grade {2}{3}
 
                 {4}Ctrl-C ends the class. The same command continues it.
-                """, server.invitation(), server.page(), ShellWord.of(server.submissions()), shared, reach(options));
+                """,
+                server.invitation(), server.page(), ShellWord.of(server.submissions()), shared, networkAdvice(options));
     }
 
     private static String option(String name, Optional<Path> value) {
         return value.map(path -> " " + name + " " + ShellWord.of(path)).orElse("");
     }
 
-    private static String reach(ListenOptions options) throws IOException {
+    private static String networkAdvice(ListenOptions options) throws IOException {
         if (options.advertise().isPresent()) {
             return "";
         }

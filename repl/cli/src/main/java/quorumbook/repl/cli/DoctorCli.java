@@ -52,9 +52,9 @@ final class DoctorCli implements Callable<Integer> {
 
     private static void pullImages(Screen screen) {
         Backend containers = Backends.named(RuntimeChoice.CONTAINERS.word()).orElseThrow();
-        if (containers.availability() instanceof Availability.Unavailable no) {
+        if (containers.availability() instanceof Availability.Unavailable unavailable) {
             throw new ClusterException(
-                    Texts.of("Cannot pull images: {0}. Servers that run as processes need none.", no.why()));
+                    Texts.of("Cannot pull images: {0}. Servers that run as processes need none.", unavailable.why()));
         }
         try {
             containers.pullAll(screen::busy);
@@ -67,12 +67,12 @@ final class DoctorCli implements Callable<Integer> {
     /** Shows all findings, and returns the exit code. */
     static int examine(Places folders, RuntimeChoice choice, Screen screen) {
         Page.Writing page = Page.writing();
-        List<Finding> machine = Machine.examine(folders);
+        List<Finding> machine = MachineChecks.examine(folders);
         show(page, "this machine", machine);
         for (Backend backend : Backends.all()) {
             List<Finding> findings = new ArrayList<>(backend.examine());
-            if (backend.availability() instanceof Availability.Unavailable no) {
-                findings.add(new Finding(Level.BAD, Texts.of(backend.name()), no.why(), no.remedy()));
+            if (backend.availability() instanceof Availability.Unavailable unavailable) {
+                findings.add(new Finding(Level.BAD, Texts.of(backend.name()), unavailable.why(), unavailable.remedy()));
             }
             show(page, Texts.of("servers as {0}", Texts.of(backend.name())), findings);
         }
@@ -88,7 +88,7 @@ final class DoctorCli implements Callable<Integer> {
                 .toList();
         if (!bad.isEmpty()) {
             page.line(Span.bad(Texts.of("No labs can run here until this is mended: {0}.", bad)));
-            return Quorumbook.TROUBLE;
+            return Quorumbook.INFRASTRUCTURE_FAILURE;
         }
         try {
             Backends.Chosen chosen = Backends.choose(choice);
@@ -98,13 +98,13 @@ final class DoctorCli implements Callable<Integer> {
                             Texts.of(chosen.backend().name()))),
                     Span.plain(chosen.why()));
             if (machine.stream()
-                    .anyMatch(each -> each.subject().equals(Machine.LIMITS) && each.level() != Level.GOOD)) {
+                    .anyMatch(each -> each.subject().equals(MachineChecks.LIMITS) && each.level() != Level.GOOD)) {
                 page.line(Span.warning("Some labs will fail until the limits above are raised."));
             }
             return 0;
         } catch (ClusterException e) {
             page.line(Span.bad(String.valueOf(e.getMessage())));
-            return Quorumbook.TROUBLE;
+            return Quorumbook.INFRASTRUCTURE_FAILURE;
         }
     }
 

@@ -72,7 +72,7 @@ final class ExportCli implements Callable<Integer> {
                         spec,
                         "There is nothing to export for '" + system + "'; there are " + String.join(", ", Kit.names())
                                 + "."));
-        Book book = Quorumbook.book(spec);
+        Book book = Quorumbook.loadCourse(spec);
         Graded work = Usage.checked(spec, () -> graded.read(book, spec));
         if (graded.isGiven() && !kit.hasConfiguration()) {
             throw Usage.wrong(spec, "export ci has no configuration. Give these options to quorumbook-ci.sh instead.");

@@ -21,29 +21,31 @@ final class FishCompletion {
 
     static String of(CommandLine root) {
         FishCompletion completion = new FishCompletion(root.getCommandName());
-        String begins = "not __fish_seen_subcommand_from "
+        String noSubcommandYet = "not __fish_seen_subcommand_from "
                 + String.join(" ", root.getSubcommands().keySet());
-        completion.command(begins, root.getCommandSpec());
+        completion.command(noSubcommandYet, root.getCommandSpec());
         root.getSubcommands().forEach((name, command) -> {
-            String[] about = command.getCommandSpec().usageMessage().description();
-            completion.line(begins, "-a " + name + about(about));
+            String[] description = command.getCommandSpec().usageMessage().description();
+            completion.line(noSubcommandYet, "-a " + name + descriptionFlag(description));
             completion.command("__fish_seen_subcommand_from " + name, command.getCommandSpec());
         });
         return completion.script.toString();
     }
 
-    private void command(String where, CommandSpec command) {
+    private void command(String condition, CommandSpec command) {
         if (command.positionalParameters().stream().noneMatch(FishCompletion::isFile)) {
-            line(where, "-f");
+            line(condition, "-f");
         }
         command.positionalParameters().stream()
-                .filter(argument -> !words(argument).isEmpty())
-                .forEach(argument -> line(where, words(argument).strip()));
-        command.options().forEach(option -> line(where, names(option) + value(option) + about(option.description())));
+                .filter(argument -> !candidatesFlag(argument).isEmpty())
+                .forEach(argument -> line(condition, candidatesFlag(argument).strip()));
+        command.options()
+                .forEach(option ->
+                        line(condition, names(option) + value(option) + descriptionFlag(option.description())));
     }
 
-    private void line(String where, String what) {
-        script.append("complete -c %s -n '%s' %s\n".formatted(program, where, what));
+    private void line(String condition, String flags) {
+        script.append("complete -c %s -n '%s' %s\n".formatted(program, condition, flags));
     }
 
     private static String names(OptionSpec option) {
@@ -57,14 +59,14 @@ final class FishCompletion {
         if (option.arity().max() == 0) {
             return "";
         }
-        return isFile(option) ? " -r -F" : " -x" + words(option);
+        return isFile(option) ? " -r -F" : " -x" + candidatesFlag(option);
     }
 
     private static boolean isFile(ArgSpec argument) {
         return List.of(argument.auxiliaryTypes()).contains(Path.class);
     }
 
-    private static String words(ArgSpec argument) {
+    private static String candidatesFlag(ArgSpec argument) {
         return argument.completionCandidates() == null
                 ? ""
                 : StreamSupport.stream(argument.completionCandidates().spliterator(), false)
@@ -72,7 +74,7 @@ final class FishCompletion {
     }
 
     /** Returns fish's flag for a description. It is cut at the first sentence end, colon or parenthesis, to fit beside the candidate. */
-    private static String about(String[] description) {
+    private static String descriptionFlag(String[] description) {
         String first = description.length == 0 ? "" : description[0].replaceFirst("( \\(|[.:]( |$)).*", "");
         return first.isEmpty() ? "" : " -d '" + first.replace("'", "\\'") + "'";
     }

@@ -167,13 +167,13 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         GradeProgress progress = new GradeProgress(screen);
         try {
             GradeRun run = progress.during("reading the submissions", step -> {
-                Book book = Quorumbook.book(spec);
+                Book book = Quorumbook.loadCourse(spec);
                 return GradeRun.read(Usage.checked(spec, () -> request(book)), progress);
             });
             List<String> optionRemarks = check(run);
 
             Optional<QueueOption.Target> target = queue.target(screen);
-            screen.show(using(run.request()));
+            screen.show(describeOptionsInUse(run.request()));
             if (!dryRun) {
                 return grade(run, optionRemarks, target, screen);
             }
@@ -189,7 +189,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         }
     }
 
-    private Page using(GradeRequest request) {
+    private Page describeOptionsInUse(GradeRequest request) {
         List<String> options = new ArrayList<>();
         usedFiles.forEach((option, file) -> options.add(option + " " + ShellWord.of(file)));
         List<String> names = Exports.names().stream()
@@ -322,11 +322,11 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private int finish(GradeRun run, GradeRun.Finished finished, StoredAttempts attempts, ProgressScreen screen)
             throws IOException {
         screen.show(GradeSummary.page(finished, run.input().warnings(), web));
-        Optional<String> standstill = finished.judged().abortReason();
-        if (standstill.isPresent()) {
+        Optional<String> abortReason = finished.judged().abortReason();
+        if (abortReason.isPresent()) {
             throw new ClusterException(
                     "Ended, since no servers could be had for several submissions in a row. What is judged is kept in %s. %s doctor may tell what is wrong here; once it is mended, type the same command to go on from there. The reason: %s"
-                            .formatted(out, Platform.LAUNCHER, standstill.get()));
+                            .formatted(out, Platform.LAUNCHER, abortReason.get()));
         }
         Term term = run.request().term();
         if (finished.scores().changes().hasPendingLosses()) {

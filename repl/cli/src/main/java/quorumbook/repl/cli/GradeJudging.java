@@ -33,7 +33,7 @@ record GradeJudging(
         ProgressScreen screen)
         implements GradeRun.Judge {
     /** From this many grading tasks on, CDS archives are worth the minute of processor time that it takes to create them. */
-    static final int MANY = 50;
+    static final int MIN_TASKS_FOR_ARCHIVES = 50;
 
     @Override
     public Results prepare() {
@@ -46,35 +46,35 @@ record GradeJudging(
     }
 
     @Override
-    public Optional<Judged> judge(List<Paper> papers, Results results) throws IOException, InterruptedException {
+    public Optional<Judged> judge(List<Paper> tasks, Results results) throws IOException, InterruptedException {
         if (queue.isEmpty()) {
-            return judgeHere(papers, results);
+            return judgeHere(tasks, results);
         }
         PendingJobs pending =
-                new PendingJobs(papers, ledger, results, queue.get().version(), Clock.systemUTC());
+                new PendingJobs(tasks, ledger, results, queue.get().version(), Clock.systemUTC());
         return queue.get().judge(pending)
                 ? Optional.of(new Judged(pending.results(), pending.spent(), Optional.empty()))
                 : Optional.empty();
     }
 
-    private Optional<Judged> judgeHere(List<Paper> papers, Results results) throws IOException, InterruptedException {
+    private Optional<Judged> judgeHere(List<Paper> tasks, Results results) throws IOException, InterruptedException {
         sandbox.require(program, screen);
-        program.pullImages(papers.stream().flatMap(paper -> ledger.book().lab(paper.exercise()).stream()), screen);
-        if (papers.size() >= MANY) {
+        program.pullImages(tasks.stream().flatMap(paper -> ledger.book().lab(paper.exercise()).stream()), screen);
+        if (tasks.size() >= MIN_TASKS_FOR_ARCHIVES) {
             program.chosen().backend().warmUp(program.run());
         }
         Limits limits = Limits.usual().withWhole(ledger.timeLimit());
-        Jobs sideBySide =
-                jobs.map(asked -> Jobs.asked(asked, papers.size())).orElseGet(() -> Jobs.usual(papers.size()));
+        Jobs parallelJobs =
+                jobs.map(asked -> Jobs.asked(asked, tasks.size())).orElseGet(() -> Jobs.usual(tasks.size()));
         Grading grading = new Grading(
                 ledger,
                 results,
-                () -> sandbox.runner(program, ledger.book(), limits, sideBySide),
+                () -> sandbox.runner(program, ledger.book(), limits, parallelJobs),
                 RetryingGrader.timeoutFor(limits.whole()),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading), "quorumbook-stopping"));
         List<AttemptResult> all =
-                grading.grade(papers, sideBySide.all(), WorkList.Shapes.of(ledger.book(), sideBySide));
+                grading.grade(tasks, parallelJobs.all(), WorkList.Shapes.of(ledger.book(), parallelJobs));
         return grading.wasStopped()
                 ? Optional.empty()
                 : Optional.of(new Judged(all, grading.spent(), grading.standstill()));

@@ -17,11 +17,11 @@ import quorumbook.repl.page.Span;
 /** Shows the progress of grading: a line that is redrawn in a terminal, and otherwise a new line every ten seconds. Thread-safe. */
 final class GradeProgress implements Grading.Watcher, GradeListener {
 
-    private static final int BAR = 12;
-    private static final Duration NOW_AND_THEN = Duration.ofSeconds(10);
+    private static final int BAR_WIDTH = 12;
+    private static final Duration PRINT_INTERVAL = Duration.ofSeconds(10);
 
     private final ProgressScreen screen;
-    private Duration said = Duration.ZERO;
+    private Duration lastPrinted = Duration.ZERO;
 
     GradeProgress(ProgressScreen screen) {
         this.screen = screen;
@@ -31,16 +31,16 @@ final class GradeProgress implements Grading.Watcher, GradeListener {
     public synchronized void went(Course course) {
         if (screen.isRepainted()) {
             screen.busy(line(course));
-        } else if (course.took().minus(said).compareTo(NOW_AND_THEN) >= 0) {
-            said = course.took();
-            screen.busy(words(course));
+        } else if (course.took().minus(lastPrinted).compareTo(PRINT_INTERVAL) >= 0) {
+            lastPrinted = course.took();
+            screen.busy(plainLine(course));
         }
     }
 
     @Override
     public void judged(AttemptResult result) {
         if (result.verdict() == Outcome.UNKNOWN) {
-            screen.happened(Page.of(Span.warning("unknown: "), Span.plain(GradeSummary.words(result))));
+            screen.happened(Page.of(Span.warning("unknown: "), Span.plain(GradeSummary.describeUnknown(result))));
         }
     }
 
@@ -67,11 +67,11 @@ final class GradeProgress implements Grading.Watcher, GradeListener {
     }
 
     private static String bar(Course course) {
-        int full = course.all() == 0 ? BAR : BAR * (course.earlier() + course.done()) / course.all();
-        return "[" + "#".repeat(full) + "-".repeat(BAR - full) + "]";
+        int full = course.all() == 0 ? BAR_WIDTH : BAR_WIDTH * (course.earlier() + course.done()) / course.all();
+        return "[" + "#".repeat(full) + "-".repeat(BAR_WIDTH - full) + "]";
     }
 
-    private static String words(Course course) {
+    private static String plainLine(Course course) {
         String before = course.earlier() == 0 ? "" : " (" + course.earlier() + " of them before)";
         return (course.earlier() + course.done()) + " of " + course.all() + " judged" + before + rate(course);
     }

@@ -31,19 +31,19 @@ import quorumbook.repl.page.Span;
 
 /** Prints the summary of {@code grade} after the files are written. Everything that the teacher has to act on is at the end. */
 final class GradeSummary {
-    private static final int MOST_NOTICES = 10;
-    private static final int MOST_OPEN = 3;
-    private static final int MOST_LEARNERS = 4;
-    private static final int MOST_TOTALS = 3;
+    private static final int MAX_NOTICES = 10;
+    private static final int MAX_OPEN = 3;
+    private static final int MAX_LEARNERS = 4;
+    private static final int MAX_TOTALS = 3;
     private static final int SMALL_CLASS = 30;
 
     /** The points of more exercises would not fit in 80 columns. */
-    private static final int MOST_COLUMNS = 3;
+    private static final int MAX_COLUMNS = 3;
 
     private GradeSummary() {}
 
-    /** {@code doubts} has warnings that the command may not be what the teacher meant. */
-    static Page page(GradeRun.Finished run, List<String> doubts, boolean isServed) {
+    /** {@code commandWarnings} has warnings that the command may not be what the teacher meant. */
+    static Page page(GradeRun.Finished run, List<String> commandWarnings, boolean isServed) {
         Path out = run.scores().request().out();
         ClassScores scores = run.scores();
         GradeOutputs.Written written = run.written();
@@ -53,7 +53,7 @@ final class GradeSummary {
                 totals(scores).stream()
                         .map(total -> row(scores.grades(), total))
                         .toList());
-        if (scores.grades().entries().size() <= MOST_LEARNERS && written.steps().isEmpty()) {
+        if (scores.grades().entries().size() <= MAX_LEARNERS && written.steps().isEmpty()) {
             page.gap().page(points(scores.grades(), scores.exercises()));
         }
         page.gap();
@@ -72,10 +72,10 @@ final class GradeSummary {
                     Span.code(out.resolve(ReportPages.INDEX).toString()),
                     Span.plain(", or add --web to mark the class."));
         }
-        return page.page(notices(run, doubts, out)).done();
+        return page.page(notices(run, commandWarnings, out)).done();
     }
 
-    private static Page notices(GradeRun.Finished run, List<String> doubts, Path out) {
+    private static Page notices(GradeRun.Finished run, List<String> commandWarnings, Path out) {
         ClassScores scores = run.scores();
         List<String> notices = Stream.of(
                         scores.changes().sentences(),
@@ -86,19 +86,19 @@ final class GradeSummary {
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-        if (notices.isEmpty() && doubts.isEmpty()) {
+        if (notices.isEmpty() && commandWarnings.isEmpty()) {
             return Page.empty();
         }
         Page.Writing page = Page.writing().gap().line(Span.strong("This needs you:"));
-        notices.stream().limit(MOST_NOTICES).forEach(each -> page.indented(2, Span.warning("- " + each)));
-        if (notices.size() > MOST_NOTICES) {
+        notices.stream().limit(MAX_NOTICES).forEach(each -> page.indented(2, Span.warning("- " + each)));
+        if (notices.size() > MAX_NOTICES) {
             page.line(Span.plain(Message.of(
                     "There are {0} more. The report and {1} have them all.",
-                    notices.size() - MOST_NOTICES, out.resolve(Remarks.FILE))));
+                    notices.size() - MAX_NOTICES, out.resolve(Remarks.FILE))));
         }
         // These warnings come last and are never cut off: a wrong command causes many other notices, which would push
         // them off the screen.
-        doubts.forEach(each -> page.indented(2, Span.warning("- " + each)));
+        commandWarnings.forEach(each -> page.indented(2, Span.warning("- " + each)));
         return page.done();
     }
 
@@ -113,7 +113,7 @@ final class GradeSummary {
             return List.of();
         }
         List<String> lines = new ArrayList<>();
-        open.stream().limit(MOST_OPEN).forEach(each -> lines.add("The points are open for " + words(each)));
+        open.stream().limit(MAX_OPEN).forEach(each -> lines.add("The points are open for " + describeUnknown(each)));
         lines.add(Message.of(
                 "Points are open in {0} of the results, and nobody is charged for them. Set them with --web.",
                 open.size()));
@@ -124,7 +124,7 @@ final class GradeSummary {
     }
 
     /** Describes an unknown result in one line: the learner, the exercise and the reason. */
-    static String words(AttemptResult result) {
+    static String describeUnknown(AttemptResult result) {
         String why = result.trouble()
                 .orElseGet(() -> result.checks().stream()
                         .filter(check -> check.verdict() == Outcome.UNKNOWN)
@@ -139,7 +139,7 @@ final class GradeSummary {
         List<Total> current = scores.exercises().assignments().stream()
                 .filter(each -> !Collections.disjoint(each.exercises(), scores.focus()))
                 .toList();
-        if (!current.isEmpty() && current.size() <= MOST_TOTALS) {
+        if (!current.isEmpty() && current.size() <= MAX_TOTALS) {
             return current;
         }
         boolean isAll = scores.focus().equals(scores.exercises().assigned());
@@ -148,7 +148,7 @@ final class GradeSummary {
 
     private static Page points(ClassGrades grades, GradebookFormat.Exercises exercises) {
         List<Total> columns = new ArrayList<>();
-        if (exercises.current().size() <= MOST_COLUMNS && exercises.totals().size() == 1) {
+        if (exercises.current().size() <= MAX_COLUMNS && exercises.totals().size() == 1) {
             exercises
                     .current()
                     .forEach(id -> columns.add(new Total(LessonId.of(id).name(), List.of(id))));

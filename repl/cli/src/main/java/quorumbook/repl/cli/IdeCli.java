@@ -32,7 +32,7 @@ final class IdeCli implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Book book = Quorumbook.book(spec);
+        Book book = Quorumbook.loadCourse(spec);
         IdeProject project = new IdeProject(folder);
         if (project.belongsToAnother()) {
             throw Usage.wrong(

@@ -55,7 +55,7 @@ final class LabCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Book book = Quorumbook.book(spec);
+        Book book = Quorumbook.loadCourse(spec);
         try (Translator.Scope ignored = book.translator().selectForThread()) {
             return run(book);
         }

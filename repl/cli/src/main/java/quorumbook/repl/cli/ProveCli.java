@@ -110,7 +110,7 @@ final class ProveCli implements Callable<Integer> {
     public Integer call() {
         requireFittingOptions();
         Places places = Places.ofThisUser();
-        Book book = Quorumbook.book(spec);
+        Book book = Quorumbook.loadCourse(spec);
         Recordings recordings = Recordings.of(book.course());
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         book.course().stream()

@@ -18,7 +18,7 @@ final class QueueProgress implements CoordinatorListener {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     /** The block must fit a terminal of 24 rows. */
-    private static final int MOST_ROWS = 16;
+    private static final int MAX_ROWS = 16;
 
     private static final int PER_ROW = 3;
 
@@ -47,7 +47,7 @@ final class QueueProgress implements CoordinatorListener {
     static List<String> lines(Course course, List<WorkerTable.Row> workers) {
         List<WorkerTable.Row> present =
                 workers.stream().filter(WorkerTable.Row::present).toList();
-        List<String> lines = new ArrayList<>(present.size() <= MOST_ROWS ? detailed(present) : compact(present));
+        List<String> lines = new ArrayList<>(present.size() <= MAX_ROWS ? detailed(present) : compact(present));
         String count = present.size() + (present.size() == 1 ? " worker" : " workers");
         lines.add(GradeProgress.line(course) + (present.isEmpty() ? "waiting for workers" : count));
         return lines;
@@ -71,7 +71,7 @@ final class QueueProgress implements CoordinatorListener {
 
     private static List<String> compact(List<WorkerTable.Row> workers) {
         List<String> lines = new ArrayList<>();
-        int shown = Math.min(workers.size(), MOST_ROWS * PER_ROW);
+        int shown = Math.min(workers.size(), MAX_ROWS * PER_ROW);
         for (int first = 0; first < shown; first += PER_ROW) {
             lines.add(workers.subList(first, Math.min(shown, first + PER_ROW)).stream()
                     .map(worker -> String.format(Locale.ROOT, "  %-18s %5d", worker.name(), worker.judged()))

@@ -60,7 +60,7 @@ import quorumbook.repl.workbook.web.LivePage;
         })
 public final class Quorumbook implements Callable<Integer> {
     static final int USAGE = 3;
-    static final int TROUBLE = 4;
+    static final int INFRASTRUCTURE_FAILURE = 4;
 
     private final Prompt prompt;
 
@@ -126,7 +126,7 @@ public final class Quorumbook implements Callable<Integer> {
     }
 
     /** Loads the course that the command line selects, in the requested language. */
-    static Book book(CommandLine.Model.CommandSpec spec) {
+    static Book loadCourse(CommandLine.Model.CommandSpec spec) {
         Book book = Book.of(Places.ofThisUser(), course(spec));
         return LanguageSetting.requested(language(spec), System.getenv())
                 .map(book::withLanguage)
@@ -150,7 +150,7 @@ public final class Quorumbook implements Callable<Integer> {
                 new Languages(Stream.concat(Stream.of(places.home().resolve("lessons")), course(spec).stream())
                         .toList());
         LanguageSetting.requested(language(spec), System.getenv())
-                .or(() -> Machine.hasTerminal()
+                .or(() -> MachineChecks.hasTerminal()
                         ? Optional.of(new LanguageSetting(places.data()).preferred(languages, System.getenv()))
                         : Optional.empty())
                 .ifPresent(name -> languages.load(name).select());
@@ -174,13 +174,15 @@ public final class Quorumbook implements Callable<Integer> {
             return USAGE;
         });
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            command.getErr().println(Translator.current().text(sentence(failure)));
-            return failure instanceof CourseException || failure instanceof TranslationException ? USAGE : TROUBLE;
+            command.getErr().println(Translator.current().text(errorMessage(failure)));
+            return failure instanceof CourseException || failure instanceof TranslationException
+                    ? USAGE
+                    : INFRASTRUCTURE_FAILURE;
         });
         // This handles a failure that reaches neither handler above. Picocli's own exit code for it would be 1.
         line.setExitCodeExceptionMapper(failure -> {
-            line.getErr().println(sentence(failure));
-            return TROUBLE;
+            line.getErr().println(errorMessage(failure));
+            return INFRASTRUCTURE_FAILURE;
         });
         return line.execute(arguments);
     }
@@ -213,7 +215,7 @@ public final class Quorumbook implements Callable<Integer> {
         ownSpec.commandLine().printVersionHelp(ownSpec.commandLine().getOut());
     }
 
-    private static String sentence(Throwable failure) {
+    private static String errorMessage(Throwable failure) {
         if (failure instanceof ClusterException
                 || failure instanceof LessonException
                 || failure instanceof StoreException

@@ -45,8 +45,8 @@ import quorumbook.repl.runtime.Program;
             "or was changed, 3 wrong usage, 4 Quorumbook failed."
         })
 final class ReplayCli implements Callable<Integer> {
-    private static final int OTHER = 1;
-    private static final int NOTHING = 2;
+    private static final int DIFFERENT_VERDICTS = 1;
+    private static final int UNUSABLE_RECEIPT = 2;
 
     @Parameters(paramLabel = "RECEIPT", description = "The folder of the attempt, or its receipt.json.")
     private Path receipt = Path.of("");
@@ -71,47 +71,47 @@ final class ReplayCli implements Callable<Integer> {
         if (!Files.exists(receipt)) {
             throw Usage.wrong(spec, "There is no " + receipt + ".");
         }
-        Receipt kept;
+        Receipt stored;
         try {
-            kept = Receipt.read(receipt);
+            stored = Receipt.read(receipt);
         } catch (StoreException e) {
             screen.show(Page.of(Span.bad(String.valueOf(e.getMessage()))));
-            return NOTHING;
+            return UNUSABLE_RECEIPT;
         }
-        return compared(kept, screen);
+        return compare(stored, screen);
     }
 
-    private int compared(Receipt kept, Screen screen) throws Exception {
-        Book book = Quorumbook.book(spec);
-        Optional<Lab> lab = book.lab(LessonId.of(kept.result().exercise()));
-        Optional<String> course = kept.result().engine().course();
+    private int compare(Receipt stored, Screen screen) throws Exception {
+        Book book = Quorumbook.loadCourse(spec);
+        Optional<Lab> lab = book.lab(LessonId.of(stored.result().exercise()));
+        Optional<String> course = stored.result().engine().course();
         if (lab.isEmpty()) {
             throw Usage.wrong(
                     spec,
-                    "This version has no exercise " + kept.result().exercise()
+                    "This version has no exercise " + stored.result().exercise()
                             + (course.isPresent()
                                     ? ". It was graded with a course; name that with --course DIR."
                                     : "."));
         }
-        Optional<Report> report = run ? again(kept, book, screen) : judged(kept, lab.get());
+        Optional<Report> report = run ? runAgain(stored, book, screen) : judgeStoredHistory(stored, lab.get());
         if (report.isEmpty()) {
-            String why = kept.result().trouble().orElse("the attempt came to no check");
+            String why = stored.result().trouble().orElse("the attempt came to no check");
             screen.show(Page.of(
                     Span.warning("Nothing was kept that could be judged: " + why + (why.endsWith(".") ? "" : "."))));
-            return NOTHING;
+            return UNUSABLE_RECEIPT;
         }
         Page.Writing page = Page.writing().page(Verdicts.claims(report.get())).gap();
-        Optional<String> trouble = kept.result().trouble();
+        Optional<String> trouble = stored.result().trouble();
         if (!run && trouble.isPresent()) {
             screen.show(page.line(Span.warning("This was seen, but it counts for nothing: " + trouble.get()))
                     .done());
-            return NOTHING;
+            return UNUSABLE_RECEIPT;
         }
-        List<String> changes = Replay.changes(kept.result(), report.get());
-        page.line(Span.faint(kept.result().learner() + ", " + kept.result().exercise() + ", seed "
-                + kept.result().seed() + ", judged first by "
-                + kept.result().engine().version() + " at "
-                + kept.result().gradedAt().truncatedTo(ChronoUnit.SECONDS)));
+        List<String> changes = Replay.changes(stored.result(), report.get());
+        page.line(Span.faint(stored.result().learner() + ", " + stored.result().exercise() + ", seed "
+                + stored.result().seed() + ", judged first by "
+                + stored.result().engine().version() + " at "
+                + stored.result().gradedAt().truncatedTo(ChronoUnit.SECONDS)));
         if (book.course().isPresent() && !course.equals(book.course().map(CourseFolder::digest))) {
             page.line(Span.warning("The course has changed since then."));
         }
@@ -119,39 +119,42 @@ final class ReplayCli implements Callable<Integer> {
         screen.show(
                 page.line(changes.isEmpty() ? Span.good("The same verdicts.") : Span.bad("Other verdicts than before."))
                         .done());
-        return changes.isEmpty() ? 0 : OTHER;
+        return changes.isEmpty() ? 0 : DIFFERENT_VERDICTS;
     }
 
-    private static Optional<Report> judged(Receipt kept, Lab lab) throws IOException {
-        return kept.history().isEmpty()
+    private static Optional<Report> judgeStoredHistory(Receipt stored, Lab lab) throws IOException {
+        return stored.history().isEmpty()
                 ? Optional.empty()
                 : Optional.of(StoredHistories.judge(
-                        lab, Receipt.readHistory(kept.history().get())));
+                        lab, Receipt.readHistory(stored.history().get())));
     }
 
-    private Optional<Report> again(Receipt kept, Book book, Screen screen) throws InterruptedException {
-        if (kept.submission().isEmpty()) {
+    private Optional<Report> runAgain(Receipt stored, Book book, Screen screen) throws InterruptedException {
+        if (stored.submission().isEmpty()) {
             return Optional.empty();
         }
         Places folders = Places.ofThisUser();
-        LessonId exercise = LessonId.of(kept.result().exercise());
+        LessonId exercise = LessonId.of(stored.result().exercise());
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
             program.pullImages(book.lab(exercise).stream(), screen);
             sandbox.require(program, screen);
-            return Optional.of(again(kept, exercise, program, book, screen));
+            return Optional.of(runAgain(stored, exercise, program, book, screen));
         }
     }
 
-    private Report again(Receipt kept, LessonId exercise, Program program, Book book, Screen screen)
+    private Report runAgain(Receipt stored, LessonId exercise, Program program, Book book, Screen screen)
             throws InterruptedException {
         try (SubmissionRunner runner =
-                new SubmissionRunner(program, book, sandbox.interpreters(program), Limits.of(kept))) {
+                new SubmissionRunner(program, book, sandbox.interpreters(program), Limits.of(stored))) {
             screen.busy("starting " + book.lab(exercise).orElseThrow().cluster().describe());
             Paper paper = Paper.of(
-                            "", exercise, kept.submission().get(), kept.result().seed())
-                    .withExtended(kept.result().check(ExtendedCheck.ID).isPresent());
-            Report report = runner.givingPoints(kept.result().hasShares())
+                            "",
+                            exercise,
+                            stored.submission().get(),
+                            stored.result().seed())
+                    .withExtended(stored.result().check(ExtendedCheck.ID).isPresent());
+            Report report = runner.givingPoints(stored.result().hasShares())
                     .runOnce(paper)
                     .report();
             screen.idle();

@@ -19,8 +19,8 @@ final class RuntimeOption {
     @Option(
             names = NAME,
             paramLabel = "auto|containers|processes",
-            converter = Reading.class,
-            completionCandidates = Words.class,
+            converter = Converter.class,
+            completionCandidates = Candidates.class,
             description =
                     "How servers run: containers if an engine answers, else processes (auto, the default); or one "
                             + "of the two. Also QUORUMBOOK_RUNTIME.")
@@ -33,10 +33,10 @@ final class RuntimeOption {
     RuntimeChoice choice() {
         Optional<RuntimeChoice> beforeTheSubcommand =
                 spec.root().findOption(NAME).getValue();
-        return runtime.or(() -> beforeTheSubcommand).orElseGet(this::ofTheEnvironment);
+        return runtime.or(() -> beforeTheSubcommand).orElseGet(this::fromEnvironment);
     }
 
-    private RuntimeChoice ofTheEnvironment() {
+    private RuntimeChoice fromEnvironment() {
         String word = Optional.ofNullable(System.getenv("QUORUMBOOK_RUNTIME")).orElse("");
         try {
             return word.isBlank() ? RuntimeChoice.AUTO : RuntimeChoice.of(word);
@@ -46,7 +46,7 @@ final class RuntimeOption {
     }
 
     /** Converts the value while the command line is parsed, so that a mistake is reported before any slow work begins. */
-    static final class Reading implements ITypeConverter<RuntimeChoice> {
+    static final class Converter implements ITypeConverter<RuntimeChoice> {
         @Override
         public RuntimeChoice convert(String word) {
             try {
@@ -58,10 +58,10 @@ final class RuntimeOption {
     }
 
     /** The candidates for shell completion. */
-    static final class Words extends ArrayList<String> {
+    static final class Candidates extends ArrayList<String> {
         private static final long serialVersionUID = 1L;
 
-        Words() {
+        Candidates() {
             super(Stream.of(RuntimeChoice.values()).map(RuntimeChoice::word).toList());
         }
     }

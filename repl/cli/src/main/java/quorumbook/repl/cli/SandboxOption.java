@@ -26,7 +26,7 @@ import quorumbook.repl.runtime.Station;
 final class SandboxOption {
     private static final String CONTAINER = Engine.CONTAINER;
     private static final String NONE = Engine.NO_SANDBOX;
-    private static final String GIVEN_UP =
+    private static final String RISK_WITHOUT_SANDBOX =
             "their code can do here whatever you can, such as read your files, use the network, and reach the servers of"
                     + " others who are graded.";
 
@@ -69,7 +69,7 @@ final class SandboxOption {
                 SandboxProvider.requireAvailable().pull(screen::busy);
                 program.sandbox().tryOut();
             } catch (ClusterException e) {
-                throw orTrust(e);
+                throw withTrustHint(e);
             } finally {
                 screen.idle();
             }
@@ -80,10 +80,10 @@ final class SandboxOption {
     }
 
     /** Adds a hint about {@code --trust}: users who grade their own answers need no sandbox, and should not install one for that. */
-    static ClusterException orTrust(ClusterException noSandbox) {
+    static ClusterException withTrustHint(ClusterException noSandbox) {
         return new ClusterException(
                 noSandbox.getMessage() + " For submissions that are your own, --trust goes without a sandbox: "
-                        + GIVEN_UP,
+                        + RISK_WITHOUT_SANDBOX,
                 noSandbox);
     }
 

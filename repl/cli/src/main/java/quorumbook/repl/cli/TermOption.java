@@ -121,10 +121,10 @@ final class TermOption {
 
     /** Stops {@code --release} before it publishes grades that depend on a due time which {@link #monthsLate} reports. */
     void requireLikelyDueTimes(Term term, GradeClass group) {
-        List<String> doubts = monthsLate(toRelease(term), group);
-        if (!doubts.isEmpty()) {
+        List<String> warnings = monthsLate(toRelease(term), group);
+        if (!warnings.isEmpty()) {
             throw new GradeRequest.InvalidException(
-                    doubts.get(0) + " Nothing is released. If the time is right, add --confirm-due-times.");
+                    warnings.get(0) + " Nothing is released. If the time is right, add --confirm-due-times.");
         }
     }
 

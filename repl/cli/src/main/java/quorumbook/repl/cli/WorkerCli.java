@@ -81,7 +81,7 @@ final class WorkerCli implements Callable<Integer> {
         String sandboxWord = sandbox.word();
         Screen screen = PlainScreen.ofStandardStreams();
         QueueConnection connection = config.connection(queue, screen);
-        Book book = Quorumbook.book(spec);
+        Book book = Quorumbook.loadCourse(spec);
         try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             program.sweep(screen);
             sandbox.require(program, screen);
@@ -112,7 +112,7 @@ final class WorkerCli implements Callable<Integer> {
         @Override
         public void joined(long unfinished) {
             info("Joined a run with " + unfinished + (unfinished == 1 ? " job" : " jobs") + " left.");
-            if (unfinished >= GradeJudging.MANY) {
+            if (unfinished >= GradeJudging.MIN_TASKS_FOR_ARCHIVES) {
                 program.chosen().backend().warmUp(program.run());
             }
         }

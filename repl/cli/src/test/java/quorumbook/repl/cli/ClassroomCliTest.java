@@ -49,7 +49,8 @@ class ClassroomCliTest extends Listening {
     @Test
     void aPortInUseIsNamed() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            assertThat(run("--port", Integer.toString(taken.getLocalPort()))).isEqualTo(Quorumbook.TROUBLE);
+            assertThat(run("--port", Integer.toString(taken.getLocalPort())))
+                    .isEqualTo(Quorumbook.INFRASTRUCTURE_FAILURE);
 
             assertThat(said()).contains("cannot listen on 127.0.0.1, port " + taken.getLocalPort());
         }

@@ -54,7 +54,7 @@ class DoctorCliTest {
     void findingsAndRemediesAreTranslated() {
         Translator chinese = Checkout.BOOK.languages().load("zh");
 
-        assertThat(Machine.examine(new Places(folder, folder, impossible)))
+        assertThat(MachineChecks.examine(new Places(folder, folder, impossible)))
                 .filteredOn(finding -> finding.level() != Finding.Level.GOOD)
                 .isNotEmpty()
                 .flatMap(finding -> List.of(finding.subject(), finding.found(), finding.remedy()))
@@ -63,13 +63,15 @@ class DoctorCliTest {
 
     @Test
     void labsRunWithoutADataFolder() {
-        assertThat(bad(Machine.examine(new Places(folder, impossible, folder)))).isEmpty();
-        assertThat(bad(Machine.examine(new Places(folder, folder, impossible)))).containsExactly("state folder");
+        assertThat(bad(MachineChecks.examine(new Places(folder, impossible, folder))))
+                .isEmpty();
+        assertThat(bad(MachineChecks.examine(new Places(folder, folder, impossible))))
+                .containsExactly("state folder");
     }
 
     @Test
     void whateverIsNotGoodHasARemedy() {
-        assertThat(Machine.examine(new Places(folder, impossible, impossible)))
+        assertThat(MachineChecks.examine(new Places(folder, impossible, impossible)))
                 .filteredOn(finding -> finding.level() != Level.GOOD)
                 .hasSizeGreaterThanOrEqualTo(2)
                 .allSatisfy(finding -> assertThat(finding.remedy()).isNotBlank());

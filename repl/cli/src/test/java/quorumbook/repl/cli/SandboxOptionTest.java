@@ -10,7 +10,7 @@ class SandboxOptionTest {
     void whereThereIsNoSandboxTheWayWithoutOneIsNamedWithItsPrice() {
         ClusterException noEngine = new ClusterException("No Docker engine answers. Install or start Docker.");
 
-        assertThat(SandboxOption.orTrust(noEngine))
+        assertThat(SandboxOption.withTrustHint(noEngine))
                 .hasMessageStartingWith("No Docker engine answers. Install or start Docker. ")
                 .hasMessageContaining("submissions that are your own, --trust")
                 .hasMessageContaining("can do here whatever you can");

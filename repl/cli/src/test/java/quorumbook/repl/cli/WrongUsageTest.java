@@ -75,7 +75,7 @@ class WrongUsageTest extends Listening {
             """)
     void aFileNeedsNoExerciseIfItsHeaderOrNameHasOne(Path file, String text, String exercise) {
         CommandSpec spec = Quorumbook.line((choice, course) -> 0).getCommandSpec();
-        assertThat(Exercises.answeredBy(file, text, Quorumbook.book(spec), spec))
+        assertThat(Exercises.answeredBy(file, text, Quorumbook.loadCourse(spec), spec))
                 .hasToString(exercise);
     }
 

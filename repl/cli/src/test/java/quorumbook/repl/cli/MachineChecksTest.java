@@ -15,12 +15,12 @@ import quorumbook.labs.cluster.Finding;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems let a connection to a bound port time out")
 @Isolated("A process that another test is starting can hold a closed port for a moment.")
-class MachineTest {
+class MachineChecksTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     @Test
     void aSlowHostNameNeedsBothLoopbackAddresses() {
-        assertThat(Machine.slowHostName().remedy()).contains("'127.0.0.1 NAME'", "'::1 NAME'");
+        assertThat(MachineChecks.slowHostName().remedy()).contains("'127.0.0.1 NAME'", "'::1 NAME'");
     }
 
     @Test
@@ -28,7 +28,7 @@ class MachineTest {
         try (Socket notListening = new Socket()) {
             notListening.bind(new InetSocketAddress(LOOPBACK, 0));
 
-            Finding finding = Machine.closedPort(new InetSocketAddress(LOOPBACK, notListening.getLocalPort()));
+            Finding finding = MachineChecks.closedPort(new InetSocketAddress(LOOPBACK, notListening.getLocalPort()));
 
             assertThat(finding.level()).isEqualTo(Finding.Level.GOOD);
         }
@@ -40,7 +40,7 @@ class MachineTest {
         try (ServerSocket full = new ServerSocket(0, 1, LOOPBACK);
                 Socket first = new Socket(LOOPBACK, full.getLocalPort());
                 Socket second = new Socket(LOOPBACK, full.getLocalPort())) {
-            Finding finding = Machine.closedPort(new InetSocketAddress(LOOPBACK, full.getLocalPort()));
+            Finding finding = MachineChecks.closedPort(new InetSocketAddress(LOOPBACK, full.getLocalPort()));
 
             assertThat(finding.level()).isEqualTo(Finding.Level.NOTE);
             assertThat(finding.remedy()).contains("networkingMode=mirrored");

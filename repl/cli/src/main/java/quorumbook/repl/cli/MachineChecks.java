@@ -29,12 +29,12 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.file.Places;
 
 /** The checks of {@code doctor} on the machine itself: the JDK, memory, folders, resource limits, ports and the terminal. */
-final class Machine {
+final class MachineChecks {
     static final String LIMITS = Texts.of("limits");
 
     private static final int REFUSAL_MILLIS = 3_000;
 
-    private Machine() {}
+    private MachineChecks() {}
 
     static List<Finding> examine(Places folders) {
         List<Finding> findings = new ArrayList<>(List.of(
@@ -75,9 +75,9 @@ final class Machine {
 
     private static Finding jdk() {
         String version = "Java " + Runtime.version() + ", " + System.getProperty("java.vendor");
-        boolean whole = ToolProvider.getSystemJavaCompiler() != null
+        boolean isFullJdk = ToolProvider.getSystemJavaCompiler() != null
                 && ModuleLayer.boot().findModule("jdk.jshell").isPresent();
-        return whole
+        return isFullJdk
                 ? new Finding(Level.GOOD, "JDK", version, "")
                 : new Finding(
                         Level.BAD,
@@ -109,11 +109,12 @@ final class Machine {
     /**
      * Checks that the folder is writable and supports file locks.
      *
-     * @param without the level of the finding if the check fails
-     * @param why the consequence of a folder that cannot be written
+     * @param failureLevel the level of the finding if the check fails
+     * @param consequence the consequence of a folder that cannot be written
      * @param variable the environment variable that selects another folder
      */
-    private static Finding folder(String subject, Path folder, Level without, String why, String variable) {
+    private static Finding folder(
+            String subject, Path folder, Level failureLevel, String consequence, String variable) {
         try {
             Files.createDirectories(folder);
             Path probe = Files.createTempFile(folder, "doctor", "");
@@ -121,19 +122,19 @@ final class Machine {
                     FileChannel.open(probe, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
                 channel.write(ByteBuffer.allocate(1));
                 if (!LockFile.lockIfSupported(channel)) {
-                    String remedy = without == Level.BAD
+                    String remedy = failureLevel == Level.BAD
                             ? Texts.of("Set {0} to a folder on a local disk.", variable)
                             : "Open only one workbook at a time.";
-                    return new Finding(without, subject, Texts.of("{0} has no file locks", folder), remedy);
+                    return new Finding(failureLevel, subject, Texts.of("{0} has no file locks", folder), remedy);
                 }
             }
             long free = Files.getFileStore(folder).getUsableSpace();
             return new Finding(Level.GOOD, subject, Texts.of("{0}, {1} free", folder, megabytes(free)), "");
         } catch (IOException e) {
             return new Finding(
-                    without,
+                    failureLevel,
                     subject,
-                    Texts.of("{0} cannot be written, and {1} ({2})", folder, why, e),
+                    Texts.of("{0} cannot be written, and {1} ({2})", folder, consequence, e),
                     Texts.of("Make it writable, or set {0} to a folder that is.", variable));
         }
     }
