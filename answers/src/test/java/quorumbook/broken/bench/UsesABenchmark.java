@@ -1,5 +1,5 @@
 package quorumbook.broken.bench;
 
-import quorumbook.repl.cli.bench.Comparison;
+import quorumbook.repl.cli.bench.BenchmarkSuite;
 
-record UsesABenchmark(Comparison comparison) {}
+record UsesABenchmark(BenchmarkSuite comparison) {}

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import quorumbook.repl.cli.bench.Comparison;
+import quorumbook.repl.cli.bench.BenchmarkSuite;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
@@ -58,12 +58,12 @@ final class BenchCli implements Callable<Integer> {
         Screen screen = PlainScreen.ofStandardStreams();
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
-            Comparison comparison = Comparison.of(program, Book.in(folders.home()), runtime.choice());
-            comparison.refusal(only).ifPresent(sentence -> {
+            BenchmarkSuite suite = BenchmarkSuite.of(program, Book.in(folders.home()), runtime.choice());
+            suite.unknownFigureMessage(only).ifPresent(sentence -> {
                 throw Usage.wrong(spec, sentence);
             });
             try {
-                comparison.hold(new LinkedHashSet<>(only), runs, screen::busy, screen::show);
+                suite.run(new LinkedHashSet<>(only), runs, screen::busy, screen::show);
             } finally {
                 screen.idle();
             }

@@ -5,19 +5,19 @@ import java.util.OptionalDouble;
 
 /** The target that a figure's measured value should meet. */
 sealed interface Goal {
-    boolean isMet(double ours, OptionalDouble other);
+    boolean isMet(double value, OptionalDouble baseline);
 
-    String words(Unit unit);
+    String format(Unit unit);
 
     /** Quorumbook's value is at most this fraction of the baseline's. */
     record Ratio(double limit) implements Goal {
         @Override
-        public boolean isMet(double ours, OptionalDouble other) {
-            return other.isPresent() && ours <= limit * other.getAsDouble();
+        public boolean isMet(double value, OptionalDouble baseline) {
+            return baseline.isPresent() && value <= limit * baseline.getAsDouble();
         }
 
         @Override
-        public String words(Unit unit) {
+        public String format(Unit unit) {
             return String.format(Locale.ROOT, "≤ %.2f", limit);
         }
     }
@@ -25,26 +25,26 @@ sealed interface Goal {
     /** Quorumbook's value is at least this limit. */
     record AtLeast(double limit) implements Goal {
         @Override
-        public boolean isMet(double ours, OptionalDouble other) {
-            return ours >= limit;
+        public boolean isMet(double value, OptionalDouble baseline) {
+            return value >= limit;
         }
 
         @Override
-        public String words(Unit unit) {
-            return "≥ " + unit.words(limit);
+        public String format(Unit unit) {
+            return "≥ " + unit.format(limit);
         }
     }
 
     /** Quorumbook's value is below this limit, regardless of any baseline. */
     record Below(double limit) implements Goal {
         @Override
-        public boolean isMet(double ours, OptionalDouble other) {
-            return ours < limit;
+        public boolean isMet(double value, OptionalDouble baseline) {
+            return value < limit;
         }
 
         @Override
-        public String words(Unit unit) {
-            return "< " + unit.words(limit);
+        public String format(Unit unit) {
+            return "< " + unit.format(limit);
         }
     }
 }

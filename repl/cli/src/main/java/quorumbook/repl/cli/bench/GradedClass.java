@@ -41,15 +41,15 @@ import quorumbook.repl.runtime.Program;
  * @param spent the time of each stage, summed over all parallel jobs
  */
 record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /**
      * Grades the tasks, and measures the time.
      *
-     * @param own wraps each runner, so that a benchmark can change or observe it
+     * @param wrapRunner wraps each runner, so that a benchmark can change or observe it
      * @throws ClusterException if a task did not pass at its first try
      */
-    static GradedClass of(List<Paper> papers, Jobs jobs, Program program, Book book, UnaryOperator<Runner> own)
+    static GradedClass of(List<Paper> tasks, Jobs jobs, Program program, Book book, UnaryOperator<Runner> wrapRunner)
             throws IOException, InterruptedException {
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
@@ -58,7 +58,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                     new Engine("bench", "", "", "", program.chosen().backend().name(), "none", java);
             Queue<GradedRun> tries = new ConcurrentLinkedQueue<>();
             Grading grading = new Grading(
-                    new Remembering(
+                    new RecordingLedger(
                             new StoreLedger(
                                     store,
                                     book,
@@ -66,13 +66,14 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                                     Limits.usual().whole()),
                             tries),
                     new Results(book, engine, Clock.systemUTC()),
-                    () -> own.apply(SubmissionRunner.trusting(program, book).withSparesFor(jobs)),
-                    PATIENCE,
+                    () -> wrapRunner.apply(
+                            SubmissionRunner.trusting(program, book).withSparesFor(jobs)),
+                    TIMEOUT,
                     Grading.Watcher.NONE);
             long begun = System.nanoTime();
-            List<AttemptResult> results = grading.grade(papers, jobs.all(), WorkList.Shapes.of(book, jobs));
+            List<AttemptResult> results = grading.grade(tasks, jobs.all(), WorkList.Shapes.of(book, jobs));
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
-            mustHavePassed(tries, papers.size());
+            mustHavePassed(tries, tasks.size());
             return new GradedClass(took, results, grading.spent());
         } finally {
             Folders.delete(out);
@@ -80,7 +81,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     }
 
     /** Creates the grading tasks of that many learners, who all hand in the model answer of one exercise. */
-    static List<Paper> papers(Book book, LessonId lesson, int learners, LongSupplier seeds) {
+    static List<Paper> tasks(Book book, LessonId lesson, int learners, LongSupplier seeds) {
         String answer = book.answer(lesson).orElseThrow();
         return IntStream.range(0, learners)
                 .mapToObj(learner -> Paper.of("learner-" + learner, lesson, answer, seeds.getAsLong()))
@@ -88,7 +89,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     }
 
     /** Returns a reason to skip the benchmark if the exercise's model answer is not installed. */
-    static Optional<String> hindrance(Book book, LessonId lesson) {
+    static Optional<String> skipReason(Book book, LessonId lesson) {
         return book.answer(lesson).isPresent()
                 ? Optional.empty()
                 : Optional.of("needs an answer to submit, and no answers are installed beside the program");
@@ -106,8 +107,8 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                 throw new ClusterException("our answer to " + result.exercise() + " came to " + result.verdict()
                         + graded.record()
                                 .discarded()
-                                .map(first -> " at the second try; at the first, " + doubt(first.result()))
-                                .orElseGet(() -> ": " + doubt(result)));
+                                .map(first -> " at the second try; at the first, " + whyNotPassed(first.result()))
+                                .orElseGet(() -> ": " + whyNotPassed(result)));
             }
         }
         if (tries.size() != all) {
@@ -116,7 +117,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     }
 
     /** Explains why the result is not a pass. */
-    private static String doubt(AttemptResult result) {
+    private static String whyNotPassed(AttemptResult result) {
         return result.trouble()
                 .or(() -> result.checks().stream()
                         .filter(check -> check.verdict() != Outcome.PASS)
@@ -126,7 +127,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     }
 
     /** A ledger that delegates to another one, and also collects every graded run. */
-    private record Remembering(Grading.Ledger ledger, Queue<GradedRun> tries) implements Grading.Ledger {
+    private record RecordingLedger(Grading.Ledger ledger, Queue<GradedRun> tries) implements Grading.Ledger {
         @Override
         public Optional<AttemptResult> finished(Paper paper) {
             return ledger.finished(paper);

@@ -27,7 +27,7 @@ final class Memory {
         }
     }
 
-    static boolean isCountedHere() {
+    static boolean isSupported() {
         return Files.isReadable(PROC.resolve("self").resolve("smaps_rollup"));
     }
 

@@ -28,9 +28,9 @@ final class PseudoTerminal implements AutoCloseable {
 
     private final Process process;
     private final long begun;
-    private final StringBuilder heard = new StringBuilder();
-    private long heardAt;
-    private boolean over;
+    private final StringBuilder output = new StringBuilder();
+    private long lastOutputAt;
+    private boolean hasEnded;
 
     private PseudoTerminal(Process process, long begun) {
         this.process = process;
@@ -47,58 +47,58 @@ final class PseudoTerminal implements AutoCloseable {
         builder.environment().putAll(environment);
         long begun = System.nanoTime();
         PseudoTerminal terminal = new PseudoTerminal(builder.start(), begun);
-        DaemonThreads.start("pseudo-terminal", terminal::listen);
+        DaemonThreads.start("pseudo-terminal", terminal::readOutput);
         return terminal;
     }
 
-    private void listen() {
+    private void readOutput() {
         try (InputStream raw = process.getInputStream();
                 Reader in = new InputStreamReader(raw, StandardCharsets.UTF_8)) {
             char[] chunk = new char[8192];
             for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-                hear(new String(chunk, 0, read));
+                append(new String(chunk, 0, read));
             }
         } catch (IOException e) {
-            hear("\n" + e);
+            append("\n" + e);
         }
         end();
     }
 
-    private synchronized void hear(String text) {
-        heard.append(text);
-        heardAt = System.nanoTime();
+    private synchronized void append(String text) {
+        output.append(text);
+        lastOutputAt = System.nanoTime();
         notifyAll();
     }
 
     private synchronized void end() {
-        over = true;
+        hasEnded = true;
         notifyAll();
     }
 
     /** Waits until the output matches. Returns the nanoseconds from the program's start until the latest output arrived. */
-    synchronized long await(Pattern words, Duration patience) throws InterruptedException, TimeoutException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (!seen(words)) {
+    synchronized long await(Pattern pattern, Duration timeout) throws InterruptedException, TimeoutException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!shows(pattern)) {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-            if (over || left <= 0) {
-                throw new TimeoutException("'" + words + "' did not appear; on the screen was: " + plain());
+            if (hasEnded || left <= 0) {
+                throw new TimeoutException("'" + pattern + "' did not appear; on the screen was: " + plain());
             }
             wait(left);
         }
-        return heardAt - begun;
+        return lastOutputAt - begun;
     }
 
     synchronized void forgetOutput() {
-        heard.setLength(0);
+        output.setLength(0);
     }
 
-    synchronized boolean seen(Pattern words) {
-        Matcher matcher = words.matcher(plain());
+    synchronized boolean shows(Pattern pattern) {
+        Matcher matcher = pattern.matcher(plain());
         return matcher.find();
     }
 
     private String plain() {
-        return ESCAPES.matcher(heard).replaceAll("");
+        return ESCAPES.matcher(output).replaceAll("");
     }
 
     void type(String text) throws IOException {

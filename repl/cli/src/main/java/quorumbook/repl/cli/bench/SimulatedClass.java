@@ -41,7 +41,7 @@ final class SimulatedClass implements AutoCloseable {
     static final Duration INTERVAL = Duration.ofSeconds(5);
     static final int ROUNDS = 4;
 
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
     private static final Pattern ROW = Pattern.compile("<bdi>Learner (\\d+)</bdi>.*?: failing, (\\d+) check");
 
     private final Invitation invitation;
@@ -112,7 +112,7 @@ final class SimulatedClass implements AutoCloseable {
                 browser.send(events, HttpResponse.BodyHandlers.ofLines()).body()) {
             threads.execute(() -> read(lines));
             Map<Update, Long> due = schedule();
-            Duration limit = INTERVAL.multipliedBy(ROUNDS).plusSeconds(PATIENCE_SECONDS);
+            Duration limit = INTERVAL.multipliedBy(ROUNDS).plusSeconds(TIMEOUT_SECONDS);
             if (!Eventually.holds(limit, () -> firstSeen.size() >= due.size())) {
                 throw new TimeoutException("the page showed " + firstSeen.size() + " of " + due.size() + " updates");
             }
@@ -181,7 +181,7 @@ final class SimulatedClass implements AutoCloseable {
                 HttpResponse.BodyHandlers.discarding());
         long slowest = 0;
         for (Future<Long> arrival : messageArrivals) {
-            slowest = Math.max(slowest, arrival.get(PATIENCE_SECONDS, TimeUnit.SECONDS) - sent);
+            slowest = Math.max(slowest, arrival.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) - sent);
         }
         return slowest;
     }

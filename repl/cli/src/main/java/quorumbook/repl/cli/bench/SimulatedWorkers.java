@@ -72,7 +72,7 @@ record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Exa
             StoreLedger ledger = new StoreLedger(
                     store, book, Engine.NO_SANDBOX, Limits.usual().whole());
             PendingJobs pending = new PendingJobs(
-                    GradedClass.papers(book, exercise, jobs, () -> 1), ledger, results, version, Clock.systemUTC());
+                    GradedClass.tasks(book, exercise, jobs, () -> 1), ledger, results, version, Clock.systemUTC());
             Coordinator coordinator =
                     new Coordinator(broker.connection(), pending, version, RunTopics.folderId("bench", out), watch);
             grade(coordinator, started);

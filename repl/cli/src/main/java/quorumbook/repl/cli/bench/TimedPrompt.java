@@ -35,10 +35,10 @@ final class TimedPrompt implements AutoCloseable {
                 .map(folder -> Path.of(folder).toAbsolutePath());
     }
 
-    static Optional<String> hindrance(Program program, Book book) {
+    static Optional<String> skipReason(Program program, Book book) {
         return book.answer(LessonId.of("zookeeper/lock")).isEmpty()
                 ? Optional.of("needs the answers, which this package does not have")
-                : new StartUp(program, "").hindrance();
+                : new StartUpBenchmark(program, "").skipReason();
     }
 
     /** Opens the answer's exercise with the answer's seed. The learner's data is deleted with the run's folder. */
@@ -80,7 +80,7 @@ final class TimedPrompt implements AutoCloseable {
     }
 
     boolean shows(String regex) {
-        return terminal.seen(Pattern.compile(regex));
+        return terminal.shows(Pattern.compile(regex));
     }
 
     @Override

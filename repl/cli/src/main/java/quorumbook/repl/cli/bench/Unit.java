@@ -16,7 +16,7 @@ enum Unit {
         this.format = format;
     }
 
-    String words(double value) {
+    String format(double value) {
         return String.format(Locale.ROOT, format, value);
     }
 

@@ -18,7 +18,7 @@ import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.runtime.Program;
 
 /** Measures grading one learner who hands in the model answers of all exercises. */
-final class Mixed implements Contest {
+final class AllExercisesBenchmark implements SpeedBenchmark {
     private static final Figure WALL = new Figure(
             "mixed-wall", "all exercises graded, side by side, from no servers", Unit.SECONDS, Optional.empty());
     /** This sum includes waiting for processors that other attempts use. To see one exercise's own overhead, measure it alone. */
@@ -31,7 +31,7 @@ final class Mixed implements Contest {
     private Optional<GradedClass> latest = Optional.empty();
     private long seed;
 
-    Mixed(Program program, Book book) {
+    AllExercisesBenchmark(Program program, Book book) {
         this.program = program;
         this.book = book;
     }
@@ -49,18 +49,18 @@ final class Mixed implements Contest {
     private String parts(GradedClass graded) {
         String attempts = graded.results().stream()
                 .sorted(Comparator.comparing(AttemptResult::exercise))
-                .map(Mixed::time)
+                .map(AllExercisesBenchmark::time)
                 .collect(Collectors.joining(", "));
         return "The last run's attempts: " + attempts + ". Its parts: " + graded.spent() + ".";
     }
 
     private static String time(AttemptResult result) {
         return LessonId.of(result.exercise()).name() + " "
-                + Unit.SECONDS.words(Unit.SECONDS.of(result.took().toNanos()));
+                + Unit.SECONDS.format(Unit.SECONDS.of(result.took().toNanos()));
     }
 
     @Override
-    public Optional<String> hindrance() {
+    public Optional<String> skipReason() {
         return labs.stream().allMatch(lab -> book.answer(lesson(lab)).isPresent())
                 ? Optional.empty()
                 : Optional.of("our answers are not installed beside the workbook");
@@ -77,13 +77,13 @@ final class Mixed implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         seed++;
-        List<Paper> papers = labs.stream()
+        List<Paper> tasks = labs.stream()
                 .map(lab -> Paper.of(
                         "learner", lesson(lab), book.answer(lesson(lab), seed).orElseThrow(), seed))
                 .toList();
-        GradedClass graded = GradedClass.of(papers, Jobs.usual(papers.size()), program, book, UnaryOperator.identity());
+        GradedClass graded = GradedClass.of(tasks, Jobs.usual(tasks.size()), program, book, UnaryOperator.identity());
         latest = Optional.of(graded);
         return Map.of(
                 ATTEMPTS.name(), ATTEMPTS.unit().of(graded.attempts().toNanos()),

@@ -21,7 +21,7 @@ import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.runtime.Program;
 
 /** Measures the grading queue's overhead and scaling. Jobs only sleep, since one machine cannot judge sixteen at full speed. */
-final class QueueSpeed implements Contest {
+final class QueueBenchmark implements SpeedBenchmark {
     private static final Figure OVERHEAD =
             new Figure("queue-overhead", "the queue's time per job", Unit.MILLISECONDS, new Goal.Below(100));
     private static final Figure SPEED_UP =
@@ -37,7 +37,7 @@ final class QueueSpeed implements Contest {
     private @Nullable EmbeddedBroker broker;
     private @Nullable SimulatedWorkers workers;
 
-    QueueSpeed(Program program, Book book) {
+    QueueBenchmark(Program program, Book book) {
         this.program = program;
         this.book = book;
     }
@@ -54,8 +54,8 @@ final class QueueSpeed implements Contest {
     }
 
     @Override
-    public Optional<String> hindrance() {
-        return GradedClass.hindrance(book, EXERCISE);
+    public Optional<String> skipReason() {
+        return GradedClass.skipReason(book, EXERCISE);
     }
 
     @Override
@@ -71,7 +71,7 @@ final class QueueSpeed implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         SimulatedWorkers simulated = Objects.requireNonNull(workers);
         Map<String, Double> values = new HashMap<>();
         if (wanted.contains(OVERHEAD.name())) {

@@ -22,11 +22,11 @@ import quorumbook.repl.runtime.Program;
  * Measures a grader's mean wait for servers, in an exercise whose submissions leave their servers unusable. Each job starts two clusters
  * when grading begins, whatever the size of the class, so its first two submissions are not counted.
  */
-final class GradersWait implements Contest {
+final class GraderWaitBenchmark implements SpeedBenchmark {
     private static final int UNCOUNTED = 2;
-    private static final int OF_A_JOB = 8;
+    private static final int SUBMISSIONS_PER_JOB = 8;
     /** The number of parallel jobs is chosen as for a class of this size, but only its first submissions are graded. */
-    private static final int A_CLASS = 300;
+    private static final int CLASS_SIZE = 300;
 
     private final Program program;
     private final Book book;
@@ -37,7 +37,7 @@ final class GradersWait implements Contest {
 
     private long seed;
 
-    GradersWait(Program program, Book book, Lab lab) {
+    GraderWaitBenchmark(Program program, Book book, Lab lab) {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
@@ -55,8 +55,8 @@ final class GradersWait implements Contest {
     }
 
     @Override
-    public Optional<String> hindrance() {
-        return GradedClass.hindrance(book, lesson);
+    public Optional<String> skipReason() {
+        return GradedClass.skipReason(book, lesson);
     }
 
     @Override
@@ -66,16 +66,16 @@ final class GradersWait implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
-        double wait = meanWait(Jobs.usual(A_CLASS));
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
+        double wait = meanWait(Jobs.usual(CLASS_SIZE));
         return Map.of(usual.name(), wait, busy.name(), wait);
     }
 
     /** The mean wait in seconds. The exercise's own work is not included. */
     private double meanWait(Jobs jobs) throws Exception {
         Queue<Spent> counted = new ConcurrentLinkedQueue<>();
-        List<Paper> papers = GradedClass.papers(book, lesson, OF_A_JOB * jobs.all(), () -> ++seed);
-        GradedClass.of(papers, jobs, program, book, own -> new Counting(own, counted));
+        List<Paper> tasks = GradedClass.tasks(book, lesson, SUBMISSIONS_PER_JOB * jobs.all(), () -> ++seed);
+        GradedClass.of(tasks, jobs, program, book, delegate -> new TimingRunner(delegate, counted));
         Spent sum = counted.stream().reduce(Spent.nothing(), Spent::and);
         return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / counted.size();
     }
@@ -86,19 +86,19 @@ final class GradersWait implements Contest {
     }
 
     /** A runner that records the stage times of one job's submissions, except for the first two. */
-    private static final class Counting implements Runner {
-        private final Runner own;
+    private static final class TimingRunner implements Runner {
+        private final Runner delegate;
         private final Queue<Spent> counted;
         private int judged;
 
-        Counting(Runner own, Queue<Spent> counted) {
-            this.own = own;
+        TimingRunner(Runner delegate, Queue<Spent> counted) {
+            this.delegate = delegate;
             this.counted = counted;
         }
 
         @Override
         public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
-            RunResult result = own.run(paper, servers);
+            RunResult result = delegate.run(paper, servers);
             if (servers == Runner.Servers.REUSED && result instanceof RunResult.Judged run && ++judged > UNCOUNTED) {
                 counted.add(run.examined().spent());
             }
@@ -107,7 +107,7 @@ final class GradersWait implements Contest {
 
         @Override
         public void close() {
-            own.close();
+            delegate.close();
         }
     }
 }

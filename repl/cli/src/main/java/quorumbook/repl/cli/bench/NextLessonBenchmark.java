@@ -18,7 +18,7 @@ import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Step;
 
 /** Measures {@code /next} to a lesson that needs three new brokers, ten seconds after an exercise on one broker was solved. */
-final class NextLesson implements Contest {
+final class NextLessonBenchmark implements SpeedBenchmark {
     private static final Figure NEXT =
             new Figure("next-lesson", "/next to usable servers, 10 s after a pass", Unit.SECONDS, new Goal.Below(1));
     private static final LessonId SOLVED = LessonId.parse("kafka/first-client").orElseThrow();
@@ -28,7 +28,7 @@ final class NextLesson implements Contest {
     private final Book book;
     private final Optional<Path> baseline = TimedPrompt.baseline();
 
-    NextLesson(Program program, Book book) {
+    NextLessonBenchmark(Program program, Book book) {
         this.program = program;
         this.book = book;
     }
@@ -39,13 +39,13 @@ final class NextLesson implements Contest {
     }
 
     @Override
-    public String opponent() {
+    public String baselineDescription() {
         return baseline.map(folder -> "the checkout in " + folder).orElse("");
     }
 
     @Override
-    public Optional<String> hindrance() {
-        return TimedPrompt.hindrance(program, book);
+    public Optional<String> skipReason() {
+        return TimedPrompt.skipReason(program, book);
     }
 
     @Override
@@ -55,12 +55,12 @@ final class NextLesson implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         return measure(program.places().home());
     }
 
     @Override
-    public Map<String, Double> other(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
         return baseline.isPresent() ? measure(baseline.get()) : Map.of();
     }
 

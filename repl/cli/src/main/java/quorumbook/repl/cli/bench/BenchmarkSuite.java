@@ -25,13 +25,13 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 
 /** Runs the benchmarks one after the other, and prints a table with the results of each. */
-public final class Comparison {
+public final class BenchmarkSuite {
     private static final List<String> HEADER = List.of("name", "what", "ours", "the other", "ratio", "goal");
 
-    private final List<Contest> contests;
+    private final List<SpeedBenchmark> benchmarks;
 
-    Comparison(List<Contest> contests) {
-        this.contests = contests;
+    BenchmarkSuite(List<SpeedBenchmark> benchmarks) {
+        this.benchmarks = benchmarks;
     }
 
     /**
@@ -39,69 +39,68 @@ public final class Comparison {
      *
      * @param choice the runtime whose server start is measured; all runtimes for auto
      */
-    public static Comparison of(Program program, Book book, RuntimeChoice choice) {
-        List<Contest> contests = new ArrayList<>();
-        contests.add(new StartUp(program, book.syllabus().first().name()));
-        contests.add(new Snippets());
-        contests.add(new CheckLoop(program, book));
-        contests.add(new Classroom(program.places(), book));
-        contests.add(new QueueSpeed(program, book));
+    public static BenchmarkSuite of(Program program, Book book, RuntimeChoice choice) {
+        List<SpeedBenchmark> benchmarks = new ArrayList<>();
+        benchmarks.add(new StartUpBenchmark(program, book.syllabus().first().name()));
+        benchmarks.add(new SnippetBenchmark());
+        benchmarks.add(new ProgramCheckBenchmark(program, book));
+        benchmarks.add(new ClassroomBenchmark(program.places(), book));
+        benchmarks.add(new QueueBenchmark(program, book));
         for (Backend backend : Backends.all()) {
             if (choice == RuntimeChoice.AUTO || choice.word().equals(backend.name())) {
-                contests.add(
+                benchmarks.add(
                         backend.name().equals(RuntimeChoice.CONTAINERS.word())
-                                ? new Containers(backend, program.run())
-                                : new Servers(backend, program.run()));
+                                ? new ContainerBenchmark(backend, program.run())
+                                : new ServerBenchmark(backend, program.run()));
             }
         }
         for (Lab lab : Catalogue.labs()) {
-            contests.add(new Checks(program, book, lab));
-            if (Grades.keepsServers(lab)) {
-                contests.add(new Saves(program, book, lab));
+            benchmarks.add(new CheckBenchmark(program, book, lab));
+            if (GradingBenchmark.canReuseServers(lab)) {
+                benchmarks.add(new WatchBenchmark(program, book, lab));
             }
         }
         for (Lab lab : Catalogue.labs()) {
-            if (Grades.keepsServers(lab)) {
-                contests.add(new Grades(program, book, lab));
+            if (GradingBenchmark.canReuseServers(lab)) {
+                benchmarks.add(new GradingBenchmark(program, book, lab));
             } else if (Jobs.spoilsServers(lab.cluster())) {
-                contests.add(new GradersWait(program, book, lab));
+                benchmarks.add(new GraderWaitBenchmark(program, book, lab));
             }
         }
-        contests.add(new Mixed(program, book));
-        contests.add(new WebUpdates(program, book));
-        contests.add(new NextLesson(program, book));
+        benchmarks.add(new AllExercisesBenchmark(program, book));
+        benchmarks.add(new WebUpdateBenchmark(program, book));
+        benchmarks.add(new NextLessonBenchmark(program, book));
         for (Lab lab : Catalogue.labs()) {
-            if (!Grades.keepsServers(lab)) {
-                contests.add(new FaultExercise(program, book, lab));
+            if (!GradingBenchmark.canReuseServers(lab)) {
+                benchmarks.add(new FaultExerciseBenchmark(program, book, lab));
             }
         }
-        Set<ClusterSpec> shapes = new HashSet<>();
+        Set<ClusterSpec> clusterSpecs = new HashSet<>();
         for (Lab lab : Catalogue.labs()) {
             // A cluster whose servers are initially stopped has no start-up time to compare with.
-            if (lab.cluster().initially() == Initially.RUNNING && shapes.add(lab.cluster())) {
-                contests.add(new Resets(program.chosen().backend(), program.run(), lab));
-                contests.add(new Spares(program.chosen().backend(), program.run(), lab));
+            if (lab.cluster().initially() == Initially.RUNNING && clusterSpecs.add(lab.cluster())) {
+                benchmarks.add(new ResetBenchmark(program.chosen().backend(), program.run(), lab));
+                benchmarks.add(new SpareClusterBenchmark(program.chosen().backend(), program.run(), lab));
             }
         }
-        return new Comparison(contests);
+        return new BenchmarkSuite(benchmarks);
     }
 
     /**
      * Runs the benchmarks that have a figure with one of these names or name prefixes, or all if there are no names. Unknown names are
-     * ignored here; {@link #refusal} reports them.
+     * ignored here; {@link #unknownFigureMessage} reports them.
      *
      * @param output receives each benchmark's rows as soon as they are measured, so that an interrupted run loses only one benchmark
      */
-    public void hold(Set<String> names, int runs, Progress progress, Consumer<Page> output)
-            throws InterruptedException {
+    public void run(Set<String> names, int runs, Progress progress, Consumer<Page> output) throws InterruptedException {
         output.accept(Page.of(Span.faint(machine(runs))));
-        for (Contest contest : contests) {
-            Match match = new Match(contest, names);
-            if (match.isWanted()) {
-                match.hold(runs, progress);
-                Page.Writing page = Page.writing().gap().table(HEADER, match.rows());
-                match.trouble().ifPresent(trouble -> page.indented(2, Span.bad(trouble)));
-                match.legend().ifPresent(legend -> page.indented(2, Span.faint(legend)));
+        for (SpeedBenchmark benchmark : benchmarks) {
+            BenchmarkRunner runner = new BenchmarkRunner(benchmark, names);
+            if (runner.isWanted()) {
+                runner.runAll(runs, progress);
+                Page.Writing page = Page.writing().gap().table(HEADER, runner.rows());
+                runner.failure().ifPresent(trouble -> page.indented(2, Span.bad(trouble)));
+                runner.legend().ifPresent(legend -> page.indented(2, Span.faint(legend)));
                 output.accept(page.done());
             }
         }
@@ -109,9 +108,9 @@ public final class Comparison {
     }
 
     /** Returns an error message that lists the known figures, if one of the names matches none of them. */
-    public Optional<String> refusal(Collection<String> names) {
+    public Optional<String> unknownFigureMessage(Collection<String> names) {
         Set<String> known = new TreeSet<>();
-        contests.forEach(contest -> contest.figures().forEach(figure -> known.add(figure.name())));
+        benchmarks.forEach(benchmark -> benchmark.figures().forEach(figure -> known.add(figure.name())));
         return names.stream()
                 .filter(name -> known.stream().noneMatch(each -> each.equals(name) || each.startsWith(name + "-")))
                 .findFirst()

@@ -19,14 +19,14 @@ import quorumbook.repl.runtime.LearnerArchive;
 import quorumbook.repl.runtime.Program;
 
 /** Measures the time from {@code exec} to the first prompt, and to the first snippet's result. The baseline is the JDK's {@code jshell}. */
-final class StartUp implements Contest {
+final class StartUpBenchmark implements SpeedBenchmark {
     private static final Figure PROMPT =
             new Figure("prompt", "exec to the first prompt", Unit.SECONDS, new Goal.Ratio(0.2));
     private static final Figure ANSWER =
             new Figure("answer", "exec to the first answer of a snippet", Unit.SECONDS, new Goal.Ratio(0.35));
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern VALUE = Pattern.compile(Pattern.quote("$1 ==> 2"));
-    private static final Duration TRAINING = Duration.ofMinutes(3);
+    private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(3);
 
     private final Program program;
     private final Places places;
@@ -36,7 +36,7 @@ final class StartUp implements Contest {
     private Optional<Path> folder = Optional.empty();
 
     /** {@code lesson} is the name of the lesson that a new learner sees first, which is also the text of the prompt. */
-    StartUp(Program program, String lesson) {
+    StartUpBenchmark(Program program, String lesson) {
         this.program = program;
         this.places = program.places();
         this.ourPrompt = Pattern.compile(Pattern.quote(lesson + "> "));
@@ -48,12 +48,12 @@ final class StartUp implements Contest {
     }
 
     @Override
-    public String opponent() {
+    public String baselineDescription() {
         return "jshell of the same JDK, each in a terminal of its own, with a warm disk";
     }
 
     @Override
-    public Optional<String> hindrance() {
+    public Optional<String> skipReason() {
         if (!isOnPath("script")
                 || !isOnPath("stty")
                 || !System.getProperty("os.name").equals("Linux")) {
@@ -81,13 +81,13 @@ final class StartUp implements Contest {
         progress.phase("making the servers' class-data archives where there are none, which takes a minute");
         program.chosen().backend().warm(program.run());
         progress.phase("a first start, which makes the workbook's class-data archives");
-        ours(wanted);
-        if (!Eventually.holds(TRAINING, () -> !isTraining())) {
-            progress.phase(
-                    "measuring without archives: they were not made within " + TRAINING.toMinutes() + " minutes");
+        measureQuorumbook(wanted);
+        if (!Eventually.holds(TRAINING_TIMEOUT, () -> !isTraining())) {
+            progress.phase("measuring without archives: they were not made within " + TRAINING_TIMEOUT.toMinutes()
+                    + " minutes");
         }
-        ours(wanted);
-        other(wanted);
+        measureQuorumbook(wanted);
+        measureBaseline(wanted);
     }
 
     /** The launcher's marker file exists while a training run is in progress, and after one has failed. */
@@ -101,7 +101,7 @@ final class StartUp implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         Map<String, String> environment = Map.of(
                 "JAVA_HOME", javaHome.toString(),
                 "TERM", "xterm-256color",
@@ -112,7 +112,7 @@ final class StartUp implements Contest {
     }
 
     @Override
-    public Map<String, Double> other(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
         Map<String, String> environment = Map.of("JAVA_HOME", javaHome.toString(), "TERM", "xterm-256color");
         List<String> command = List.of(javaHome.resolve("bin").resolve("jshell").toString());
         return measure(command, environment, Pattern.compile("(?m)^jshell> "), wanted);
@@ -122,13 +122,13 @@ final class StartUp implements Contest {
             List<String> command, Map<String, String> environment, Pattern prompt, Set<String> wanted)
             throws IOException, InterruptedException, TimeoutException {
         try (PseudoTerminal terminal = PseudoTerminal.start(command, environment, folder.orElseThrow())) {
-            double first = Unit.SECONDS.of(terminal.await(prompt, PATIENCE));
+            double first = Unit.SECONDS.of(terminal.await(prompt, TIMEOUT));
             if (!wanted.contains(ANSWER.name())) {
                 terminal.type("/exit\r");
                 return Map.of(PROMPT.name(), first);
             }
             terminal.type("1 + 1\r");
-            double answer = Unit.SECONDS.of(terminal.await(VALUE, PATIENCE));
+            double answer = Unit.SECONDS.of(terminal.await(VALUE, TIMEOUT));
             terminal.type("/exit\r");
             return Map.of(PROMPT.name(), first, ANSWER.name(), answer);
         }

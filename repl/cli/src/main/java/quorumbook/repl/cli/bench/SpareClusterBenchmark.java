@@ -14,16 +14,16 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.repl.runtime.Clusters;
 
 /** Measures the time from the end of an attempt that killed a server to the start of the next, while a spare cluster is ready. */
-final class Spares implements Contest {
-    private static final double AT_ONCE = 1;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+final class SpareClusterBenchmark implements SpeedBenchmark {
+    private static final double GOAL_SECONDS = 1;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Lab lab;
     private final Clusters clusters;
     private final Figure figure;
     private long seed;
 
-    Spares(Backend backend, Run run, Lab lab) {
+    SpareClusterBenchmark(Backend backend, Run run, Lab lab) {
         this.lab = lab;
         this.clusters = new Clusters(backend, run);
         String id = lab.id().toString();
@@ -31,7 +31,7 @@ final class Spares implements Contest {
                 "spare-" + id.substring(id.indexOf('/') + 1),
                 "the next attempt, servers spoilt",
                 Unit.SECONDS,
-                new Goal.Below(AT_ONCE));
+                new Goal.Below(GOAL_SECONDS));
     }
 
     @Override
@@ -45,13 +45,14 @@ final class Spares implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
-        Attempt spoilt = clusters.begin(lab, ++seed, Progress.silent());
-        spoilt.done(spoilt.cluster().kill(spoilt.cluster().spec().nodes().get(0).id()));
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
+        Attempt damaged = clusters.begin(lab, ++seed, Progress.silent());
+        damaged.done(
+                damaged.cluster().kill(damaged.cluster().spec().nodes().get(0).id()));
         clusters.spareIfNotReusable();
-        if (!Eventually.holds(PATIENCE, clusters::hasSpare)) {
+        if (!Eventually.holds(TIMEOUT, clusters::hasSpare)) {
             throw new ClusterException(
-                    "no spare was made within " + PATIENCE.toSeconds() + " s: is there memory for a second cluster?");
+                    "no spare was made within " + TIMEOUT.toSeconds() + " s: is there memory for a second cluster?");
         }
         long begun = System.nanoTime();
         clusters.begin(lab, ++seed, Progress.silent());

@@ -11,8 +11,8 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.Progress;
 
-class ComparisonTest {
-    private record Measured(String name, Callable<Double> seconds) implements Contest {
+class BenchmarkSuiteTest {
+    private record Measured(String name, Callable<Double> seconds) implements SpeedBenchmark {
         @Override
         public List<Figure> figures() {
             return List.of(new Figure(name, "a figure", Unit.SECONDS, Optional.empty()));
@@ -22,7 +22,7 @@ class ComparisonTest {
         public void prepare(Set<String> wanted, Progress progress) {}
 
         @Override
-        public Map<String, Double> ours(Set<String> wanted) throws Exception {
+        public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
             return Map.of(name, seconds.call());
         }
 
@@ -33,12 +33,12 @@ class ComparisonTest {
     @Test
     void anInterruptedRunHasPrintedTheRowsThatWereMeasured() {
         StringBuilder printed = new StringBuilder();
-        Comparison comparison = new Comparison(List.of(new Measured("first", () -> 1.25), new Measured("second", () -> {
-            throw new InterruptedException();
-        })));
+        BenchmarkSuite suite =
+                new BenchmarkSuite(List.of(new Measured("first", () -> 1.25), new Measured("second", () -> {
+                    throw new InterruptedException();
+                })));
 
-        assertThatThrownBy(
-                        () -> comparison.hold(Set.of(), 1, Progress.silent(), page -> printed.append(page.plainText())))
+        assertThatThrownBy(() -> suite.run(Set.of(), 1, Progress.silent(), page -> printed.append(page.plainText())))
                 .isInstanceOf(InterruptedException.class);
         assertThat(printed).contains("first", "1.25 s").doesNotContain("second");
     }

@@ -23,10 +23,10 @@ import quorumbook.repl.runtime.Program;
  * <p>The goal applies only to exercises that are judged by the state they leave. Where the learner's Java runs, as in Kafka's exercises,
  * each learner needs a new JVM even if the servers are reused, which limits the speed-up to about 5 times.
  */
-final class Grades implements Contest {
+final class GradingBenchmark implements SpeedBenchmark {
     private static final int LEARNERS = 300;
-    private static final int LEARNERS_OF_KAFKA = 20;
-    private static final int EACH_OF_THE_OTHER = 5;
+    private static final int KAFKA_LEARNERS = 20;
+    private static final int BASELINE_SUBMISSIONS_PER_JOB = 5;
 
     private final Program program;
     private final Book book;
@@ -35,12 +35,12 @@ final class Grades implements Contest {
     private final Figure figure;
     private long seed;
 
-    Grades(Program program, Book book, Lab lab) {
+    GradingBenchmark(Program program, Book book, Lab lab) {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
         boolean isQuick = lab.cluster() instanceof Ensemble;
-        this.learners = isQuick ? LEARNERS : LEARNERS_OF_KAFKA;
+        this.learners = isQuick ? LEARNERS : KAFKA_LEARNERS;
         this.figure = new Figure(
                 "grade-" + lesson.name(),
                 "a submission of " + learners,
@@ -49,7 +49,7 @@ final class Grades implements Contest {
     }
 
     /** Whether only a state is judged: no program runs under faults, so the servers can be used again at once. */
-    static boolean keepsServers(Lab lab) {
+    static boolean canReuseServers(Lab lab) {
         return lab.programs() == 0 && lab.demands().isEmpty() && lab.cluster().initially() == Initially.RUNNING;
     }
 
@@ -59,14 +59,14 @@ final class Grades implements Contest {
     }
 
     @Override
-    public String opponent() {
+    public String baselineDescription() {
         return "the same engine with a new cluster for each, ended afterwards; both " + Jobs.here()
                 + " side by side, with all starts, ends and receipts";
     }
 
     @Override
-    public Optional<String> hindrance() {
-        return GradedClass.hindrance(book, lesson);
+    public Optional<String> skipReason() {
+        return GradedClass.skipReason(book, lesson);
     }
 
     @Override
@@ -74,24 +74,28 @@ final class Grades implements Contest {
         progress.phase("making class-data archives where there are none, which takes a minute");
         program.chosen().backend().warm(program.run());
         progress.phase("a first class");
-        other(wanted);
-        ours(wanted);
+        measureBaseline(wanted);
+        measureQuorumbook(wanted);
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         return graded(learners, UnaryOperator.identity());
     }
 
     @Override
-    public Map<String, Double> other(Set<String> wanted) throws Exception {
-        return graded(EACH_OF_THE_OTHER * Jobs.here(), Wasteful::new);
+    public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
+        return graded(BASELINE_SUBMISSIONS_PER_JOB * Jobs.here(), NewClusterRunner::new);
     }
 
-    private Map<String, Double> graded(int papers, UnaryOperator<Runner> own) throws Exception {
+    private Map<String, Double> graded(int submissions, UnaryOperator<Runner> runner) throws Exception {
         GradedClass graded = GradedClass.of(
-                GradedClass.papers(book, lesson, papers, () -> ++seed), Jobs.usual(papers), program, book, own);
-        return Map.of(figure.name(), figure.unit().of(graded.took().toNanos()) / papers);
+                GradedClass.tasks(book, lesson, submissions, () -> ++seed),
+                Jobs.usual(submissions),
+                program,
+                book,
+                runner);
+        return Map.of(figure.name(), figure.unit().of(graded.took().toNanos()) / submissions);
     }
 
     @Override
@@ -100,15 +104,15 @@ final class Grades implements Contest {
     }
 
     /** The baseline's runner, which starts a new cluster for each submission. */
-    private record Wasteful(Runner own) implements Runner {
+    private record NewClusterRunner(Runner runner) implements Runner {
         @Override
         public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
-            return own.run(paper, Runner.Servers.NEW);
+            return runner.run(paper, Runner.Servers.NEW);
         }
 
         @Override
         public void close() {
-            own.close();
+            runner.close();
         }
     }
 }

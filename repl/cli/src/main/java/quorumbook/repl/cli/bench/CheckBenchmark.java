@@ -15,8 +15,8 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Measures the time from {@code /check} to its verdict. The model answer is run first if it is installed; otherwise nothing is solved. */
-final class Checks implements Contest {
-    private static final double IMMEDIATELY = 0.3;
+final class CheckBenchmark implements SpeedBenchmark {
+    private static final double GOAL_SECONDS = 0.3;
     private static final int WARM_UPS = 2;
     private static final long SEED = 1;
 
@@ -26,12 +26,12 @@ final class Checks implements Contest {
     private final Figure figure;
     private Optional<Workbook> workbook = Optional.empty();
 
-    Checks(Program program, Book book, Lab lab) {
+    CheckBenchmark(Program program, Book book, Lab lab) {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
         this.figure = new Figure(
-                "check-" + lesson.name(), "/check to its verdict", Unit.SECONDS, new Goal.Below(IMMEDIATELY));
+                "check-" + lesson.name(), "/check to its verdict", Unit.SECONDS, new Goal.Below(GOAL_SECONDS));
     }
 
     @Override
@@ -53,12 +53,12 @@ final class Checks implements Contest {
             dialogue.submit(input);
         }
         for (int run = 0; run < WARM_UPS; run++) {
-            ours(wanted);
+            measureQuorumbook(wanted);
         }
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) {
         PromptConversation dialogue = new PromptConversation(workbook.orElseThrow());
         long begun = System.nanoTime();
         Turn turn = dialogue.submit("/check");

@@ -37,11 +37,11 @@ import quorumbook.repl.workbook.command.PromptConversation;
 import quorumbook.repl.workbook.web.LivePage;
 
 /** Measures the time from a change in the cluster to the server-sent event of {@code /web} that shows it. */
-final class WebUpdates implements Contest {
+final class WebUpdateBenchmark implements SpeedBenchmark {
     private static final Figure SERVER = figure("web-server", "a paused server to the page");
     private static final Figure ZNODE = figure("web-znode", "a new znode to the page");
     private static final Figure OFFSET = figure("web-offset", "a new log end to the page");
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String TOPIC = "bench";
     private static final NodeId ZK = NodeId.zk(1);
 
@@ -56,7 +56,7 @@ final class WebUpdates implements Contest {
     private volatile String page = "";
     private int changes;
 
-    WebUpdates(Program program, Book book) {
+    WebUpdateBenchmark(Program program, Book book) {
         this.program = program;
         this.book = book;
     }
@@ -96,7 +96,7 @@ final class WebUpdates implements Contest {
         LivePage live = LivePage.start(workbook, new RemoteCommands(), new PromptConversation(workbook), 0);
         cleanUp.add(0, live::close);
         listen(live.address().resolve("events"));
-        ours(wanted);
+        measureQuorumbook(wanted);
     }
 
     /** The stream ends when the page is closed. */
@@ -118,7 +118,7 @@ final class WebUpdates implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         if (changes == 0) {
             // Wait for the page's first read of the tree, because it lists a new znode only if it has read the tree
             // before.
@@ -149,9 +149,9 @@ final class WebUpdates implements Contest {
     private double time(Callable<?> change, String shown) throws Exception {
         long begun = System.nanoTime();
         change.call();
-        if (!Eventually.holds(PATIENCE, () -> page.contains(shown))) {
+        if (!Eventually.holds(TIMEOUT, () -> page.contains(shown))) {
             throw new IllegalStateException(
-                    "the page did not show '" + shown + "' within " + PATIENCE.toSeconds() + " s");
+                    "the page did not show '" + shown + "' within " + TIMEOUT.toSeconds() + " s");
         }
         return Unit.SECONDS.of(System.nanoTime() - begun);
     }

@@ -21,7 +21,7 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 
 /** Measures the teacher's process, as the launcher starts it, under the load of a large simulated class on loopback. */
-final class Classroom implements Contest {
+final class ClassroomBenchmark implements SpeedBenchmark {
     private static final int LEARNERS = 300;
     private static final Figure JOINING =
             new Figure("classroom-join", "all learners join, one after the other", Unit.SECONDS, new Goal.Below(60));
@@ -32,12 +32,12 @@ final class Classroom implements Contest {
     private static final Figure MEMORY =
             new Figure("classroom-memory", "the teacher's process, peak RSS", Unit.MEGABYTES, new Goal.Below(300));
     private static final Pattern ADDRESSES = Pattern.compile("/join (\\S+) NAME.*?(http://\\S+)\\s", Pattern.DOTALL);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Places places;
     private final Book book;
 
-    Classroom(Places places, Book book) {
+    ClassroomBenchmark(Places places, Book book) {
         this.places = places;
         this.book = book;
     }
@@ -57,8 +57,8 @@ final class Classroom implements Contest {
     }
 
     @Override
-    public Optional<String> hindrance() {
-        return Memory.isCountedHere() && Files.isExecutable(launcher())
+    public Optional<String> skipReason() {
+        return Memory.isSupported() && Files.isExecutable(launcher())
                 ? Optional.empty()
                 : Optional.of("needs Linux, and the launcher " + launcher());
     }
@@ -73,7 +73,7 @@ final class Classroom implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         Path folder = Files.createTempDirectory("quorumbook-bench");
         try {
             return measure(folder);
@@ -97,7 +97,7 @@ final class Classroom implements Contest {
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {
             Eventually.holds(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> !teacher.isAlive()
                             || ADDRESSES.matcher(Files.readString(output)).find());
             Matcher addresses = ADDRESSES.matcher(Files.readString(output));

@@ -22,21 +22,21 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Rival;
 
 /** A small workload that resembles a few minutes at the prompt. It runs before the servers' memory is measured. */
-final class Use {
+final class SampleWorkload {
     private static final int ZNODES = 2_000;
     private static final int RECORDS = 20_000;
     private static final int PARTITIONS = 6;
     private static final short REPLICAS = 3;
     private static final byte[] VALUE = "x".repeat(200).getBytes(StandardCharsets.US_ASCII);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private Use() {}
+    private SampleWorkload() {}
 
-    static String words() {
+    static String description() {
         return ZNODES + " znodes written and " + RECORDS + " records produced with acks=all";
     }
 
-    static void of(Rival.Running cluster) throws Exception {
+    static void runOn(Rival.Running cluster) throws Exception {
         if (!cluster.connectString().isEmpty()) {
             write(cluster.connectString());
         }
@@ -46,8 +46,8 @@ final class Use {
     }
 
     private static void write(String connectString) throws Exception {
-        try (ZooKeeper client = new ZooKeeper(connectString, (int) PATIENCE.toMillis(), event -> {})) {
-            if (!Eventually.holds(PATIENCE, () -> client.getState().isConnected())) {
+        try (ZooKeeper client = new ZooKeeper(connectString, (int) TIMEOUT.toMillis(), event -> {})) {
+            if (!Eventually.holds(TIMEOUT, () -> client.getState().isConnected())) {
                 throw new ClusterException("no ZooKeeper server took a session");
             }
             CountDownLatch written = new CountDownLatch(ZNODES);
@@ -60,8 +60,8 @@ final class Use {
                         (code, path, context, name) -> written.countDown(),
                         null);
             }
-            if (!written.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                throw new ClusterException("the znodes were not written within " + PATIENCE.toSeconds() + " s");
+            if (!written.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                throw new ClusterException("the znodes were not written within " + TIMEOUT.toSeconds() + " s");
             }
         }
     }

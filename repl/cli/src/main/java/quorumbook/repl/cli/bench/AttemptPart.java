@@ -9,7 +9,7 @@ import java.util.Map;
 import quorumbook.labs.history.Event;
 
 /** The categories into which an attempt's time is split. Each interval of its history counts for the kind of event that ends it. */
-enum Part {
+enum AttemptPart {
     START("start"),
     /** Intervals that end with any other event, such as a client's request or its reply. */
     LOAD("load"),
@@ -21,19 +21,19 @@ enum Part {
     SETTLE("settle"),
     JUDGE("judge");
 
-    private final String words;
+    private final String label;
 
-    Part(String words) {
-        this.words = words;
+    AttemptPart(String label) {
+        this.label = label;
     }
 
-    String words() {
-        return words;
+    String label() {
+        return label;
     }
 
     /** Splits the time between the two instants. The interval after the last event counts as {@link #JUDGE}. */
-    static Map<Part, Duration> of(List<Event> events, Instant from, Instant to) {
-        Map<Part, Duration> parts = new EnumMap<>(Part.class);
+    static Map<AttemptPart, Duration> of(List<Event> events, Instant from, Instant to) {
+        Map<AttemptPart, Duration> parts = new EnumMap<>(AttemptPart.class);
         Instant before = from;
         List<Event> ordered = events.stream()
                 .filter(event -> event.at().isAfter(from) && !event.at().isAfter(to))
@@ -47,7 +47,7 @@ enum Part {
         return parts;
     }
 
-    private static Part endingWith(Event event) {
+    private static AttemptPart endingWith(Event event) {
         if (event instanceof Event.Inflicted
                 || event instanceof Event.Healed
                 || event instanceof Event.Unproved
@@ -57,7 +57,7 @@ enum Part {
         if (event instanceof Event.Voted || event instanceof Event.Led) {
             return ELECTION;
         }
-        boolean look = event instanceof Event.Observed
+        boolean isObservation = event instanceof Event.Observed
                 || event instanceof Event.Noted
                 || event instanceof Event.TreeSeen
                 || event instanceof Event.ZnodeChanged
@@ -66,6 +66,6 @@ enum Part {
                 || event instanceof Event.LogSeen
                 || event instanceof Event.OffsetSeen
                 || event instanceof Event.PartitionSeen;
-        return look ? SETTLE : LOAD;
+        return isObservation ? SETTLE : LOAD;
     }
 }

@@ -7,21 +7,21 @@ import java.util.Set;
 import quorumbook.labs.cluster.Progress;
 
 /** A benchmark that measures Quorumbook, and optionally a baseline that does the same task. One run may yield several figures. */
-interface Contest extends AutoCloseable {
+interface SpeedBenchmark extends AutoCloseable {
     List<Figure> figures();
 
     /** Describes the baseline. Empty if the benchmark has none. */
-    default String opponent() {
+    default String baselineDescription() {
         return "";
     }
 
     /** The text that is printed below the benchmark's rows, once they are measured. */
     default String legend() {
-        return opponent().isEmpty() ? "" : "The other: " + opponent();
+        return baselineDescription().isEmpty() ? "" : "The other: " + baselineDescription();
     }
 
     /** Why the benchmark cannot run on this machine, and what would help. Empty if it can run. */
-    default Optional<String> hindrance() {
+    default Optional<String> skipReason() {
         return Optional.empty();
     }
 
@@ -29,10 +29,10 @@ interface Contest extends AutoCloseable {
     void prepare(Set<String> wanted, Progress progress) throws Exception;
 
     /** Measures Quorumbook once. Returns a value for each wanted figure, by the figure's name. */
-    Map<String, Double> ours(Set<String> wanted) throws Exception;
+    Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception;
 
     /** Measures the baseline once. Returns no values if there is no baseline. */
-    default Map<String, Double> other(Set<String> wanted) throws Exception {
+    default Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
         return Map.of();
     }
 

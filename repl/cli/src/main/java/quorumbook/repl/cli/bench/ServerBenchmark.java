@@ -16,13 +16,13 @@ import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 
 /** Measures the start-up time and the memory of three ZooKeeper servers and three Kafka nodes that run as processes. */
-final class Servers implements Contest {
+final class ServerBenchmark implements SpeedBenchmark {
     private static final Figure ENSEMBLE =
             new Figure("ensemble", "3 ZooKeeper servers ready", Unit.SECONDS, new Goal.Ratio(0.45));
     private static final Figure KAFKA = new Figure("kafka", "3 Kafka nodes ready", Unit.SECONDS, new Goal.Ratio(0.3));
     private static final Figure RSS = memory("memory", "RSS of these 3 + 3 in use");
     private static final Figure PSS = memory("memory-pss", "PSS of these 3 + 3 in use");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Backend backend;
     private final Run run;
@@ -31,7 +31,7 @@ final class Servers implements Contest {
         return new Figure(name, what, Unit.MEGABYTES, new Goal.Ratio(0.45));
     }
 
-    Servers(Backend backend, Run run) {
+    ServerBenchmark(Backend backend, Run run) {
         this.backend = backend;
         this.run = run;
     }
@@ -42,16 +42,16 @@ final class Servers implements Contest {
     }
 
     @Override
-    public String opponent() {
+    public String baselineDescription() {
         return "the same servers and configuration with the "
                 + backend.rival().map(Rival::words).orElse("") + ", kafka-storage format included; in use: after "
-                + Use.words();
+                + SampleWorkload.description();
     }
 
     @Override
-    public Optional<String> hindrance() {
-        if (backend.availability() instanceof Availability.Unavailable no) {
-            return Optional.of(no.why() + " " + no.remedy());
+    public Optional<String> skipReason() {
+        if (backend.availability() instanceof Availability.Unavailable unavailable) {
+            return Optional.of(unavailable.why() + " " + unavailable.remedy());
         }
         return backend.rival().isPresent() ? Optional.empty() : Optional.of("needs a POSIX shell");
     }
@@ -63,14 +63,14 @@ final class Servers implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
-        return measure(wanted, spec -> backend.bringUp(spec, run, PATIENCE, Progress.silent(), started -> {}));
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
+        return measure(wanted, spec -> backend.bringUp(spec, run, TIMEOUT, Progress.silent(), started -> {}));
     }
 
     @Override
-    public Map<String, Double> other(Set<String> wanted) throws Exception {
-        Rival rival = backend.rival().orElseThrow();
-        return measure(wanted, spec -> rival.launch(spec, run));
+    public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
+        Rival baseline = backend.rival().orElseThrow();
+        return measure(wanted, spec -> baseline.launch(spec, run));
     }
 
     private interface Start {
@@ -79,24 +79,24 @@ final class Servers implements Contest {
 
     private static Map<String, Double> measure(Set<String> wanted, Start start) throws Exception {
         Map<String, Double> values = new HashMap<>();
-        boolean counted = Memory.isCountedHere() && wanted.stream().anyMatch(name -> name.startsWith(RSS.name()));
-        if (counted || wanted.contains(ENSEMBLE.name())) {
-            measure(ENSEMBLE, Ensemble.of(3), start, counted, values);
+        boolean measuresMemory = Memory.isSupported() && wanted.stream().anyMatch(name -> name.startsWith(RSS.name()));
+        if (measuresMemory || wanted.contains(ENSEMBLE.name())) {
+            measure(ENSEMBLE, Ensemble.of(3), start, measuresMemory, values);
         }
-        if (counted || wanted.contains(KAFKA.name())) {
-            measure(KAFKA, KRaft.combined(3), start, counted, values);
+        if (measuresMemory || wanted.contains(KAFKA.name())) {
+            measure(KAFKA, KRaft.combined(3), start, measuresMemory, values);
         }
         return values;
     }
 
     private static void measure(
-            Figure figure, ClusterSpec spec, Start start, boolean counted, Map<String, Double> values)
+            Figure figure, ClusterSpec spec, Start start, boolean measuresMemory, Map<String, Double> values)
             throws Exception {
         long begun = System.nanoTime();
         try (Rival.Running cluster = start.ready(spec)) {
             values.put(figure.name(), figure.unit().of(System.nanoTime() - begun));
-            if (counted) {
-                Use.of(cluster);
+            if (measuresMemory) {
+                SampleWorkload.runOn(cluster);
                 values.merge(RSS.name(), Memory.ofServers(Memory.Count.RSS), Double::sum);
                 values.merge(PSS.name(), Memory.ofServers(Memory.Count.PSS), Double::sum);
             }

@@ -11,14 +11,14 @@ import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.snippet.LearnerSettings;
 
 /** Measures a snippet in a warm agent JVM. The baseline is JShell's default way of running a snippet in another JVM. */
-final class Snippets implements Contest {
+final class SnippetBenchmark implements SpeedBenchmark {
     private static final Figure SNIPPET =
             new Figure("snippet", "a warm snippet", Unit.MILLISECONDS, new Goal.Ratio(0.15));
     private static final int WARM_UPS = 30;
-    private static final int EACH = 20;
+    private static final int SNIPPETS_PER_RUN = 20;
 
-    private Optional<LearnerJava> ours = Optional.empty();
-    private Optional<JShell> other = Optional.empty();
+    private Optional<LearnerJava> learnerJava = Optional.empty();
+    private Optional<JShell> baselineShell = Optional.empty();
     private int number;
 
     @Override
@@ -27,17 +27,18 @@ final class Snippets implements Contest {
     }
 
     @Override
-    public String opponent() {
-        return "JShell with its default remote engine, in the same workbook; mean of " + EACH + " snippets a run";
+    public String baselineDescription() {
+        return "JShell with its default remote engine, in the same workbook; mean of " + SNIPPETS_PER_RUN
+                + " snippets a run";
     }
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
-        ours = Optional.of(LearnerJava.open(LearnerSettings.of(List.of()), new Silence()));
-        other = Optional.of(JShell.create());
+        learnerJava = Optional.of(LearnerJava.open(LearnerSettings.of(List.of()), new DiscardingOutput()));
+        baselineShell = Optional.of(JShell.create());
         for (int i = 0; i < WARM_UPS; i++) {
-            ours.get().evaluate(snippet());
-            other.get().eval(snippet());
+            learnerJava.get().evaluate(snippet());
+            baselineShell.get().eval(snippet());
         }
     }
 
@@ -46,32 +47,32 @@ final class Snippets implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) {
-        LearnerJava java = ours.orElseThrow();
-        return each(() -> java.evaluate(snippet()));
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) {
+        LearnerJava java = learnerJava.orElseThrow();
+        return meanTime(() -> java.evaluate(snippet()));
     }
 
     @Override
-    public Map<String, Double> other(Set<String> wanted) {
-        JShell shell = other.orElseThrow();
-        return each(() -> shell.eval(snippet()));
+    public Map<String, Double> measureBaseline(Set<String> wanted) {
+        JShell shell = baselineShell.orElseThrow();
+        return meanTime(() -> shell.eval(snippet()));
     }
 
-    private static Map<String, Double> each(Runnable work) {
+    private static Map<String, Double> meanTime(Runnable work) {
         long begun = System.nanoTime();
-        for (int i = 0; i < EACH; i++) {
+        for (int i = 0; i < SNIPPETS_PER_RUN; i++) {
             work.run();
         }
-        return Map.of(SNIPPET.name(), Unit.MILLISECONDS.of(System.nanoTime() - begun) / EACH);
+        return Map.of(SNIPPET.name(), Unit.MILLISECONDS.of(System.nanoTime() - begun) / SNIPPETS_PER_RUN);
     }
 
     @Override
     public void close() {
-        ours.ifPresent(LearnerJava::close);
-        other.ifPresent(JShell::close);
+        learnerJava.ifPresent(LearnerJava::close);
+        baselineShell.ifPresent(JShell::close);
     }
 
-    private record Silence() implements Output {
+    private record DiscardingOutput() implements Output {
         @Override
         public void out(String text) {}
 

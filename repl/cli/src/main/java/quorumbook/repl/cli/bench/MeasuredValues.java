@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 
 /** The measured values of either Quorumbook or the baseline, by the name of their figure. */
-final class Tally {
+final class MeasuredValues {
     private final Map<String, List<Double>> values = new HashMap<>();
 
     void add(Map<String, Double> run) {
@@ -26,21 +26,21 @@ final class Tally {
     }
 
     /** Formats the median with the minimum and maximum, such as {@code "0.31 s (0.28–0.40)"}. */
-    String words(Figure figure) {
+    String format(Figure figure) {
         List<Double> sorted = sorted(figure.name());
         if (sorted.isEmpty()) {
             return "";
         }
         Unit unit = figure.unit();
-        String median = unit.words(median(figure.name()).orElseThrow());
+        String median = unit.format(median(figure.name()).orElseThrow());
         return sorted.size() == 1
                 ? median
-                : median + " (" + bare(unit.words(sorted.get(0))) + "–"
-                        + bare(unit.words(sorted.get(sorted.size() - 1))) + ")";
+                : median + " (" + withoutUnit(unit.format(sorted.get(0))) + "–"
+                        + withoutUnit(unit.format(sorted.get(sorted.size() - 1))) + ")";
     }
 
-    private static String bare(String words) {
-        return words.substring(0, words.indexOf(' '));
+    private static String withoutUnit(String formatted) {
+        return formatted.substring(0, formatted.indexOf(' '));
     }
 
     private List<Double> sorted(String name) {

@@ -23,10 +23,10 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Measures the time from saving a file that {@code /watch} follows to its verdict. The file has the model answer, if that is installed. */
-final class Saves implements Contest {
-    private static final double SOON = 2;
+final class WatchBenchmark implements SpeedBenchmark {
+    private static final double GOAL_SECONDS = 2;
     private static final int WARM_UPS = 2;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Program program;
     private final Book book;
@@ -38,13 +38,14 @@ final class Saves implements Contest {
     private Optional<Watching> watching = Optional.empty();
     private int saved;
 
-    Saves(Program program, Book book, Lab lab) {
+    WatchBenchmark(Program program, Book book, Lab lab) {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
         // There is no goal for Kafka's exercises. They judge behaviour and not state, so their answers start tools and
         // send records.
-        Optional<Goal> goal = lab.cluster() instanceof Ensemble ? Optional.of(new Goal.Below(SOON)) : Optional.empty();
+        Optional<Goal> goal =
+                lab.cluster() instanceof Ensemble ? Optional.of(new Goal.Below(GOAL_SECONDS)) : Optional.empty();
         this.figure = new Figure("watch-" + lesson.name(), "a saved file to its verdict", Unit.SECONDS, goal);
         this.file = program.run().folder().resolve("saved-" + lesson.name() + ".jsh");
     }
@@ -66,21 +67,21 @@ final class Saves implements Contest {
                 new Watching(dialogue, CompletableFuture.supplyAsync(() -> dialogue.submit("/watch " + file))));
         progress.phase("saving it for the first time");
         for (int run = 0; run < WARM_UPS; run++) {
-            ours(wanted);
+            measureQuorumbook(wanted);
         }
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws IOException, InterruptedException {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws IOException, InterruptedException {
         Optional<String> answer = book.answer(lesson);
-        awaitRest();
+        awaitIdle();
         long begun = System.nanoTime();
         Files.writeString(file, answer.orElse("") + "\n// saved " + ++saved + "\n");
-        awaitRest();
+        awaitIdle();
         double seconds = figure.unit().of(System.nanoTime() - begun);
-        Outcome due = answer.isPresent() ? Outcome.PASS : Outcome.FAIL;
+        Outcome expected = answer.isPresent() ? Outcome.PASS : Outcome.FAIL;
         if (workbook.flatMap(open -> open.session().latestReport())
-                .filter(report -> report.outcome() == due)
+                .filter(report -> report.outcome() == expected)
                 .isEmpty()) {
             throw new IllegalStateException("the saved file did not come to the verdict that is due");
         }
@@ -88,10 +89,10 @@ final class Saves implements Contest {
     }
 
     /** Waits until {@code /watch} is idle. It prints the file's name whenever it begins to wait: at first, and after each verdict. */
-    private void awaitRest() throws InterruptedException {
-        if (!Eventually.holds(PATIENCE, () -> timesWaited() > saved)) {
+    private void awaitIdle() throws InterruptedException {
+        if (!Eventually.holds(TIMEOUT, () -> timesWaited() > saved)) {
             throw new IllegalStateException(
-                    "/watch was not ready for the next save within " + PATIENCE.toSeconds() + " s");
+                    "/watch was not ready for the next save within " + TIMEOUT.toSeconds() + " s");
         }
     }
 
@@ -111,7 +112,7 @@ final class Saves implements Contest {
         /** Sends Ctrl-C until {@code /watch} returns, because the first one may only interrupt a running check. */
         void stop() {
             try {
-                Eventually.holds(PATIENCE, () -> {
+                Eventually.holds(TIMEOUT, () -> {
                     dialogue.interrupt();
                     return end.isDone();
                 });

@@ -27,23 +27,23 @@ import quorumbook.labs.reset.Reset;
 import quorumbook.repl.runtime.Clusters;
 
 /** Measures the time from the end of an attempt without faults to the start of the next. The baseline starts a new cluster. */
-final class Resets implements Contest {
+final class ResetBenchmark implements SpeedBenchmark {
     private static final int ZNODES = 10;
     private static final int PARTITIONS = 3;
-    private static final int EACH = 3;
-    private static final double AT_ONCE = 0.1;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int RESETS_PER_RUN = 3;
+    private static final double GOAL_SECONDS = 0.1;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Lab lab;
     private final Backend backend;
     private final Run run;
     private final Clusters clusters;
     private final Figure figure;
-    private final Figure soon;
+    private final Figure absoluteFigure;
     private Optional<Attempt> latest = Optional.empty();
     private long seed;
 
-    Resets(Backend backend, Run run, Lab lab) {
+    ResetBenchmark(Backend backend, Run run, Lab lab) {
         this.lab = lab;
         this.backend = backend;
         this.run = run;
@@ -54,27 +54,27 @@ final class Resets implements Contest {
                 "the next attempt, hurt nothing",
                 Unit.SECONDS,
                 new Goal.Ratio(0.05));
-        this.soon = new Figure(
+        this.absoluteFigure = new Figure(
                 "next-" + id.substring(id.indexOf('/') + 1),
                 "the same, as it is waited for",
                 Unit.SECONDS,
-                new Goal.Below(AT_ONCE));
+                new Goal.Below(GOAL_SECONDS));
     }
 
     @Override
     public List<Figure> figures() {
-        return List.of(figure, soon);
+        return List.of(figure, absoluteFigure);
     }
 
     @Override
-    public String opponent() {
+    public String baselineDescription() {
         return "a new cluster for it (" + lab.cluster().describe()
                 + "), without the time that the old one takes to end; mean of "
-                + EACH + " resets a run";
+                + RESETS_PER_RUN + " resets a run";
     }
 
     @Override
-    public Optional<String> hindrance() {
+    public Optional<String> skipReason() {
         return Reset.blocker(lab.cluster()).map(why -> "every attempt gets a new cluster, since " + why);
     }
 
@@ -83,22 +83,22 @@ final class Resets implements Contest {
         progress.phase("making class-data archives where there are none, which takes a minute");
         backend.warm(run);
         progress.phase("starting " + lab.cluster().describe());
-        other(wanted);
-        ours(wanted);
+        measureBaseline(wanted);
+        measureQuorumbook(wanted);
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         double seconds = 0;
-        for (int i = 0; i < EACH; i++) {
-            seconds += again();
+        for (int i = 0; i < RESETS_PER_RUN; i++) {
+            seconds += measureReset();
         }
-        return Map.of(figure.name(), seconds / EACH, soon.name(), seconds / EACH);
+        return Map.of(figure.name(), seconds / RESETS_PER_RUN, absoluteFigure.name(), seconds / RESETS_PER_RUN);
     }
 
-    private double again() throws Exception {
+    private double measureReset() throws Exception {
         Attempt before = latest.orElseThrow();
-        use(before);
+        leaveData(before);
         long begun = System.nanoTime();
         Attempt after = clusters.begin(lab, ++seed, Progress.silent());
         double seconds = figure.unit().of(System.nanoTime() - begun);
@@ -110,7 +110,7 @@ final class Resets implements Contest {
     }
 
     /** Creates znodes and a topic, as an attempt would leave them behind. */
-    private static void use(Attempt attempt) throws Exception {
+    private static void leaveData(Attempt attempt) throws Exception {
         Cluster cluster = attempt.cluster();
         if (!cluster.connectString().isEmpty()) {
             ZooKeeper client = attempt.bench().zooKeeper();
@@ -124,8 +124,8 @@ final class Resets implements Contest {
             admin.createTopics(List.of(topic)).all().get();
             // Brokers create the partitions after they have acknowledged the request. Wait for that here, because it is
             // part of the attempt and not of the reset, as is a check's read of them.
-            if (!Eventually.holds(PATIENCE, () -> serving(admin, topic.name()) == PARTITIONS)) {
-                throw new ClusterException("a new topic was not served within " + PATIENCE.toSeconds() + " s");
+            if (!Eventually.holds(TIMEOUT, () -> serving(admin, topic.name()) == PARTITIONS)) {
+                throw new ClusterException("a new topic was not served within " + TIMEOUT.toSeconds() + " s");
             }
         }
     }
@@ -139,7 +139,7 @@ final class Resets implements Contest {
     }
 
     @Override
-    public Map<String, Double> other(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
         clusters.close();
         long begun = System.nanoTime();
         latest = Optional.of(clusters.beginFresh(lab, ++seed, Progress.silent()));

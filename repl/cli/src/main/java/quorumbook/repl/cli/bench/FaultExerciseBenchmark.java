@@ -23,18 +23,18 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Measures an exercise with faults, from ready servers to the verdict on the model answer, and splits that time into parts. */
-final class FaultExercise implements Contest {
-    private static final Duration FORKING = Duration.ofSeconds(60);
+final class FaultExerciseBenchmark implements SpeedBenchmark {
+    private static final Duration FORK_TIMEOUT = Duration.ofSeconds(60);
 
     private final Program program;
     private final Book book;
     private final LessonId lesson;
     private final Figure figure;
-    private final Map<Part, Tally> parts = new EnumMap<>(Part.class);
+    private final Map<AttemptPart, MeasuredValues> parts = new EnumMap<>(AttemptPart.class);
     private Optional<Workbook> workbook = Optional.empty();
     private long seed;
 
-    FaultExercise(Program program, Book book, Lab lab) {
+    FaultExerciseBenchmark(Program program, Book book, Lab lab) {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
@@ -43,7 +43,7 @@ final class FaultExercise implements Contest {
     }
 
     @Override
-    public Optional<String> hindrance() {
+    public Optional<String> skipReason() {
         return book.answer(lesson).isPresent()
                 ? Optional.empty()
                 : Optional.of("our answers are not installed beside the workbook");
@@ -56,10 +56,10 @@ final class FaultExercise implements Contest {
 
     @Override
     public String legend() {
-        StringJoiner ours = new StringJoiner(", ");
-        parts.forEach((part, tally) -> tally.median(part.words())
-                .ifPresent(seconds -> ours.add(part.words() + String.format(Locale.ROOT, " %.1f s", seconds))));
-        return parts.isEmpty() ? "" : "Parts: " + ours + ".";
+        StringJoiner text = new StringJoiner(", ");
+        parts.forEach((part, values) -> values.median(part.label())
+                .ifPresent(seconds -> text.add(part.label() + String.format(Locale.ROOT, " %.1f s", seconds))));
+        return parts.isEmpty() ? "" : "Parts: " + text + ".";
     }
 
     @Override
@@ -71,14 +71,14 @@ final class FaultExercise implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         Workbook open = workbook.orElseThrow();
-        clearUp(open);
+        deleteAttemptFiles(open);
         long begun = System.nanoTime();
         open.navigator().open(lesson);
         open.session().attempt();
-        readyAsForAReader(open);
-        add(Part.START, Duration.ofNanos(System.nanoTime() - begun));
+        awaitWarmJvms(open);
+        add(AttemptPart.START, Duration.ofNanos(System.nanoTime() - begun));
         Instant from = Instant.now();
         long ready = System.nanoTime();
         PromptConversation dialogue = new PromptConversation(open);
@@ -92,38 +92,39 @@ final class FaultExercise implements Contest {
         if (report.outcome() != Verdict.Outcome.PASS) {
             throw new IllegalStateException("our answer came to " + report.outcome());
         }
-        Part.of(open.session().historyForDisplay().events(), from, from.plus(took))
+        AttemptPart.of(open.session().historyForDisplay().events(), from, from.plus(took))
                 .forEach(this::add);
         return Map.of(figure.name(), figure.unit().of(took.toNanos()));
     }
 
     /** Waits for the JVMs that are normally started and warmed up while the learner reads the lesson. */
-    private void readyAsForAReader(Workbook open) throws InterruptedException {
+    private void awaitWarmJvms(Workbook open) throws InterruptedException {
         open.session().interpreters().warmUp();
         if (!Eventually.holds(
-                FORKING,
+                FORK_TIMEOUT,
                 () -> open.session()
                         .interpreters()
                         .hasForked(open.session().lab().programs()))) {
-            throw new IllegalStateException("no JVMs were forked within " + FORKING.toSeconds() + " s");
+            throw new IllegalStateException("no JVMs were forked within " + FORK_TIMEOUT.toSeconds() + " s");
         }
     }
 
-    private void add(Part part, Duration took) {
-        parts.computeIfAbsent(part, any -> new Tally()).add(Map.of(part.words(), Unit.SECONDS.of(took.toNanos())));
+    private void add(AttemptPart part, Duration took) {
+        parts.computeIfAbsent(part, any -> new MeasuredValues())
+                .add(Map.of(part.label(), Unit.SECONDS.of(took.toNanos())));
     }
 
     @Override
     public void close() {
         workbook.ifPresent(open -> {
             try (open) {
-                clearUp(open);
+                deleteAttemptFiles(open);
             }
         });
     }
 
     /** Deletes the attempt's files. A workbook retains them as a learner's work, but those of a benchmark are not needed. */
-    private static void clearUp(Workbook open) {
+    private static void deleteAttemptFiles(Workbook open) {
         open.session().attemptNow().ifPresent(Attempt::clear);
     }
 }

@@ -15,17 +15,17 @@ import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 
 /** Compares the start of Quorumbook's three Kafka nodes in containers with that of one node in Testcontainers' own Kafka container. */
-final class Containers implements Contest {
+final class ContainerBenchmark implements SpeedBenchmark {
     private static final Figure CONTAINERS =
             new Figure("containers", "3 Kafka nodes ready, against one", Unit.SECONDS, new Goal.Ratio(1));
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final ClusterSpec THREE = KRaft.combined(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final ClusterSpec THREE_NODES = KRaft.combined(3);
 
     private final Backend backend;
     private final Run run;
-    private Optional<Rival> rival = Optional.empty();
+    private Optional<Rival> baseline = Optional.empty();
 
-    Containers(Backend backend, Run run) {
+    ContainerBenchmark(Backend backend, Run run) {
         this.backend = backend;
         this.run = run;
     }
@@ -36,17 +36,17 @@ final class Containers implements Contest {
     }
 
     @Override
-    public String opponent() {
-        return rival.map(Rival::words).orElse("Testcontainers' KafkaContainer");
+    public String baselineDescription() {
+        return baseline.map(Rival::words).orElse("Testcontainers' KafkaContainer");
     }
 
     @Override
-    public Optional<String> hindrance() {
-        if (backend.availabilityOffline() instanceof Availability.Unavailable no) {
-            return Optional.of(no.why() + " " + no.remedy());
+    public Optional<String> skipReason() {
+        if (backend.availabilityOffline() instanceof Availability.Unavailable unavailable) {
+            return Optional.of(unavailable.why() + " " + unavailable.remedy());
         }
-        rival = backend.rival();
-        return rival.isPresent()
+        baseline = backend.rival();
+        return baseline.isPresent()
                 ? Optional.empty()
                 : Optional.of("the jar of Testcontainers' KafkaContainer is not there; mvn package lays it");
     }
@@ -58,17 +58,17 @@ final class Containers implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) {
         long begun = System.nanoTime();
-        try (Cluster cluster = backend.bringUp(THREE, run, PATIENCE, Progress.silent(), started -> {})) {
+        try (Cluster cluster = backend.bringUp(THREE_NODES, run, TIMEOUT, Progress.silent(), started -> {})) {
             return Map.of(CONTAINERS.name(), Unit.SECONDS.of(System.nanoTime() - begun));
         }
     }
 
     @Override
-    public Map<String, Double> other(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
         long begun = System.nanoTime();
-        try (Rival.Running one = rival.orElseThrow().launch(KRaft.combined(1), run)) {
+        try (Rival.Running one = baseline.orElseThrow().launch(KRaft.combined(1), run)) {
             return Map.of(CONTAINERS.name(), Unit.SECONDS.of(System.nanoTime() - begun));
         }
     }

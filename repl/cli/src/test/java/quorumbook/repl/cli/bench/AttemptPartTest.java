@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
 
-class PartTest {
+class AttemptPartTest {
     private static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
 
     @Test
@@ -24,18 +24,18 @@ class PartTest {
                 new Event.Inflicted(at(10), "zk1 crashed", List.of(killed)),
                 new Event.Led(at(35), "ensemble", NodeId.zk(2), 2));
 
-        assertThat(Part.of(events, NOON, at(42)))
+        assertThat(AttemptPart.of(events, NOON, at(42)))
                 .isEqualTo(Map.of(
-                        Part.LOAD, seconds(4),
-                        Part.FAULT, seconds(6),
-                        Part.ELECTION, seconds(25),
-                        Part.SETTLE, seconds(5),
-                        Part.JUDGE, seconds(2)));
+                        AttemptPart.LOAD, seconds(4),
+                        AttemptPart.FAULT, seconds(6),
+                        AttemptPart.ELECTION, seconds(25),
+                        AttemptPart.SETTLE, seconds(5),
+                        AttemptPart.JUDGE, seconds(2)));
     }
 
     @Test
     void theWholeIsTheSumOfItsParts() {
-        assertThat(Part.of(List.of(), NOON, at(3))).isEqualTo(Map.of(Part.JUDGE, seconds(3)));
+        assertThat(AttemptPart.of(List.of(), NOON, at(3))).isEqualTo(Map.of(AttemptPart.JUDGE, seconds(3)));
     }
 
     private static Instant at(int seconds) {

@@ -18,7 +18,7 @@ import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.runtime.Program;
 
 /** Measures how long {@code /check} of a program takes: for the model answer of each exercise, and a wrong answer of every third. */
-final class CheckLoop implements Contest {
+final class ProgramCheckBenchmark implements SpeedBenchmark {
     private static final Figure AGAIN = seconds("loop-again", "the same failure after an edit, median", 3);
     private static final Figure AGAIN_ZOOKEEPER = seconds("loop-again-zookeeper", "the same for ZooKeeper", 2);
     private static final Figure FIRST = seconds("loop-first", "the first failure is shown, median", 7);
@@ -43,7 +43,7 @@ final class CheckLoop implements Contest {
     private final List<String> leftOut = new ArrayList<>();
     private Progress progress = Progress.silent();
 
-    CheckLoop(Program program, Book book) {
+    ProgramCheckBenchmark(Program program, Book book) {
         this.program = program;
         this.book = book;
     }
@@ -58,19 +58,19 @@ final class CheckLoop implements Contest {
     }
 
     @Override
-    public String opponent() {
+    public String baselineDescription() {
         return TimedPrompt.baseline().map(folder -> "the checkout in " + folder).orElse("");
     }
 
     @Override
     public String legend() {
-        return Contest.super.legend()
+        return SpeedBenchmark.super.legend()
                 + (leftOut.isEmpty() ? "" : " Left out, because the verdict was not as declared: " + leftOut);
     }
 
     @Override
-    public Optional<String> hindrance() {
-        return TimedPrompt.hindrance(program, book);
+    public Optional<String> skipReason() {
+        return TimedPrompt.skipReason(program, book);
     }
 
     @Override
@@ -80,12 +80,12 @@ final class CheckLoop implements Contest {
     }
 
     @Override
-    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         return measure(program.places().home(), wanted);
     }
 
     @Override
-    public Map<String, Double> other(Set<String> wanted) throws Exception {
+    public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
         Optional<Path> baseline = TimedPrompt.baseline();
         return baseline.isPresent() ? measure(baseline.get(), wanted) : Map.of();
     }
@@ -93,7 +93,7 @@ final class CheckLoop implements Contest {
     private Map<String, Double> measure(Path home, Set<String> wanted) throws Exception {
         List<Lab> programs =
                 Catalogue.labs().stream().filter(lab -> lab.programs() > 0).toList();
-        Tally times = new Tally();
+        MeasuredValues times = new MeasuredValues();
         Map<String, Double> values = new HashMap<>(Map.of(SLOW.name(), 0.0));
         for (int index = 0; index < programs.size(); index++) {
             Lab lab = programs.get(index);

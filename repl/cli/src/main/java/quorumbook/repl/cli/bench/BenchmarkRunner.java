@@ -1,0 +1,120 @@
+package quorumbook.repl.cli.bench;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.repl.page.Span;
+
+/** Runs one benchmark several times, and formats its rows of the table. Quorumbook and the baseline take turns to go first. */
+final class BenchmarkRunner {
+    private final SpeedBenchmark benchmark;
+    private final List<Figure> figures;
+    private final MeasuredValues ownValues = new MeasuredValues();
+    private final MeasuredValues baselineValues = new MeasuredValues();
+    private Optional<String> failure = Optional.empty();
+
+    /** {@code wanted} has the names of figures, or prefixes that end before a hyphen. If it is empty, all figures are measured. */
+    BenchmarkRunner(SpeedBenchmark benchmark, Set<String> wanted) {
+        this.benchmark = benchmark;
+        this.figures = benchmark.figures().stream()
+                .filter(figure -> wanted.isEmpty() || wanted.stream().anyMatch(name -> isNamed(figure, name)))
+                .toList();
+    }
+
+    private static boolean isNamed(Figure figure, String name) {
+        return figure.name().equals(name) || figure.name().startsWith(name + "-");
+    }
+
+    boolean isWanted() {
+        return !figures.isEmpty();
+    }
+
+    /** Why the benchmark was skipped or failed, so that some or all values are missing. */
+    Optional<String> failure() {
+        return failure.map(why -> names().stream().sorted().collect(Collectors.joining(", ")) + ": " + why);
+    }
+
+    void runAll(int runs, Progress progress) throws InterruptedException {
+        try (benchmark) {
+            failure = benchmark.skipReason();
+            if (failure.isPresent()) {
+                return;
+            }
+            progress.phase(title() + ": preparing");
+            benchmark.prepare(names(), words -> progress.phase(title() + ": " + words));
+            for (int run = 1; run <= runs; run++) {
+                boolean quorumbookFirst = run % 2 == 1;
+                run(quorumbookFirst, run, runs, progress);
+                run(!quorumbookFirst, run, runs, progress);
+            }
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            failure = Optional.of(Unexpected.report(e));
+        }
+    }
+
+    private void run(boolean isQuorumbook, int run, int runs, Progress progress) throws Exception {
+        progress.phase(title() + ": " + (isQuorumbook ? "ours" : "the other") + ", run " + run + " of " + runs);
+        if (isQuorumbook) {
+            ownValues.add(benchmark.measureQuorumbook(names()));
+        } else {
+            baselineValues.add(benchmark.measureBaseline(names()));
+        }
+    }
+
+    private String title() {
+        return String.join(", ", figures.stream().map(Figure::name).toList());
+    }
+
+    private Set<String> names() {
+        return figures.stream().map(Figure::name).collect(Collectors.toSet());
+    }
+
+    List<List<Span>> rows() {
+        return figures.stream().map(this::row).toList();
+    }
+
+    private List<Span> row(Figure figure) {
+        OptionalDouble ownMedian = ownValues.median(figure.name());
+        OptionalDouble baselineMedian = baselineValues.median(figure.name());
+        Span name = Span.plain(figure.name());
+        Span what = Span.plain(figure.what());
+        Span goal = Span.plain(
+                figure.goal().map(wanted -> wanted.format(figure.unit())).orElse("none"));
+        if (ownMedian.isEmpty()) {
+            Span none = Span.faint("–");
+            return List.of(name, what, none, none, none, goal);
+        }
+        String ratio = baselineMedian.isPresent()
+                ? String.format(Locale.ROOT, "%.3f", ownMedian.getAsDouble() / baselineMedian.getAsDouble())
+                : "–";
+        String baselineText = baselineMedian.isPresent() ? baselineValues.format(figure) : "–";
+        if (figure.goal().isEmpty()) {
+            return List.of(
+                    name,
+                    what,
+                    Span.plain(ownValues.format(figure)),
+                    Span.plain(baselineText),
+                    Span.plain(ratio),
+                    goal);
+        }
+        boolean met = figure.goal().get().isMet(ownMedian.getAsDouble(), baselineMedian);
+        return List.of(
+                name,
+                what,
+                Span.plain(ownValues.format(figure)),
+                Span.plain(baselineText),
+                met ? Span.good(ratio) : Span.bad(ratio),
+                met ? Span.good("✓ " + goal.text()) : Span.bad("✗ " + goal.text()));
+    }
+
+    Optional<String> legend() {
+        return Optional.of(benchmark.legend()).filter(legend -> !legend.isEmpty());
+    }
+}
