@@ -8,7 +8,7 @@ import java.util.Map;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.machine.Resources;
-import quorumbook.repl.cli.terminal.MadeTerminal;
+import quorumbook.repl.cli.terminal.JlinePseudoTerminal;
 import quorumbook.repl.cli.terminal.NativeLibrary;
 import quorumbook.repl.engine.launch.TrainingRun;
 import quorumbook.repl.file.Places;
@@ -82,9 +82,9 @@ final class Training {
                 "TERM", "xterm-256color",
                 "NO_COLOR", "",
                 "ACCESSIBLE", "");
-        try (MadeTerminal terminal = MadeTerminal.open()) {
-            NativeLibrary.keepIn(archive.place().resolveSibling("native"));
-            new ScriptedInput(terminal.picture(), terminal.keyboard()).type(INPUTS);
+        try (JlinePseudoTerminal terminal = JlinePseudoTerminal.open()) {
+            NativeLibrary.copyTo(archive.place().resolveSibling("native"));
+            new ScriptedInput(terminal.output(), terminal.keyboard()).type(INPUTS);
             return TrainingRun.run(commandLine, terminal.file(), environment, TIMEOUT) ? 0 : TRAINING_FAILED;
         } finally {
             Folders.delete(folder);

@@ -5,17 +5,17 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
- * The status line: the last row of the window, which is excluded from scrolling. Callers must hold {@link Flow#lock}.
+ * The status line: the last row of the window, which is excluded from scrolling. Callers must hold {@link ScrollArea#lock}.
  *
  * <p>This class writes VT100 escape sequences itself, because JLine's {@code Status} draws over the prompt if the window shrinks by a row
  * during an update.
  */
 final class BottomLine {
-    private static final int FEWEST_ROWS = 10;
-    private static final int FEWEST_COLUMNS = 30;
-    private static final String SAVE = "\u001b7";
-    private static final String RESTORE = "\u001b8";
-    private static final String WHOLE_WINDOW = "\u001b[r";
+    private static final int MIN_ROWS = 10;
+    private static final int MIN_COLUMNS = 30;
+    private static final String SAVE_CURSOR = "\u001b7";
+    private static final String RESTORE_CURSOR = "\u001b8";
+    private static final String RESET_SCROLL_REGION = "\u001b[r";
     /** Row 999 selects the last row at any height. The window may have grown, and its text moved down, before the resize is reported. */
     private static final String LAST_ROW = "\u001b[999;1H";
 
@@ -33,8 +33,8 @@ final class BottomLine {
 
     /** Whether the window is large enough for a status line, and the terminal has the capabilities to reserve a row. */
     static boolean fits(Terminal terminal, Size size) {
-        return size.getRows() >= FEWEST_ROWS
-                && size.getColumns() >= FEWEST_COLUMNS
+        return size.getRows() >= MIN_ROWS
+                && size.getColumns() >= MIN_COLUMNS
                 && terminal.getStringCapability(Capability.change_scroll_region) != null
                 && terminal.getStringCapability(Capability.cursor_address) != null
                 && terminal.getStringCapability(Capability.save_cursor) != null;
@@ -57,7 +57,7 @@ final class BottomLine {
         if (!line.equals(drawn)) {
             // Turn off line wrapping, because a font may draw a symbol wider than expected, and the text must not wrap
             // then.
-            write(SAVE + LAST_ROW + "\u001b[m\u001b[2K\u001b[?7l" + line + "\u001b[?7h" + RESTORE);
+            write(SAVE_CURSOR + LAST_ROW + "\u001b[m\u001b[2K\u001b[?7l" + line + "\u001b[?7h" + RESTORE_CURSOR);
             drawn = line;
         }
     }
@@ -65,22 +65,22 @@ final class BottomLine {
     /** Erases the status line and makes its row scroll again. */
     void hide() {
         if (shown) {
-            write(farewell());
+            write(releaseSequence());
             shown = false;
         }
     }
 
     /** The escape sequence that releases the row. An exiting process prints it directly, because its terminal may be closed already. */
-    String farewell() {
-        return shown ? SAVE + WHOLE_WINDOW + LAST_ROW + "\u001b[2K" + RESTORE : "";
+    String releaseSequence() {
+        return shown ? SAVE_CURSOR + RESET_SCROLL_REGION + LAST_ROW + "\u001b[2K" + RESTORE_CURSOR : "";
     }
 
     /**
      * Releases the row after a resize. The position of the old status line is unknown then, so this erases everything below the cursor. The
      * cursor must be at the end of all text.
      */
-    void abandon() {
-        write(SAVE + WHOLE_WINDOW + RESTORE + ERASE_BELOW);
+    void releaseAfterResize() {
+        write(SAVE_CURSOR + RESET_SCROLL_REGION + RESTORE_CURSOR + ERASE_BELOW);
         shown = false;
     }
 
@@ -92,7 +92,7 @@ final class BottomLine {
     /** Adds a free row below the cursor first, so that the status line does not overwrite the input line. */
     private void reserve(Size now) {
         size = Size.of(now.getColumns(), now.getRows());
-        write(DOWN_AND_UP + SAVE + "\u001b[1;" + (size.getRows() - 1) + "r" + RESTORE);
+        write(DOWN_AND_UP + SAVE_CURSOR + "\u001b[1;" + (size.getRows() - 1) + "r" + RESTORE_CURSOR);
         shown = true;
         drawn = "";
     }

@@ -11,7 +11,7 @@ import org.jline.utils.NonBlockingReader;
 import quorumbook.repl.page.RemoteCommands;
 
 /** Reads a line from a dumb terminal in cooked mode: the kernel does the line editing, and this class only appends text. */
-final class CookedLine implements Typing, TypedInput {
+final class CookedLine implements ActiveInput, TypedInput {
     private final Terminal terminal;
     private final Optional<RemoteCommands> remote;
     private String prompt = "";
@@ -41,7 +41,7 @@ final class CookedLine implements Typing, TypedInput {
         try {
             while (true) {
                 int c = terminal.reader()
-                        .read(remote.isPresent() ? RemoteCommands.POLL.toMillis() : Keys.UNTIL_INTERRUPTED);
+                        .read(remote.isPresent() ? RemoteCommands.POLL.toMillis() : Keys.READ_TIMEOUT_MILLIS);
                 Optional<String> command = c == NonBlockingReader.READ_EXPIRED && line.isEmpty()
                         ? remote.flatMap(RemoteCommands::take)
                         : Optional.empty();
@@ -82,13 +82,13 @@ final class CookedLine implements Typing, TypedInput {
     }
 
     @Override
-    public void still(Runnable painting) {
+    public void withInputLocked(Runnable painting) {
         painting.run();
     }
 
     @Override
-    public void liftBeforeResize(Size size) {}
+    public void moveToStart(Size size) {}
 
     @Override
-    public void putBack(Size size) {}
+    public void redraw(Size size) {}
 }

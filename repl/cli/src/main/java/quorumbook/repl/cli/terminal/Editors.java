@@ -28,10 +28,10 @@ record Editors(Terminal terminal, Attributes original, Look look, Optional<Exter
     /** JLine polls for 100 ms at a time. */
     private static final Duration LAST_POLL = Duration.ofMillis(250);
 
-    EditResult edit(Path file, int line, List<Screen.LineNote> notes, Consumer<String> say) {
+    EditResult edit(Path file, int line, List<Screen.LineNote> notes, Consumer<String> showMessage) {
         try {
             Optional<EditResult> result =
-                    external.isPresent() ? run(external.get(), file, line, say) : Optional.empty();
+                    external.isPresent() ? run(external.get(), file, line, showMessage) : Optional.empty();
             if (result.isPresent()) {
                 return result.get();
             }
@@ -44,14 +44,14 @@ record Editors(Terminal terminal, Attributes original, Look look, Optional<Exter
         }
     }
 
-    private Optional<EditResult> run(ExternalEditor editor, Path file, int line, Consumer<String> say)
+    private Optional<EditResult> run(ExternalEditor editor, Path file, int line, Consumer<String> showMessage)
             throws IOException {
         stopReading();
         Attributes raw = terminal.getAttributes();
         SignalHandler onInterrupt = terminal.handle(Signal.INT, signal -> {});
         terminal.setAttributes(original);
         try {
-            return editor.edit(file, line, say);
+            return editor.edit(file, line, showMessage);
         } finally {
             terminal.setAttributes(raw);
             terminal.handle(Signal.INT, onInterrupt);

@@ -17,13 +17,13 @@ import quorumbook.repl.page.look.Look;
 
 /** The read-eval-print loop: reads inputs and submits them to the {@link Conversation} until the user exits. */
 public final class InteractivePrompt {
-    private static final Duration TWICE = Duration.ofSeconds(1);
+    private static final Duration DOUBLE_CTRL_C_INTERVAL = Duration.ofSeconds(1);
     private static final int HISTORY_LINES = 5000;
 
     private final Conversation conversation;
     private final InteractiveScreen screen;
     private final Path history;
-    private String lastSentence = "";
+    private String lastStatus = "";
     private Instant lastCtrlC = Instant.EPOCH;
 
     private InteractivePrompt(Conversation conversation, InteractiveScreen screen, Path history) {
@@ -39,24 +39,24 @@ public final class InteractivePrompt {
 
     /** Runs the input {@code first}, which Ctrl-C can stop like any other input, and then the loop. */
     public static int run(Conversation conversation, InteractiveScreen screen, Path history, String first) {
-        new InteractivePrompt(conversation, screen, history).talk(first);
+        new InteractivePrompt(conversation, screen, history).loop(first);
         return 0;
     }
 
-    private void talk(String first) {
+    private void loop(String first) {
         screen.follow(conversation::status);
         screen.acceptFrom(conversation::remoteCommands);
-        Line line = screen.keyboard() == Keyboard.COOKED ? cooked() : edited();
-        boolean offers = true;
+        InputSource line = screen.keyboard() == Keyboard.COOKED ? cookedInput() : lineEditorInput();
+        boolean showsOffer = true;
         Turn turn = first.isEmpty() ? Turn.DONE : submit(first);
         while (turn != Turn.LEAVE) {
             try {
-                String input = line.read(offers ? conversation.offered().orElse("") : "");
-                offers = true;
+                String input = line.read(showsOffer ? conversation.offered().orElse("") : "");
+                showsOffer = true;
                 turn = input.isBlank() ? turn : submit(withoutLineEnd(input));
             } catch (UserInterruptException e) {
-                offers = !e.getPartialLine().isEmpty();
-                interrupted(e.getPartialLine());
+                showsOffer = !e.getPartialLine().isEmpty();
+                onCtrlC(e.getPartialLine());
             } catch (EndOfFileException e) {
                 return;
             }
@@ -69,56 +69,56 @@ public final class InteractivePrompt {
     }
 
     /** Reads one input. If the user only presses Enter, it returns the offered input. */
-    private interface Line {
+    private interface InputSource {
         String read(String offered);
     }
 
-    private Line cooked() {
+    private InputSource cookedInput() {
         return offered -> {
             announce(offered);
             CookedLine line = new CookedLine(screen.terminal());
-            StringBuilder input = new StringBuilder(screen.typed(
+            StringBuilder input = new StringBuilder(screen.readLine(
                     new CookedLine(screen.terminal(), conversation.remoteCommands()), conversation.prompt()));
             if (input.isEmpty()) {
                 return offered;
             }
             while (conversation.isUnfinished(input.toString())) {
-                input.append('\n').append(screen.typed(line, ScreenLine.CONTINUED));
+                input.append('\n').append(screen.readLine(line, LineEditor.CONTINUED));
             }
             return input.toString();
         };
     }
 
-    private Line edited() {
-        EditLine line = new EditLine(
+    private InputSource lineEditorInput() {
+        PromptLineEditor line = new PromptLineEditor(
                 screen.terminal(),
-                screen.ticking().bottom(),
-                screen.ticking()::soon,
+                screen.updater().bottom(),
+                screen.updater()::updateSoon,
                 conversation,
-                screen.look(),
+                screen.displayMode(),
                 screen::show);
-        remember(line);
+        enableHistory(line);
         return offered -> {
             announce(offered);
             line.offer(offered);
-            return screen.typed(line, conversation.prompt());
+            return screen.readLine(line, conversation.prompt());
         };
     }
 
     /** Prints the status and the input that Enter would run as ordinary lines, if the terminal cannot display them in place. */
     private void announce(String offered) {
-        Look look = screen.look();
-        if (!screen.ticking().keepsStateInSight()) {
-            String sentence = StatusWords.sentence(conversation.status(), look);
-            if (!sentence.equals(lastSentence)) {
-                screen.say(sentence);
-                lastSentence = sentence;
+        Look look = screen.displayMode();
+        if (!screen.updater().hasStatusLine()) {
+            String sentence = StatusFormat.sentence(conversation.status(), look);
+            if (!sentence.equals(lastStatus)) {
+                screen.printLine(sentence);
+                lastStatus = sentence;
             }
         }
-        boolean unseen = look.colours() == Look.Colours.OFF || look.motion() == Look.Motion.APPENDS;
-        if (unseen && Conversation.needsMore(offered)) {
+        boolean isOfferInvisible = look.colours() == Look.Colours.OFF || look.motion() == Look.Motion.APPENDS;
+        if (isOfferInvisible && Conversation.needsMore(offered)) {
             screen.show(Page.of(Span.faint("Type your answer: "), Span.code(offered + "…")));
-        } else if (unseen && !offered.isEmpty()) {
+        } else if (isOfferInvisible && !offered.isEmpty()) {
             screen.show(Page.writing()
                     .indented(12, Span.faint("Enter runs: "), Span.code(offered.replace("\n", "\n            ")))
                     .done());
@@ -127,7 +127,7 @@ public final class InteractivePrompt {
 
     private Turn submit(String input) {
         try {
-            return screen.working(conversation::interrupt, () -> conversation.submitAll(input));
+            return screen.runInterruptibly(conversation::interrupt, () -> conversation.submitAll(input));
         } catch (RuntimeException e) {
             screen.show(Page.of(Span.bad(Unexpected.report(e)))
                     .then(Page.of(Span.plain("If the lab no longer works, /reset starts it again."))));
@@ -135,19 +135,19 @@ public final class InteractivePrompt {
         }
     }
 
-    private void interrupted(String typed) {
+    private void onCtrlC(String typed) {
         Instant now = Instant.now();
-        if (typed.isEmpty() && Duration.between(lastCtrlC, now).compareTo(TWICE) < 0) {
+        if (typed.isEmpty() && Duration.between(lastCtrlC, now).compareTo(DOUBLE_CTRL_C_INTERVAL) < 0) {
             screen.show(Page.of(Span.faint("/exit or Ctrl-D leaves the workbook; your progress is kept")));
         }
         lastCtrlC = now;
     }
 
-    private void remember(EditLine line) {
+    private void enableHistory(PromptLineEditor line) {
         line.setVariable(LineReader.HISTORY_SIZE, HISTORY_LINES);
         line.setVariable(LineReader.HISTORY_FILE_SIZE, HISTORY_LINES);
         try {
-            new TypedBefore(history).prepare();
+            new InputHistoryFile(history).prepare();
             line.setVariable(LineReader.HISTORY_FILE, history);
         } catch (IOException e) {
             screen.show(Page.of(Span.warning("what you type will not be remembered: "), Span.plain(e.toString())));

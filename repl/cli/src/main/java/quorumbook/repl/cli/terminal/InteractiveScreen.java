@@ -37,27 +37,27 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     private final Look look;
     private final Keyboard keyboard;
     private final PageWriter writer;
-    private final Flow flow;
+    private final ScrollArea scrollArea;
     private final Keys keys;
-    private final Ticking ticking;
-    private final Outlet outlet;
-    private final Attention attention;
-    private final Pages pages;
+    private final ScreenUpdater updater;
+    private final TerminalPrinter printer;
+    private final CtrlCHandler ctrlC;
+    private final PagedOutput pagedOutput;
     private final Editors editors;
     private volatile Supplier<Optional<RemoteCommands>> remote = Optional::empty;
     private boolean closed;
 
     private InteractiveScreen(Terminal terminal, Map<String, String> environment) {
         this.terminal = terminal;
-        look = Terminals.look(terminal, environment);
+        look = Terminals.displayMode(terminal, environment);
         keyboard = Terminals.isDumb(environment) ? Keyboard.COOKED : Keyboard.RAW;
         writer = new PageWriter(look);
-        flow = new Flow(terminal);
+        scrollArea = new ScrollArea(terminal);
         keys = new Keys(terminal, keyboard);
-        ticking = new Ticking(terminal, look, flow);
-        outlet = new Outlet(flow, ticking, look);
-        attention = new Attention(keys);
-        pages = new Pages(terminal, look, flow, outlet, keys, attention, ticking);
+        updater = new ScreenUpdater(terminal, look, scrollArea);
+        printer = new TerminalPrinter(scrollArea, updater, look);
+        ctrlC = new CtrlCHandler(keys);
+        pagedOutput = new PagedOutput(terminal, look, scrollArea, printer, keys, ctrlC, updater);
         // Stay in raw mode until close(), so that keys typed between prompts are neither echoed nor lost.
         attributesBefore = keyboard == Keyboard.COOKED ? terminal.getAttributes() : terminal.enterRawMode();
         editors = new Editors(terminal, attributesBefore, look, ExternalEditor.of(environment));
@@ -67,12 +67,12 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     public static Optional<InteractiveScreen> open(Map<String, String> environment) {
         return Terminals.open(environment).map(terminal -> {
             InteractiveScreen screen = new InteractiveScreen(terminal, environment);
-            Runtime.getRuntime().addShutdownHook(new Thread(screen.ticking::abort, "screen-end"));
+            Runtime.getRuntime().addShutdownHook(new Thread(screen.updater::abort, "screen-end"));
             return screen;
         });
     }
 
-    public Look look() {
+    public Look displayMode() {
         return look;
     }
 
@@ -80,17 +80,17 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         return terminal;
     }
 
-    Flow flow() {
-        return flow;
+    ScrollArea scrollArea() {
+        return scrollArea;
     }
 
     /** Prints one line that is already rendered. */
-    void say(String line) {
-        outlet.print(List.of(line));
+    void printLine(String line) {
+        printer.print(List.of(line));
     }
 
-    Ticking ticking() {
-        return ticking;
+    ScreenUpdater updater() {
+        return updater;
     }
 
     Keyboard keyboard() {
@@ -102,20 +102,20 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         if (page.isEmpty()) {
             return;
         }
-        if (ticking.isTyping()) {
-            ticking.above(writer.text(page, columns()));
+        if (updater.isTyping()) {
+            updater.queueOutput(writer.text(page, columns()));
             return;
         }
         if (remote.get().filter(RemoteCommands::isRemote).isPresent()) {
             showWithoutPager(page);
         } else {
-            pages.show(writer.rows(page, columns()), remote.get());
+            pagedOutput.show(writer.rows(page, columns()), remote.get());
         }
     }
 
     /** For a learner who works in the browser, and would not see that the pager blocks the prompt. */
     public void showWithoutPager(Page page) {
-        outlet.print(writer.text(page, columns()).lines().toList());
+        printer.print(writer.text(page, columns()).lines().toList());
     }
 
     void acceptFrom(Supplier<Optional<RemoteCommands>> commands) {
@@ -127,50 +127,50 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         String shown = Translator.current().value(text);
         // A program's output stays unchanged, so that it can be copied. Quorumbook's own messages are wrapped between
         // words.
-        boolean isOurSentence = stream == Stream.ERR && Texts.sourceOf(text).isPresent() && shown.matches("\\S.*\n");
-        outlet.stream(
-                stream, isOurSentence ? writer.text(Page.of(Span.plain(shown.strip())), columns()) : shown, columns());
+        boolean isOwnMessage = stream == Stream.ERR && Texts.sourceOf(text).isPresent() && shown.matches("\\S.*\n");
+        printer.stream(
+                stream, isOwnMessage ? writer.text(Page.of(Span.plain(shown.strip())), columns()) : shown, columns());
     }
 
     @Override
     public void happened(Page page) {
         if (!page.isEmpty()) {
-            ticking.happened(writer.text(page, columns()));
+            updater.queueNotice(writer.text(page, columns()));
         }
     }
 
     /** Any key or Ctrl-C stops following. The last version of the page stays in the scrolling output. */
     @Override
     public void follow(Callable<Page> shown) throws Exception {
-        Following following = new Following(terminal, look, keys);
-        Runnable before = attention.turn(() -> {
+        PageFollower follower = new PageFollower(terminal, look, keys);
+        Runnable before = ctrlC.replaceAction(() -> {
             if (keyboard == Keyboard.COOKED) {
                 // The kernel has echoed ^C and left the cursor after it, so start a new line.
-                outlet.print(List.of(""));
+                printer.print(List.of(""));
             }
             keys.putBack(Keys.CTRL_C);
         });
         keys.takeTyped();
-        ticking.phase("");
+        updater.phase("");
         try {
             if (look.motion() == Look.Motion.APPENDS) {
-                following.appending(shown, outlet::print);
+                follower.followByAppending(shown, printer::print);
             } else {
-                outlet.print(ticking.suspended(() -> following.repainting(shown)));
+                printer.print(updater.whileSuspended(() -> follower.followByRedrawing(shown)));
             }
         } finally {
-            attention.turn(before);
+            ctrlC.replaceAction(before);
         }
     }
 
     @Override
     public void busy(String phase) {
-        ticking.phase(phase);
+        updater.phase(phase);
     }
 
     @Override
     public void idle() {
-        ticking.phase("");
+        updater.phase("");
     }
 
     @Override
@@ -185,16 +185,16 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
 
     @Override
     public Optional<String> ask(String prompt) {
-        if (ticking.isTyping()) {
+        if (updater.isTyping()) {
             // The user is typing at the prompt, and that line is not meant for a background program.
             return Optional.empty();
         }
-        return attention.elsewhere(() -> {
+        return ctrlC.whileSuspended(() -> {
             remote.get().ifPresent(commands -> commands.setQuestion(Optional.of(prompt)));
             try {
                 String line = keyboard == Keyboard.COOKED
-                        ? typed(new CookedLine(terminal, remote.get()), prompt)
-                        : typed(new ScreenLine(terminal, ticking.bottom(), ticking::soon, remote), prompt);
+                        ? readLine(new CookedLine(terminal, remote.get()), prompt)
+                        : readLine(new LineEditor(terminal, updater.bottom(), updater::updateSoon, remote), prompt);
                 if (line.equals(RemoteCommands.CANCEL)) {
                     throw new UserInterruptException("");
                 }
@@ -202,7 +202,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             } catch (EndOfFileException e) {
                 return Optional.empty();
             } catch (UserInterruptException e) {
-                attention.interruptSoon();
+                ctrlC.interruptSoon();
                 return Optional.empty();
             } finally {
                 remote.get().ifPresent(commands -> commands.setQuestion(Optional.empty()));
@@ -211,54 +211,54 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     }
 
     /** Reads one line with that editor, on a new line at the end of the output. */
-    <T extends Typing & TypedInput> String typed(T line, String prompt) {
-        outlet.freshLine();
+    <T extends ActiveInput & TypedInput> String readLine(T line, String prompt) {
+        printer.freshLine();
         line.typeAhead(keys.takeTyped());
         try {
-            return ticking.during(line, () -> line.read(prompt));
+            return updater.whileTyping(line, () -> line.read(prompt));
         } finally {
             // The next line may be read by another editor, such as the one for a tool's input.
-            if (line instanceof ScreenLine editor) {
+            if (line instanceof LineEditor editor) {
                 keys.putBack(editor.takeUnread());
             }
         }
     }
 
     /** Runs a long task. Meanwhile, Ctrl-C runs {@code onInterrupt}, and other keys are buffered for the next prompt. */
-    <T> T working(Runnable onInterrupt, Supplier<T> work) {
-        attention.turn(() -> {
+    <T> T runInterruptibly(Runnable onInterrupt, Supplier<T> work) {
+        ctrlC.replaceAction(() -> {
             // In cooked mode, the kernel has already echoed ^C.
-            outlet.print(List.of(keyboard == Keyboard.RAW ? "^C" : ""));
+            printer.print(List.of(keyboard == Keyboard.RAW ? "^C" : ""));
             // Stopping may take a while, and must not block the keyboard listener.
             new Thread(onInterrupt, "interrupt").start();
         });
-        attention.listen();
-        remote.get().ifPresent(commands -> commands.onStop(attention::interruptUnlessElsewhere));
+        ctrlC.listen();
+        remote.get().ifPresent(commands -> commands.onStop(ctrlC::interruptUnlessSuspended));
         try {
             return work.get();
         } finally {
-            keys.rest();
-            ticking.phase("");
+            keys.stopListening();
+            updater.phase("");
         }
     }
 
     @Override
     public EditResult edit(Path file, int line, List<LineNote> notes) {
-        if (ticking.isTyping()) {
+        if (updater.isTyping()) {
             return EditResult.NO_EDITOR;
         }
-        return attention.elsewhere(() -> ticking.suspended(
+        return ctrlC.whileSuspended(() -> updater.whileSuspended(
                 () -> editors.edit(file, line, notes, message -> showWithoutPager(Page.of(Span.plain(message))))));
     }
 
     int columns() {
-        return pages.columns();
+        return pagedOutput.columns();
     }
 
     /** Starts showing the status in the last row. */
     void follow(Supplier<Status> status) {
-        ticking.begin(status);
-        terminal.handle(Signal.WINCH, signal -> ticking.soon());
+        updater.showStatus(status);
+        terminal.handle(Signal.WINCH, signal -> updater.updateSoon());
     }
 
     /** Restores the terminal's original settings. Calling it again has no effect. */
@@ -268,8 +268,8 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             return;
         }
         closed = true;
-        keys.rest();
-        ticking.close();
+        keys.stopListening();
+        updater.close();
         try {
             terminal.setAttributes(attributesBefore);
             terminal.close();

@@ -26,15 +26,15 @@ final class Keys {
 
     static final int CTRL_C = 3;
     /** The listener waits this long before it reads, so that it does not slow down a command that finishes sooner. */
-    private static final Duration HEAD_START = Duration.ofMillis(40);
+    private static final Duration START_DELAY = Duration.ofMillis(40);
 
     /** A read timeout in ms. It is not zero, because JLine does a read without a timeout on the calling thread, uninterruptibly. */
-    static final long UNTIL_INTERRUPTED = Duration.ofMinutes(1).toMillis();
+    static final long READ_TIMEOUT_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final Terminal terminal;
     private final Keyboard keyboard;
     private final BlockingDeque<Integer> typed = new LinkedBlockingDeque<>();
-    private Listening listening = Listening.NOT;
+    private Listener listener = Listener.INACTIVE;
 
     /** The terminal's input mode. */
     enum Keyboard {
@@ -60,18 +60,18 @@ final class Keys {
             return;
         }
         CountDownLatch stop = new CountDownLatch(1);
-        Thread thread = DaemonThreads.start("keys", () -> pump(stop, onInterrupt));
-        listening = new Listening(thread, stop);
+        Thread thread = DaemonThreads.start("keys", () -> readKeys(stop, onInterrupt));
+        listener = new Listener(thread, stop);
     }
 
     boolean isListening() {
-        return !listening.equals(Listening.NOT);
+        return !listener.equals(Listener.INACTIVE);
     }
 
     /** Stops the listener thread, so that other code can read the terminal. */
-    void rest() {
-        listening.end();
-        listening = Listening.NOT;
+    void stopListening() {
+        listener.end();
+        listener = Listener.INACTIVE;
     }
 
     /** Removes and returns the keys that were typed ahead. */
@@ -105,9 +105,9 @@ final class Keys {
     }
 
     /** The next key that the listener has read, or {@link #NONE} after the timeout. */
-    int next(Duration patience) {
+    int next(Duration timeout) {
         try {
-            Integer key = typed.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+            Integer key = typed.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return key == null ? NONE : key;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -127,14 +127,14 @@ final class Keys {
         }
     }
 
-    private void pump(CountDownLatch stop, Runnable onInterrupt) {
+    private void readKeys(CountDownLatch stop, Runnable onInterrupt) {
         NonBlockingReader reader = terminal.reader();
         try {
-            if (stop.await(HEAD_START.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (stop.await(START_DELAY.toMillis(), TimeUnit.MILLISECONDS)) {
                 return;
             }
             while (stop.getCount() > 0) {
-                int key = reader.read(UNTIL_INTERRUPTED);
+                int key = reader.read(READ_TIMEOUT_MILLIS);
                 if (key == NonBlockingReader.EOF) {
                     typed.add(END);
                     return;
@@ -157,11 +157,11 @@ final class Keys {
     }
 
     /** The listener thread, and the latch that tells it to stop. */
-    private record Listening(Thread thread, CountDownLatch stop) {
-        static final Listening NOT = new Listening(Thread.currentThread(), new CountDownLatch(0));
+    private record Listener(Thread thread, CountDownLatch stop) {
+        static final Listener INACTIVE = new Listener(Thread.currentThread(), new CountDownLatch(0));
 
         void end() {
-            if (equals(NOT)) {
+            if (equals(INACTIVE)) {
                 return;
             }
             stop.countDown();

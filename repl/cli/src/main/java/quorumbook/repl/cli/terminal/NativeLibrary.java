@@ -11,7 +11,7 @@ public final class NativeLibrary {
     private NativeLibrary() {}
 
     /** Copies the loaded library into that folder. {@code -Dlibrary.jline.path} lets JLine find it there. */
-    public static void keepIn(Path folder) throws IOException {
+    public static void copyTo(Path folder) throws IOException {
         Files.createDirectories(folder);
         Path draft = Files.createTempFile(folder, "library", ".draft");
         Files.copy(Path.of(JLineNativeLoader.getNativeLibraryPath()), draft, StandardCopyOption.REPLACE_EXISTING);

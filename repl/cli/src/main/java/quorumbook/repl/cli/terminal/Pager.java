@@ -11,22 +11,22 @@ import quorumbook.repl.page.look.Row;
  * on to the prompt.
  */
 final class Pager {
-    private static final Duration LONG = Duration.ofMinutes(1);
-    private static final Duration REST_OF_SEQUENCE = Duration.ofMillis(30);
+    private static final Duration KEY_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration ESCAPE_SEQUENCE_TIMEOUT = Duration.ofMillis(30);
     private static final int ESCAPE = 27;
 
     /** If at most this many rows remain, they are shown without waiting for a key. */
-    static final int FEW = 3;
+    static final int MAX_EXTRA_ROWS = 3;
 
     private final Keys keys;
 
     /** The scrolling that the user has requested. */
-    enum Turn {
+    enum Scroll {
         PAGE,
         ROW,
         PAGE_BACK,
         ROW_BACK,
-        ENOUGH
+        QUIT
     }
 
     Pager(Keys keys) {
@@ -35,14 +35,14 @@ final class Pager {
 
     /** The number of rows that fit into the window above the pager's first question. */
     static int firstScreen(List<String> rows, int columns, int windowRows) {
-        return fitting(rows, 0, columns, windowRows - 1);
+        return countFittingRows(rows, 0, columns, windowRows - 1);
     }
 
     /** Drops empty rows, the last ones first, if the text is a few rows too long. Otherwise its top would scroll out of sight. */
-    static List<String> squeezed(List<String> rows, int columns, int windowRows) {
+    static List<String> withoutSurplusEmptyRows(List<String> rows, int columns, int windowRows) {
         int surplus = rows.stream().mapToInt(row -> heightOf(row, columns)).sum() - (windowRows - 1);
         List<String> kept = new ArrayList<>(rows);
-        for (int at = rows.size() - 1; at >= 0 && surplus > 0 && surplus <= FEW; at--) {
+        for (int at = rows.size() - 1; at >= 0 && surplus > 0 && surplus <= MAX_EXTRA_ROWS; at--) {
             if (kept.get(at).isEmpty()) {
                 kept.remove(at);
                 surplus--;
@@ -53,9 +53,9 @@ final class Pager {
 
     /**
      * The number of rows that fit into {@code room} lines, starting at {@code from}. A row wider than the window takes several lines. If at
-     * most {@link #FEW} lines would remain, they are included.
+     * most {@link #MAX_EXTRA_ROWS} lines would remain, they are included.
      */
-    static int fitting(List<String> rows, int from, int columns, int room) {
+    static int countFittingRows(List<String> rows, int from, int columns, int room) {
         int taken = 0;
         int end = from;
         while (end < rows.size()) {
@@ -66,10 +66,10 @@ final class Pager {
             taken += height;
             end++;
         }
-        int rest = rows.subList(end, Math.min(rows.size(), end + FEW + 1)).stream()
+        int rest = rows.subList(end, Math.min(rows.size(), end + MAX_EXTRA_ROWS + 1)).stream()
                 .mapToInt(row -> heightOf(row, columns))
                 .sum();
-        return (rest <= FEW ? rows.size() : end) - from;
+        return (rest <= MAX_EXTRA_ROWS ? rows.size() : end) - from;
     }
 
     /**
@@ -77,9 +77,9 @@ final class Pager {
      * screen.
      */
     static int endOfScreen(List<Row> rows, int from, int columns, int room) {
-        int end = from + fitting(texts(rows), from, columns, room);
-        boolean pushesFigureOut =
-                end - from > room && rows.subList(from, end).stream().limit(FEW).anyMatch(Row::keepsWithNext);
+        int end = from + countFittingRows(texts(rows), from, columns, room);
+        boolean pushesFigureOut = end - from > room
+                && rows.subList(from, end).stream().limit(MAX_EXTRA_ROWS).anyMatch(Row::keepsWithNext);
         int limit = pushesFigureOut ? from + Math.max(1, room) : end;
         int whole = limit;
         while (whole > from && rows.get(whole - 1).keepsWithNext()) {
@@ -97,7 +97,7 @@ final class Pager {
                                 && rows.get(last + 1).keepsWithNext()))) {
             last++;
         }
-        return last + fitting(texts(rows), last, columns, 1);
+        return last + countFittingRows(texts(rows), last, columns, 1);
     }
 
     /**
@@ -137,52 +137,52 @@ final class Pager {
     }
 
     /** Waits for a key, and returns the scrolling that it requests. */
-    Turn turn() {
+    Scroll readScroll() {
         while (true) {
-            int key = keys.next(LONG);
+            int key = keys.next(KEY_TIMEOUT);
             switch (key) {
                 case Keys.NONE -> {
                     continue;
                 }
                 case ' ', 'f' -> {
-                    return Turn.PAGE;
+                    return Scroll.PAGE;
                 }
                 case '\r', '\n', 'j' -> {
-                    return Turn.ROW;
+                    return Scroll.ROW;
                 }
                 case 'b' -> {
-                    return Turn.PAGE_BACK;
+                    return Scroll.PAGE_BACK;
                 }
                 case 'q', 'Q', Keys.CTRL_C, Keys.END -> {
-                    return Turn.ENOUGH;
+                    return Scroll.QUIT;
                 }
                 case ESCAPE -> {
-                    return sequence();
+                    return readEscapeSequence();
                 }
                 default -> {
                     keys.putBack(key);
-                    return Turn.ENOUGH;
+                    return Scroll.QUIT;
                 }
             }
         }
     }
 
     /** Reads an escape sequence. Up, Down, Page Up and Page Down scroll, Escape alone exits, and other sequences are ignored. */
-    private Turn sequence() {
+    private Scroll readEscapeSequence() {
         StringBuilder sequence = new StringBuilder();
-        for (int key = keys.next(REST_OF_SEQUENCE); key >= 0; key = keys.next(REST_OF_SEQUENCE)) {
+        for (int key = keys.next(ESCAPE_SEQUENCE_TIMEOUT); key >= 0; key = keys.next(ESCAPE_SEQUENCE_TIMEOUT)) {
             sequence.append((char) key);
             if (sequence.length() > 1 && key >= '@') {
                 break;
             }
         }
         return switch (sequence.toString()) {
-            case "" -> Turn.ENOUGH;
-            case "[6~" -> Turn.PAGE;
-            case "[B", "OB" -> Turn.ROW;
-            case "[5~" -> Turn.PAGE_BACK;
-            case "[A", "OA" -> Turn.ROW_BACK;
-            default -> turn();
+            case "" -> Scroll.QUIT;
+            case "[6~" -> Scroll.PAGE;
+            case "[B", "OB" -> Scroll.ROW;
+            case "[5~" -> Scroll.PAGE_BACK;
+            case "[A", "OA" -> Scroll.ROW_BACK;
+            default -> readScroll();
         };
     }
 }

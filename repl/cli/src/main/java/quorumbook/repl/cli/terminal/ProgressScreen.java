@@ -27,7 +27,7 @@ public final class ProgressScreen implements Screen {
     private final Look look;
     private final IntSupplier columns;
     private List<String> lines = List.of();
-    private int painted;
+    private int shownLineCount;
 
     ProgressScreen(Look look, PrintStream out, PrintStream err, IntSupplier columns) {
         this.pages = new PlainScreen(look, out, err);
@@ -39,10 +39,10 @@ public final class ProgressScreen implements Screen {
     /** Progress lines go to standard error, and pages to standard output. */
     public static ProgressScreen ofStandardStreams(Map<String, String> environment) {
         TerminalProvider provider = Terminals.provider();
-        boolean watched = provider.isSystemStream(SystemStream.Error);
-        Look look = StandardStreams.look(environment, watched ? Look.Output.TERMINAL : Look.Output.PIPE);
-        boolean paints = watched && provider.isSystemStream(SystemStream.Output);
-        Look shown = paints ? look : new Look(Look.Colours.OFF, look.signs(), look.motion());
+        boolean isErrTerminal = provider.isSystemStream(SystemStream.Error);
+        Look look = StandardStreams.look(environment, isErrTerminal ? Look.Output.TERMINAL : Look.Output.PIPE);
+        boolean areBothTerminals = isErrTerminal && provider.isSystemStream(SystemStream.Output);
+        Look shown = areBothTerminals ? look : new Look(Look.Colours.OFF, look.signs(), look.motion());
         return new ProgressScreen(shown, System.out, System.err, () -> width(provider));
     }
 
@@ -60,7 +60,7 @@ public final class ProgressScreen implements Screen {
     public synchronized void show(Page page) {
         erase();
         pages.show(page);
-        paint();
+        render();
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class ProgressScreen implements Screen {
             return;
         }
         lines = look.words(phase).lines().toList();
-        paint();
+        render();
     }
 
     @Override
@@ -91,26 +91,26 @@ public final class ProgressScreen implements Screen {
         pages.idle();
     }
 
-    private void paint() {
+    private void render() {
         int width = Math.max(1, columns.getAsInt() - 1);
         // One write, so that the block does not flicker.
-        err.print(erasing()
+        err.print(eraseSequence()
                 + lines.stream()
                         .map(line -> ERASE + new AttributedString(line).columnSubSequence(0, width))
                         .collect(Collectors.joining("\n")));
         err.flush();
-        painted = lines.size();
+        shownLineCount = lines.size();
     }
 
     private void erase() {
-        err.print(erasing());
+        err.print(eraseSequence());
         err.flush();
-        painted = 0;
+        shownLineCount = 0;
     }
 
     /** The escape sequence that erases the progress lines and moves the cursor to their start. */
-    private String erasing() {
-        return String.join(UP, Collections.nCopies(painted, ERASE));
+    private String eraseSequence() {
+        return String.join(UP, Collections.nCopies(shownLineCount, ERASE));
     }
 
     @Override

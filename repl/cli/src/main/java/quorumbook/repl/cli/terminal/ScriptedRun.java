@@ -30,7 +30,7 @@ public final class ScriptedRun {
                     .map(String::strip)
                     .toList());
             for (String input : conversation.inputs(text)) {
-                int line = linesBefore + crossOut(input, lines);
+                int line = linesBefore + consumeLines(input, lines);
                 Turn turn = conversation.submit(input);
                 if (turn == Turn.FAILED) {
                     String message = Message.of(
@@ -52,7 +52,7 @@ public final class ScriptedRun {
      * Returns the input's line number, and clears its lines so that a later, equal input finds its own. An input that is not in the script,
      * such as an added call of main, gets the last line number.
      */
-    private static int crossOut(String input, List<String> lines) {
+    private static int consumeLines(String input, List<String> lines) {
         List<String> own = input.lines().map(String::strip).toList();
         int start = Collections.indexOfSubList(lines, own);
         if (start < 0) {

@@ -46,7 +46,7 @@ final class Terminals {
             // JLine's dumb terminal does not support signals. So open an ANSI terminal instead, and never send it
             // escape sequences.
             String wanted = isDumb(environment) ? "ansi" : knownType(environment.getOrDefault("TERM", ""));
-            return Optional.of(OSUtils.IS_WINDOWS ? built(provider, wanted) : opened(provider, wanted));
+            return Optional.of(OSUtils.IS_WINDOWS ? openWithBuilder(provider, wanted) : openDirectly(provider, wanted));
         } catch (IOException | IllegalStateException | LinkageError e) {
             LoggerFactory.getLogger(Terminals.class).warn("no line editing here: {}", e.toString());
             return Optional.empty();
@@ -80,7 +80,7 @@ final class Terminals {
         return type;
     }
 
-    private static Terminal built(TerminalProvider provider, String type) throws IOException {
+    private static Terminal openWithBuilder(TerminalProvider provider, String type) throws IOException {
         return TerminalBuilder.builder()
                 .system(true)
                 .systemOutput(TerminalBuilder.SystemOutput.SysOut)
@@ -95,7 +95,7 @@ final class Terminals {
     }
 
     /** Creates the same terminal as JLine's builder on a POSIX system, but skips the builder's search. */
-    private static Terminal opened(TerminalProvider provider, String type) throws IOException {
+    private static Terminal openDirectly(TerminalProvider provider, String type) throws IOException {
         Charset encoding = encoding(System.getProperty("native.encoding", ""));
         return provider.sysTerminal(
                 "quorumbook",
@@ -113,9 +113,9 @@ final class Terminals {
     /**
      * The locale's encoding, or UTF-8 if that is ASCII. ASCII usually means that no locale is set, and the terminal most likely uses UTF-8.
      */
-    static Charset encoding(String ofTheLocale) {
+    static Charset encoding(String localeEncoding) {
         try {
-            Charset encoding = Charset.forName(ofTheLocale);
+            Charset encoding = Charset.forName(localeEncoding);
             return encoding.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : encoding;
         } catch (IllegalArgumentException e) {
             return StandardCharsets.UTF_8;
@@ -133,14 +133,14 @@ final class Terminals {
     }
 
     /** The display options that the user's environment variables and this terminal allow. */
-    static Look look(Terminal terminal, Map<String, String> environment) {
+    static Look displayMode(Terminal terminal, Map<String, String> environment) {
         Look look = Look.of(environment, Look.Output.TERMINAL);
-        boolean asksStty = terminal instanceof TerminalExt found
+        boolean usesStty = terminal instanceof TerminalExt found
                 && found.getProvider() != null
                 && "exec".equals(found.getProvider().name());
         // With stty, each query of the window's size starts a process, which is too slow for a status line that is
         // redrawn constantly.
-        return asksStty ? new Look(look.colours(), look.signs(), Look.Motion.APPENDS) : look;
+        return usesStty ? new Look(look.colours(), look.signs(), Look.Motion.APPENDS) : look;
     }
 
     /** Whether the terminal can only append text. */

@@ -15,15 +15,16 @@ class PagerTest {
     void aRestOfAFewRowsIsShownWithoutAsking() {
         assertThat(Pager.firstScreen(Collections.nCopies(25, "row"), 80, 23)).isEqualTo(25);
         assertThat(Pager.firstScreen(Collections.nCopies(26, "row"), 80, 23)).isEqualTo(22);
-        assertThat(Pager.fitting(Collections.nCopies(46, "row"), 22, 80, 22)).isEqualTo(24);
+        assertThat(Pager.countFittingRows(Collections.nCopies(46, "row"), 22, 80, 22))
+                .isEqualTo(24);
     }
 
     @Test
     void emptyRowsMakeRoomSoThatTheTitleStaysInSight() {
         List<String> rows = List.of("title", "", "one", "", "two");
 
-        assertThat(Pager.squeezed(rows, 80, 5)).containsExactly("title", "", "one", "two");
-        assertThat(Pager.squeezed(rows, 80, 6)).isEqualTo(rows);
+        assertThat(Pager.withoutSurplusEmptyRows(rows, 80, 5)).containsExactly("title", "", "one", "two");
+        assertThat(Pager.withoutSurplusEmptyRows(rows, 80, 6)).isEqualTo(rows);
     }
 
     @Test

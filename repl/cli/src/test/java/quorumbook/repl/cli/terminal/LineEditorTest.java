@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ScreenLineTest {
+class LineEditorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"xterm-256color", "windows-vtp"})
@@ -37,7 +37,7 @@ class ScreenLineTest {
         ByteArrayInputStream keys = new ByteArrayInputStream((typed + "\r").getBytes(UTF_8));
         try (Terminal terminal =
                 new DumbTerminal("test", Terminals.knownType(type), keys, OutputStream.nullOutputStream(), UTF_8)) {
-            ScreenLine line = new ScreenLine(terminal, new BottomLine(terminal), () -> {}, Optional::empty);
+            LineEditor line = new LineEditor(terminal, new BottomLine(terminal), () -> {}, Optional::empty);
 
             return line.read("> ");
         }

@@ -12,17 +12,17 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 /** Shows a changing page until a key is pressed, either on the terminal's alternate screen or by appending the new rows. */
-final class Following {
-    private static final Duration BETWEEN = Duration.ofMillis(500);
-    private static final String OWN_SCREEN = "\u001b[?1049h\u001b[?25l";
-    private static final String SCREEN_BEFORE = "\u001b[?25h\u001b[?1049l";
+final class PageFollower {
+    private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
+    private static final String ENTER_ALTERNATE_SCREEN = "\u001b[?1049h\u001b[?25l";
+    private static final String LEAVE_ALTERNATE_SCREEN = "\u001b[?25h\u001b[?1049l";
 
     private final Terminal terminal;
     private final Look look;
     private final PageWriter writer;
     private final Keys keys;
 
-    Following(Terminal terminal, Look look, Keys keys) {
+    PageFollower(Terminal terminal, Look look, Keys keys) {
         this.terminal = terminal;
         this.look = look;
         this.writer = new PageWriter(look);
@@ -30,22 +30,22 @@ final class Following {
     }
 
     /** Redraws the page on the alternate screen, and returns the rows that were shown last. No other thread may write meanwhile. */
-    List<String> repainting(Callable<Page> pages) throws Exception {
-        write(OWN_SCREEN);
+    List<String> followByRedrawing(Callable<Page> pages) throws Exception {
+        write(ENTER_ALTERNATE_SCREEN);
         try {
             while (true) {
                 List<String> rows = rows(pages.call());
-                paint(rows);
-                if (waited() != Keys.NONE) {
+                render(rows);
+                if (awaitKey() != Keys.NONE) {
                     return rows;
                 }
             }
         } finally {
-            write(SCREEN_BEFORE);
+            write(LEAVE_ALTERNATE_SCREEN);
         }
     }
 
-    private void paint(List<String> rows) {
+    private void render(List<String> rows) {
         int height = Math.max(4, terminal.getRows());
         int room = Math.min(rows.size(), height - 2);
         StringBuilder screen = new StringBuilder("\u001b[H");
@@ -59,7 +59,7 @@ final class Following {
     }
 
     /** Passes all rows to {@code print} at first, and after each refresh only the rows that are new. */
-    void appending(Callable<Page> pages, java.util.function.Consumer<List<String>> print) throws Exception {
+    void followByAppending(Callable<Page> pages, java.util.function.Consumer<List<String>> print) throws Exception {
         List<String> before = List.of();
         do {
             List<String> now = rows(pages.call());
@@ -69,12 +69,12 @@ final class Following {
                 print.accept(fresh);
             }
             before = now;
-        } while (waited() == Keys.NONE);
+        } while (awaitKey() == Keys.NONE);
     }
 
     /** Waits until the next refresh is due. Returns the key that was pressed meanwhile, or {@link Keys#NONE}. */
-    private int waited() throws InterruptedException {
-        int key = keys.next(BETWEEN);
+    private int awaitKey() throws InterruptedException {
+        int key = keys.next(REFRESH_INTERVAL);
         if (Thread.interrupted()) {
             throw new InterruptedException("asked to stop");
         }

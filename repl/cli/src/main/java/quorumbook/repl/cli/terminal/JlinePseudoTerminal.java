@@ -12,17 +12,17 @@ import org.jline.terminal.impl.AbstractPosixTerminal;
 import org.jline.terminal.impl.jni.JniNativePty;
 
 /** A pseudo-terminal. A program whose standard streams are redirected to its device file behaves as if a user had started it. */
-public final class MadeTerminal implements AutoCloseable {
+public final class JlinePseudoTerminal implements AutoCloseable {
     private final Terminal terminal;
-    private final JniNativePty pair;
+    private final JniNativePty pty;
 
-    private MadeTerminal(Terminal terminal, JniNativePty pair) {
+    private JlinePseudoTerminal(Terminal terminal, JniNativePty pty) {
         this.terminal = terminal;
-        this.pair = pair;
+        this.pty = pty;
     }
 
     /** Opens a pseudo-terminal with so many rows that the pager never starts. */
-    public static MadeTerminal open() throws IOException {
+    public static JlinePseudoTerminal open() throws IOException {
         Terminal terminal = TerminalBuilder.builder()
                 .system(false)
                 // JLine copies no data, because the caller reads and writes the master side directly.
@@ -34,8 +34,8 @@ public final class MadeTerminal implements AutoCloseable {
                 .size(Size.of(100, 1000))
                 .graphemeCluster(false)
                 .build();
-        if (terminal instanceof AbstractPosixTerminal posix && posix.getPty() instanceof JniNativePty pair) {
-            return new MadeTerminal(terminal, pair);
+        if (terminal instanceof AbstractPosixTerminal posix && posix.getPty() instanceof JniNativePty pty) {
+            return new JlinePseudoTerminal(terminal, pty);
         }
         terminal.close();
         throw new IOException("no terminal can be made on this system");
@@ -43,17 +43,17 @@ public final class MadeTerminal implements AutoCloseable {
 
     /** The device file to use for the program's standard streams. */
     public Path file() {
-        return Path.of(pair.getName());
+        return Path.of(pty.getName());
     }
 
     /** The program reads what is written to this stream as typed keys. */
     public OutputStream keyboard() {
-        return pair.getMasterOutput();
+        return pty.getMasterOutput();
     }
 
     /** The program's output. A read blocks forever once the program has exited. */
-    public InputStream picture() {
-        return pair.getMasterInput();
+    public InputStream output() {
+        return pty.getMasterInput();
     }
 
     @Override

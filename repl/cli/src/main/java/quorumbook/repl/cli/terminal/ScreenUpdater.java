@@ -22,10 +22,10 @@ import quorumbook.repl.page.look.Look;
  *
  * <p>Threads that produce output never wait for the line editor, because the thread that holds the editor's lock may be waiting for them.
  */
-final class Ticking implements AutoCloseable {
+final class ScreenUpdater implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
     /** No spinner or progress message is shown for work that finishes sooner. */
-    private static final Duration UNREMARKABLE = Duration.ofMillis(200);
+    private static final Duration SPINNER_DELAY = Duration.ofMillis(200);
 
     /** A program that prints without end must not fill the heap during a long edit. */
     private static final int MAX_WAITING_CHARACTERS = 1 << 20;
@@ -34,33 +34,33 @@ final class Ticking implements AutoCloseable {
 
     private final Terminal terminal;
     private final Look look;
-    private final Flow flow;
+    private final ScrollArea scrollArea;
     private final BottomLine bottom;
     private final ScheduledThreadPoolExecutor executor;
-    private final StringBuilder above = new StringBuilder();
+    private final StringBuilder pendingOutput = new StringBuilder();
     private final boolean repaints;
 
     private volatile Supplier<Status> status = () -> new Status("", List.of());
-    private volatile boolean following;
-    private volatile Typing typing = Typing.NOBODY;
+    private volatile boolean showsStatus;
+    private volatile ActiveInput activeInput = ActiveInput.NONE;
     private volatile Phase phase = Phase.NONE;
-    /** The notices that wait for the end of a long page; null outside one. Guarded by {@link #above}. */
-    private @Nullable StringBuilder held;
+    /** The notices that wait for the end of a long page; null outside one. Guarded by {@link #pendingOutput}. */
+    private @Nullable StringBuilder heldNotices;
 
     private Size size;
     private String announced = "";
     private volatile boolean suspended;
-    private int turns;
+    private int spinnerFrame;
 
     /** The description of the current activity, and its start time. */
     private record Phase(String words, Instant since) {
         static final Phase NONE = new Phase("", Instant.EPOCH);
     }
 
-    Ticking(Terminal terminal, Look look, Flow flow) {
+    ScreenUpdater(Terminal terminal, Look look, ScrollArea scrollArea) {
         this.terminal = terminal;
         this.look = look;
-        this.flow = flow;
+        this.scrollArea = scrollArea;
         bottom = new BottomLine(terminal);
         repaints = look.motion() == Look.Motion.REPAINTS;
         size = terminal.getSize();
@@ -75,17 +75,17 @@ final class Ticking implements AutoCloseable {
 
     /** Whether the user is typing. Also true while an editor has the window, so that the output of background programs is buffered. */
     boolean isTyping() {
-        return typing != Typing.NOBODY || suspended;
+        return activeInput != ActiveInput.NONE || suspended;
     }
 
     /** Starts showing the status from that source. */
-    void begin(Supplier<Status> source) {
+    void showStatus(Supplier<Status> source) {
         status = source;
-        following = true;
+        showsStatus = true;
     }
 
     /** Schedules an immediate update, in addition to the periodic ones. */
-    void soon() {
+    void updateSoon() {
         if (!executor.isShutdown()) {
             executor.execute(this::tick);
         }
@@ -94,14 +94,14 @@ final class Ticking implements AutoCloseable {
     void phase(String words) {
         if (words.isEmpty()) {
             phase = Phase.NONE;
-            flow.lock.lock();
+            scrollArea.lock.lock();
             try {
                 announced = "";
                 if (!isTyping()) {
-                    flow.erasePassing();
+                    scrollArea.eraseTemporaryLine();
                 }
             } finally {
-                flow.lock.unlock();
+                scrollArea.lock.unlock();
             }
         } else if (!words.equals(phase.words())) {
             phase = new Phase(words, Instant.now());
@@ -109,151 +109,151 @@ final class Ticking implements AutoCloseable {
     }
 
     /** Queues text that arrives while the user types. Complete lines are printed above the input, and a partial line waits for its end. */
-    void above(String text) {
-        synchronized (above) {
-            above.append(text);
-            if (suspended && above.length() > MAX_WAITING_CHARACTERS) {
-                above.replace(0, MAX_WAITING_CHARACTERS / 2, look.words("…"));
+    void queueOutput(String text) {
+        synchronized (pendingOutput) {
+            pendingOutput.append(text);
+            if (suspended && pendingOutput.length() > MAX_WAITING_CHARACTERS) {
+                pendingOutput.replace(0, MAX_WAITING_CHARACTERS / 2, look.words("…"));
             }
         }
-        soon();
+        updateSoon();
     }
 
     /** Queues a notice: complete lines that are not part of a program's output. */
-    void happened(String lines) {
-        synchronized (above) {
-            if (held != null) {
-                held.append(lines);
+    void queueNotice(String lines) {
+        synchronized (pendingOutput) {
+            if (heldNotices != null) {
+                heldNotices.append(lines);
                 return;
             }
-            boolean midLine = !above.isEmpty() && above.charAt(above.length() - 1) != '\n';
-            above.append(midLine ? "\n" : "").append(lines);
+            boolean midLine = !pendingOutput.isEmpty() && pendingOutput.charAt(pendingOutput.length() - 1) != '\n';
+            pendingOutput.append(midLine ? "\n" : "").append(lines);
         }
-        soon();
+        updateSoon();
     }
 
     /** Shows earlier notices before the body's output, and those that arrive meanwhile after it. */
     void withoutNotices(Runnable body) {
         StringBuilder notices = new StringBuilder();
-        synchronized (above) {
-            held = notices;
+        synchronized (pendingOutput) {
+            heldNotices = notices;
         }
         try {
             tick();
             body.run();
         } finally {
-            synchronized (above) {
-                held = null;
-                happened(notices.toString());
+            synchronized (pendingOutput) {
+                heldNotices = null;
+                queueNotice(notices.toString());
             }
         }
     }
 
     /** Runs {@code body} with that input line active, so that output is printed above the line. */
-    <T> T during(Typing somebody, Supplier<T> body) {
-        flow.lock.lock();
+    <T> T whileTyping(ActiveInput input, Supplier<T> body) {
+        scrollArea.lock.lock();
         try {
-            flow.write(takeAbove(true));
-            typing = somebody;
+            scrollArea.write(takePendingOutput(true));
+            activeInput = input;
         } finally {
-            flow.lock.unlock();
+            scrollArea.lock.unlock();
         }
         try {
             return body.get();
         } finally {
-            flow.lock.lock();
+            scrollArea.lock.lock();
             try {
-                typing = Typing.NOBODY;
-                somebody.left(flow);
-                flow.write(takeAbove(true));
+                activeInput = ActiveInput.NONE;
+                input.onFinished(scrollArea);
+                scrollArea.write(takePendingOutput(true));
             } finally {
-                flow.lock.unlock();
+                scrollArea.lock.unlock();
             }
         }
     }
 
     /** A task that uses the whole window, such as an editor. */
     @FunctionalInterface
-    interface Guest<T, E extends Exception> {
+    interface FullScreenTask<T, E extends Exception> {
         T run() throws E;
     }
 
     /** Hides the status line and suspends all updates while {@code body} uses the whole window. */
-    <T, E extends Exception> T suspended(Guest<T, E> body) throws E {
-        flow.lock.lock();
+    <T, E extends Exception> T whileSuspended(FullScreenTask<T, E> body) throws E {
+        scrollArea.lock.lock();
         try {
             bottom.hide();
             suspended = true;
         } finally {
-            flow.lock.unlock();
+            scrollArea.lock.unlock();
         }
         try {
             return body.run();
         } finally {
-            flow.lock.lock();
+            scrollArea.lock.lock();
             try {
                 suspended = false;
             } finally {
-                flow.lock.unlock();
+                scrollArea.lock.unlock();
             }
-            soon();
+            updateSoon();
         }
     }
 
     /** Whether the window can have a status line. If not, the prompt prints the status. */
-    boolean keepsStateInSight() {
+    boolean hasStatusLine() {
         return repaints && BottomLine.fits(terminal, terminal.getSize());
     }
 
     private void tick() {
-        flow.lock.lock();
+        scrollArea.lock.lock();
         try {
             if (suspended) {
                 return;
             }
-            String lines = takeAbove(false);
+            String lines = takePendingOutput(false);
             if (isTyping()) {
                 if (!lines.isEmpty()) {
-                    typing.printAbove(lines);
+                    activeInput.printAbove(lines);
                 }
-                typing.still(this::paintBottom);
+                activeInput.withInputLocked(this::renderBottom);
             } else {
                 if (!lines.isEmpty()) {
-                    flow.freshLine();
-                    flow.write(lines);
+                    scrollArea.freshLine();
+                    scrollArea.write(lines);
                 }
-                paintBottom();
-                paintPhase();
+                renderBottom();
+                renderPhase();
             }
         } catch (RuntimeException e) {
             // An uncaught exception would cancel all later updates and freeze the status line. The next update may
             // succeed.
             Unexpected.logFailedPoll("the screen could not be brought up to date", e);
         } finally {
-            flow.lock.unlock();
+            scrollArea.lock.unlock();
         }
     }
 
     /**
-     * Redraws the status line after a resize, because the old one may be where text goes next. Call before writing, with {@link Flow#lock}
+     * Redraws the status line after a resize, because the old one may be where text goes next. Call before writing, with {@link ScrollArea#lock}
      * held.
      */
-    void makeWay() {
+    void redrawIfResized() {
         if (bottom.isMisplaced(terminal.getSize()) && !suspended) {
-            paintBottom();
+            renderBottom();
         }
     }
 
-    private String takeAbove(boolean everything) {
-        synchronized (above) {
-            int end = everything ? above.length() : above.lastIndexOf("\n") + 1;
-            String text = above.substring(0, end);
-            above.delete(0, end);
+    private String takePendingOutput(boolean everything) {
+        synchronized (pendingOutput) {
+            int end = everything ? pendingOutput.length() : pendingOutput.lastIndexOf("\n") + 1;
+            String text = pendingOutput.substring(0, end);
+            pendingOutput.delete(0, end);
             return text;
         }
     }
 
-    private void paintBottom() {
+    private void renderBottom() {
         if (!repaints) {
             return;
         }
@@ -261,42 +261,44 @@ final class Ticking implements AutoCloseable {
         boolean resized = now.getRows() != size.getRows() || now.getColumns() != size.getColumns();
         if (resized) {
             size = Size.of(now.getColumns(), now.getRows());
-            typing.liftBeforeResize(size);
+            activeInput.moveToStart(size);
             if (bottom.isShown()) {
-                bottom.abandon();
+                bottom.releaseAfterResize();
             }
         }
-        if (!following || !keepsStateInSight()) {
+        if (!showsStatus || !hasStatusLine()) {
             bottom.hide();
         } else {
             // Read the status at every update. The servers' state is already delayed, and the total delay must stay
             // within half a second.
             String phaseWords = isTyping() ? phase.words() : "";
-            bottom.show(StatusWords.line(status.get(), phaseWords, look, size.getColumns() - 1), size);
+            bottom.show(StatusFormat.line(status.get(), phaseWords, look, size.getColumns() - 1), size);
         }
         if (resized) {
-            typing.putBack(size);
+            activeInput.redraw(size);
         }
     }
 
-    private void paintPhase() {
+    private void renderPhase() {
         Phase current = phase;
-        Duration lasting = Duration.between(current.since(), Instant.now());
-        if (current.equals(Phase.NONE) || lasting.compareTo(UNREMARKABLE) < 0 && announced.isEmpty()) {
+        Duration elapsed = Duration.between(current.since(), Instant.now());
+        if (current.equals(Phase.NONE) || elapsed.compareTo(SPINNER_DELAY) < 0 && announced.isEmpty()) {
             return;
         }
         if (!repaints) {
             if (!current.words().equals(announced)) {
-                flow.freshLine();
-                flow.write(look.words(Texts.of("{0} …", current.words())) + "\n");
+                scrollArea.freshLine();
+                scrollArea.write(look.words(Texts.of("{0} …", current.words())) + "\n");
             }
         } else {
-            String spin = look.signs() == Look.Signs.GLYPHS ? SPINNER.charAt(turns++ % SPINNER.length()) + " " : "";
-            String seconds = lasting.toSeconds() >= 2 ? " " + lasting.toSeconds() + " s" : "";
+            String spin =
+                    look.signs() == Look.Signs.GLYPHS ? SPINNER.charAt(spinnerFrame++ % SPINNER.length()) + " " : "";
+            String seconds = elapsed.toSeconds() >= 2 ? " " + elapsed.toSeconds() + " s" : "";
             // Leave the last column free. A full row would wrap, and each frame of the spinner would stay on the
             // screen.
             int room = size.getColumns() - 1 - spin.length() - seconds.length();
-            flow.pass(spin + Columns.cut(look.words(current.words()), room, look.words("…")) + seconds);
+            scrollArea.showTemporaryLine(
+                    spin + Columns.cut(look.words(current.words()), room, look.words("…")) + seconds);
         }
         announced = current.words();
     }
@@ -304,9 +306,9 @@ final class Ticking implements AutoCloseable {
     /** Releases the status line's row from a shutdown hook, in case the process exits without {@link #close}. */
     void abort() {
         executor.shutdownNow();
-        String farewell = bottom.farewell();
-        if (!farewell.isEmpty()) {
-            System.out.print(farewell);
+        String releaseSequence = bottom.releaseSequence();
+        if (!releaseSequence.isEmpty()) {
+            System.out.print(releaseSequence);
             System.out.flush();
         }
     }
@@ -314,15 +316,15 @@ final class Ticking implements AutoCloseable {
     @Override
     public void close() {
         executor.shutdownNow();
-        flow.lock.lock();
+        scrollArea.lock.lock();
         try {
             if (!isTyping()) {
-                flow.write(takeAbove(true));
-                flow.freshLine();
+                scrollArea.write(takePendingOutput(true));
+                scrollArea.freshLine();
             }
             bottom.hide();
         } finally {
-            flow.lock.unlock();
+            scrollArea.lock.unlock();
         }
     }
 }

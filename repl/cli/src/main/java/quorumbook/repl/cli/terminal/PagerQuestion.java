@@ -3,11 +3,11 @@ package quorumbook.repl.cli.terminal;
 import org.jline.terminal.Size;
 
 /** The pager's question: a temporary line that is shown while the pager waits for a key. */
-record Question(Flow flow, String text) implements Typing {
-    Question {
+record PagerQuestion(ScrollArea flow, String text) implements ActiveInput {
+    PagerQuestion {
         flow.lock.lock();
         try {
-            flow.pass(text);
+            flow.showTemporaryLine(text);
         } finally {
             flow.lock.unlock();
         }
@@ -16,26 +16,26 @@ record Question(Flow flow, String text) implements Typing {
     @Override
     public void printAbove(String lines) {
         flow.write(lines);
-        flow.pass(text);
+        flow.showTemporaryLine(text);
     }
 
     @Override
-    public void still(Runnable painting) {
+    public void withInputLocked(Runnable painting) {
         painting.run();
     }
 
     @Override
-    public void liftBeforeResize(Size size) {
-        flow.erasePassing();
+    public void moveToStart(Size size) {
+        flow.eraseTemporaryLine();
     }
 
     @Override
-    public void putBack(Size size) {
-        flow.pass(text);
+    public void redraw(Size size) {
+        flow.showTemporaryLine(text);
     }
 
     @Override
-    public void left(Flow flow) {
-        flow.erasePassing();
+    public void onFinished(ScrollArea scrollArea) {
+        scrollArea.eraseTemporaryLine();
     }
 }

@@ -9,8 +9,8 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.Row;
 
 /** Formats the status as one row: the lesson, the current activity, and the state of each server. */
-final class StatusWords {
-    private StatusWords() {}
+final class StatusFormat {
+    private StatusFormat() {}
 
     /** The text of the status line, truncated to {@code columns}. */
     static String line(Status status, String phase, Look look, int columns) {

@@ -12,7 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import quorumbook.repl.file.StoredFile;
 
 /** The file with the prompt's input history. Only its owner can read it, and it is repaired if a crash left half a UTF-8 character. */
-record TypedBefore(Path file) {
+record InputHistoryFile(Path file) {
     /** Creates or repairs the file, so that JLine can read it. */
     void prepare() throws IOException {
         if (Files.notExists(file)) {
@@ -28,9 +28,9 @@ record TypedBefore(Path file) {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
         } catch (CharacterCodingException e) {
             // Replace the malformed bytes, or JLine would throw an exception at the first prompt.
-            Path mended = Files.createTempFile(folder(), "typed", ".mended");
-            Files.writeString(mended, new String(bytes, StandardCharsets.UTF_8));
-            Files.move(mended, file, StandardCopyOption.REPLACE_EXISTING);
+            Path repaired = Files.createTempFile(folder(), "typed", ".mended");
+            Files.writeString(repaired, new String(bytes, StandardCharsets.UTF_8));
+            Files.move(repaired, file, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

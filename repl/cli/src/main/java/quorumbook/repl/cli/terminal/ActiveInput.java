@@ -5,40 +5,40 @@ import org.jline.terminal.Size;
 /**
  * The active input line, or a question that waits for a key. Background output uses these methods so that it does not overwrite the line.
  */
-interface Typing {
+interface ActiveInput {
     /** Used while no input is being read. */
-    Typing NOBODY = new Typing() {
+    ActiveInput NONE = new ActiveInput() {
         @Override
         public void printAbove(String text) {
             throw new IllegalStateException("nobody is typing, so there is no input line to print above");
         }
 
         @Override
-        public void still(Runnable painting) {
+        public void withInputLocked(Runnable painting) {
             painting.run();
         }
 
         @Override
-        public void liftBeforeResize(Size size) {}
+        public void moveToStart(Size size) {}
 
         @Override
-        public void putBack(Size size) {}
+        public void redraw(Size size) {}
     };
 
     /** Prints complete lines above the input line. */
     void printAbove(String text);
 
     /** Runs code that draws elsewhere in the window, and keeps the input line from being redrawn meanwhile. */
-    void still(Runnable painting);
+    void withInputLocked(Runnable painting);
 
     /** Moves the cursor to the start of the input line, after the window was resized. */
-    void liftBeforeResize(Size size);
+    void moveToStart(Size size);
 
     /** Redraws the input line at the cursor's position. */
-    void putBack(Size size);
+    void redraw(Size size);
 
     /** Called when the input has finished, to update the state of the scrolling output. */
-    default void left(Flow flow) {
-        flow.lineBegan();
+    default void onFinished(ScrollArea scrollArea) {
+        scrollArea.markLineStart();
     }
 }

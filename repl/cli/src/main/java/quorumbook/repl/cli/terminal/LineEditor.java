@@ -23,7 +23,7 @@ import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.State;
 
 /** JLine's line editor, adapted to share the window with the status line and to accept remote commands. */
-class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
+class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
     static final String CONTINUED = "  ...> ";
     private static final String ACCEPT_REMOTE = "quorumbook-accept-remote";
     private static final String SKIP_KEY = "quorumbook-skip-key";
@@ -36,7 +36,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
     /** The half-typed line that a remote command has replaced; the next prompt begins with it. */
     private Optional<Buffer> unfinished = Optional.empty();
 
-    ScreenLine(
+    LineEditor(
             Terminal terminal,
             BottomLine bottom,
             Runnable onResize,
@@ -56,7 +56,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         option(Option.HISTORY_REDUCE_BLANKS, false);
         bindCursorKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
         bindUnknownKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
-        keyMaps.values().forEach(ScreenLine::unbindBackslashSequences);
+        keyMaps.values().forEach(LineEditor::unbindBackslashSequences);
     }
 
     /**
@@ -189,7 +189,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
     }
 
     @Override
-    public void still(Runnable painting) {
+    public void withInputLocked(Runnable painting) {
         lock.lock();
         try {
             painting.run();
@@ -209,13 +209,13 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
     }
 
     @Override
-    public void liftBeforeResize(Size now) {
+    public void moveToStart(Size now) {
         int rows = rowsAboveCursor(Math.max(1, now.getColumns()));
         terminal.writer().write("\r" + (rows > 0 ? "\u001b[" + rows + "A" : ""));
     }
 
     @Override
-    public void putBack(Size now) {
+    public void redraw(Size now) {
         size = Size.of(now.getColumns(), now.getRows());
         display = new Display(terminal, false);
         display.resize(size);

@@ -6,20 +6,20 @@ import quorumbook.repl.page.look.Harmless;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.OutputWrapping;
 
-/** Writes rendered rows and program output to the {@link Flow}. Program output is sanitized, and rows always start on a new line. */
-final class Outlet {
-    private final Flow flow;
-    private final Ticking ticking;
+/** Writes rendered rows and program output to the {@link ScrollArea}. Program output is sanitized, and rows always start on a new line. */
+final class TerminalPrinter {
+    private final ScrollArea scrollArea;
+    private final ScreenUpdater updater;
     private final Look look;
     private final Harmless out;
     private final Harmless err;
 
-    /** Guarded by {@link Flow#lock}. */
+    /** Guarded by {@link ScrollArea#lock}. */
     private final OutputWrapping wrapping = new OutputWrapping();
 
-    Outlet(Flow flow, Ticking ticking, Look look) {
-        this.flow = flow;
-        this.ticking = ticking;
+    TerminalPrinter(ScrollArea scrollArea, ScreenUpdater updater, Look look) {
+        this.scrollArea = scrollArea;
+        this.updater = updater;
         this.look = look;
         this.out = new Harmless(look.colours());
         this.err = new Harmless(look.colours());
@@ -27,35 +27,35 @@ final class Outlet {
 
     /** Prints rows that are already rendered. */
     void print(List<String> rows) {
-        flow.lock.lock();
+        scrollArea.lock.lock();
         try {
             freshLine();
-            flow.write(String.join("\n", rows) + "\n");
+            scrollArea.write(String.join("\n", rows) + "\n");
         } finally {
-            flow.lock.unlock();
+            scrollArea.lock.unlock();
         }
     }
 
     /** Erases that many rows from the top of the window, and continues there. */
     void eraseWindow(int rows) {
-        flow.lock.lock();
+        scrollArea.lock.lock();
         try {
             // Row by row, because erasing the whole window would include the status line.
-            flow.writeCode("\u001b[H\u001b[2K" + "\u001b[B\u001b[2K".repeat(rows - 1) + "\u001b[H");
+            scrollArea.writeEscapeSequence("\u001b[H\u001b[2K" + "\u001b[B\u001b[2K".repeat(rows - 1) + "\u001b[H");
         } finally {
-            flow.lock.unlock();
+            scrollArea.lock.unlock();
         }
     }
 
     /** Resets any colour that program output has set, and starts a new line unless the cursor is at the start of one. */
     void freshLine() {
-        flow.lock.lock();
+        scrollArea.lock.lock();
         try {
-            flow.write(wrapping.takeUnfinished());
-            flow.writeCode(out.settle() + err.settle());
-            flow.freshLine();
+            scrollArea.write(wrapping.takeUnfinished());
+            scrollArea.writeEscapeSequence(out.settle() + err.settle());
+            scrollArea.freshLine();
         } finally {
-            flow.lock.unlock();
+            scrollArea.lock.unlock();
         }
     }
 
@@ -68,17 +68,17 @@ final class Outlet {
         if (stream == Screen.Stream.ERR && look.colours() == Look.Colours.ON && !clean.isEmpty()) {
             clean = "\u001b[31m" + clean + "\u001b[0m";
         }
-        if (ticking.isTyping()) {
-            ticking.above(clean);
+        if (updater.isTyping()) {
+            updater.queueOutput(clean);
             return;
         }
-        flow.lock.lock();
+        scrollArea.lock.lock();
         try {
-            ticking.makeWay();
+            updater.redrawIfResized();
             boolean wraps = stream == Screen.Stream.OUT && look.motion() == Look.Motion.REPAINTS;
-            flow.write(wraps ? wrapping.pass(clean, columns) : wrapping.takeUnfinished() + clean);
+            scrollArea.write(wraps ? wrapping.pass(clean, columns) : wrapping.takeUnfinished() + clean);
         } finally {
-            flow.lock.unlock();
+            scrollArea.lock.unlock();
         }
     }
 }

@@ -7,14 +7,14 @@ import org.jline.terminal.Terminal;
  * The scrolling part of the window, to which text is only appended. The exception is one temporary line, such as a spinner or a question,
  * which the next text erases. Callers must hold {@link #lock}.
  */
-final class Flow {
+final class ScrollArea {
     final ReentrantLock lock = new ReentrantLock();
 
     private final Terminal terminal;
     private boolean atLineStart = true;
-    private boolean passing;
+    private boolean hasTemporaryLine;
 
-    Flow(Terminal terminal) {
+    ScrollArea(Terminal terminal) {
         this.terminal = terminal;
     }
 
@@ -22,14 +22,14 @@ final class Flow {
         if (text.isEmpty()) {
             return;
         }
-        erasePassing();
+        eraseTemporaryLine();
         terminal.writer().write(text);
         terminal.writer().flush();
         atLineStart = endsLine(text);
     }
 
     /** Writes an escape sequence that prints no characters, such as a colour change. */
-    void writeCode(String sequence) {
+    void writeEscapeSequence(String sequence) {
         if (!sequence.isEmpty()) {
             terminal.writer().write(sequence);
         }
@@ -37,33 +37,33 @@ final class Flow {
 
     /** Starts a new line, unless the cursor is already at the start of a line. */
     void freshLine() {
-        erasePassing();
+        eraseTemporaryLine();
         if (!atLineStart) {
             write("\n");
         }
     }
 
     /** Shows a temporary line, which the next text erases. Does nothing if the cursor is in the middle of a line. */
-    void pass(String line) {
+    void showTemporaryLine(String line) {
         if (atLineStart) {
             terminal.writer().write("\r\u001b[K" + line);
             terminal.writer().flush();
-            passing = true;
+            hasTemporaryLine = true;
         }
     }
 
-    void erasePassing() {
-        if (passing) {
+    void eraseTemporaryLine() {
+        if (hasTemporaryLine) {
             terminal.writer().write("\r\u001b[K");
             terminal.writer().flush();
-            passing = false;
+            hasTemporaryLine = false;
         }
     }
 
     /** Records that a line editor has finished and left the cursor at the start of a line. */
-    void lineBegan() {
+    void markLineStart() {
         atLineStart = true;
-        passing = false;
+        hasTemporaryLine = false;
     }
 
     private static boolean endsLine(String text) {

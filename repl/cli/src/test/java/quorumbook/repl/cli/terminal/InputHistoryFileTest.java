@@ -12,7 +12,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TypedBeforeTest {
+class InputHistoryFileTest {
     private static final int WORKBOOKS = 4;
 
     @Test
@@ -24,7 +24,7 @@ class TypedBeforeTest {
                 Path file = folder.resolve(round + "/typed");
                 Callable<Path> start = () -> {
                     together.await();
-                    new TypedBefore(file).prepare();
+                    new InputHistoryFile(file).prepare();
                     return file;
                 };
                 for (Future<Path> started : workbooks.invokeAll(Collections.nCopies(WORKBOOKS, start))) {

@@ -9,23 +9,30 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.Row;
 
 /** Prints rows, and uses the {@link Pager} to show them one screen at a time if they do not fit into the window. */
-final class Pages {
+final class PagedOutput {
     private final Terminal terminal;
     private final Look look;
-    private final Flow flow;
-    private final Outlet outlet;
+    private final ScrollArea scrollArea;
+    private final TerminalPrinter printer;
     private final Keys keys;
-    private final Attention attention;
-    private final Ticking ticking;
+    private final CtrlCHandler ctrlC;
+    private final ScreenUpdater updater;
 
-    Pages(Terminal terminal, Look look, Flow flow, Outlet outlet, Keys keys, Attention attention, Ticking ticking) {
+    PagedOutput(
+            Terminal terminal,
+            Look look,
+            ScrollArea scrollArea,
+            TerminalPrinter printer,
+            Keys keys,
+            CtrlCHandler ctrlC,
+            ScreenUpdater updater) {
         this.terminal = terminal;
         this.look = look;
-        this.flow = flow;
-        this.outlet = outlet;
+        this.scrollArea = scrollArea;
+        this.printer = printer;
         this.keys = keys;
-        this.attention = attention;
-        this.ticking = ticking;
+        this.ctrlC = ctrlC;
+        this.updater = updater;
     }
 
     int columns() {
@@ -36,49 +43,51 @@ final class Pages {
     /** The height of the scrolling area. It excludes the status line even on the first page, before that line appears with the prompt. */
     private int windowRows() {
         int rows = terminal.getRows();
-        return rows <= 0 ? Integer.MAX_VALUE : Math.max(4, rows - (ticking.keepsStateInSight() ? 1 : 0));
+        return rows <= 0 ? Integer.MAX_VALUE : Math.max(4, rows - (updater.hasStatusLine() ? 1 : 0));
     }
 
     /** Prints all rows at once if they fit, if the terminal only appends text, or if the user has already typed ahead. */
     void show(List<Row> rows, Optional<RemoteCommands> remote) {
-        List<String> all = painted(rows);
-        List<String> squeezed =
-                look.motion() == Look.Motion.APPENDS ? all : Pager.squeezed(all, columns(), windowRows());
-        boolean fits = Pager.firstScreen(squeezed, columns(), windowRows()) >= squeezed.size();
+        List<String> all = rendered(rows);
+        List<String> compacted = look.motion() == Look.Motion.APPENDS
+                ? all
+                : Pager.withoutSurplusEmptyRows(all, columns(), windowRows());
+        boolean fits = Pager.firstScreen(compacted, columns(), windowRows()) >= compacted.size();
         if (fits || look.motion() == Look.Motion.APPENDS || !keys.isEmpty()) {
-            outlet.print(squeezed);
+            printer.print(compacted);
             return;
         }
         Runnable quit = () -> keys.putBack(Keys.CTRL_C);
-        Runnable before = attention.turn(quit);
+        Runnable before = ctrlC.replaceAction(quit);
         remote.ifPresent(commands -> commands.setPager(Optional.of(quit)));
         try {
-            ticking.withoutNotices(() -> attention.listening(() -> turn(rows, showScreen(rows, 0))));
+            updater.withoutNotices(() -> ctrlC.whileListening(() -> runPager(rows, showScreen(rows, 0))));
         } finally {
             remote.ifPresent(commands -> commands.setPager(Optional.empty()));
-            attention.turn(before);
+            ctrlC.replaceAction(before);
         }
     }
 
-    private void turn(List<Row> rows, int first) {
+    private void runPager(List<Row> rows, int first) {
         Pager pager = new Pager(keys);
         int top = 0;
         int shown = first;
         while (shown < rows.size()) {
             int left = rows.size() - shown;
-            Pager.Turn turn = ticking.during(
-                    new Question(flow, look.words(Texts.of("-- {0} more: Space, Enter, b (back), q --", left))),
-                    pager::turn);
-            if (turn == Pager.Turn.ENOUGH) {
-                outlet.print(List.of(look.words("…")));
+            Pager.Scroll scroll = updater.whileTyping(
+                    new PagerQuestion(
+                            scrollArea, look.words(Texts.of("-- {0} more: Space, Enter, b (back), q --", left))),
+                    pager::readScroll);
+            if (scroll == Pager.Scroll.QUIT) {
+                printer.print(List.of(look.words("…")));
                 return;
             }
-            if (turn == Pager.Turn.PAGE_BACK || turn == Pager.Turn.ROW_BACK) {
-                top = turn == Pager.Turn.ROW_BACK ? Pager.startOfRow(rows, top) : startOfScreen(rows, top);
-                outlet.eraseWindow(windowRows());
+            if (scroll == Pager.Scroll.PAGE_BACK || scroll == Pager.Scroll.ROW_BACK) {
+                top = scroll == Pager.Scroll.ROW_BACK ? Pager.startOfRow(rows, top) : startOfScreen(rows, top);
+                printer.eraseWindow(windowRows());
                 shown = showScreen(rows, top);
             } else {
-                shown = turn == Pager.Turn.ROW
+                shown = scroll == Pager.Scroll.ROW
                         ? print(rows, shown, Pager.endOfRow(rows, shown, columns()))
                         : showScreen(rows, shown);
                 top = Math.max(top, startOfScreen(rows, shown));
@@ -99,12 +108,12 @@ final class Pages {
 
     private int print(List<Row> rows, int from, int to) {
         if (from < to) {
-            outlet.print(painted(rows.subList(from, to)));
+            printer.print(rendered(rows.subList(from, to)));
         }
         return to;
     }
 
-    private List<String> painted(List<Row> rows) {
+    private List<String> rendered(List<Row> rows) {
         return rows.stream().map(row -> row.painted(look.colours())).toList();
     }
 }

@@ -3,17 +3,17 @@ package quorumbook.repl.cli.terminal;
 import java.util.function.Supplier;
 
 /** Holds the action that Ctrl-C currently runs, and starts and stops the keyboard listener that detects Ctrl-C. */
-final class Attention {
+final class CtrlCHandler {
     private final Keys keys;
     private volatile Runnable interrupt = () -> {};
-    private volatile boolean isElsewhere;
+    private volatile boolean isSuspended;
 
-    Attention(Keys keys) {
+    CtrlCHandler(Keys keys) {
         this.keys = keys;
     }
 
     /** Sets the action that Ctrl-C runs, and returns the previous action. */
-    Runnable turn(Runnable next) {
+    Runnable replaceAction(Runnable next) {
         Runnable before = interrupt;
         interrupt = next;
         return before;
@@ -29,8 +29,8 @@ final class Attention {
     }
 
     /** Returns false while an editor or a question has the keyboard, because an interrupted editor would lose its text. */
-    boolean interruptUnlessElsewhere() {
-        if (isElsewhere) {
+    boolean interruptUnlessSuspended() {
+        if (isSuspended) {
             return false;
         }
         interruptSoon();
@@ -38,14 +38,14 @@ final class Attention {
     }
 
     /** Stops the listener while {@code work} reads the keyboard itself. Restarts the listener afterwards if it was running. */
-    <T> T elsewhere(Supplier<T> work) {
+    <T> T whileSuspended(Supplier<T> work) {
         boolean listening = keys.isListening();
-        keys.rest();
-        isElsewhere = true;
+        keys.stopListening();
+        isSuspended = true;
         try {
             return work.get();
         } finally {
-            isElsewhere = false;
+            isSuspended = false;
             if (listening) {
                 listen();
             }
@@ -53,7 +53,7 @@ final class Attention {
     }
 
     /** Listens to the keyboard while {@code work} runs. Stops the listener afterwards, unless it was already running. */
-    void listening(Runnable work) {
+    void whileListening(Runnable work) {
         boolean listening = keys.isListening();
         if (!listening) {
             listen();
@@ -62,7 +62,7 @@ final class Attention {
             work.run();
         } finally {
             if (!listening) {
-                keys.rest();
+                keys.stopListening();
             }
         }
     }

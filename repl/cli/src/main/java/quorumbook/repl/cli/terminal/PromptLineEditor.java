@@ -30,7 +30,7 @@ import quorumbook.repl.page.look.Row;
  * The line editor of the main prompt, with completion and syntax highlighting. The {@link Conversation} decides when an input is complete.
  * While the line is empty, it shows in faint text the offer: the input that Enter would run.
  */
-final class EditLine extends ScreenLine {
+final class PromptLineEditor extends LineEditor {
     private static final String EXPLAIN = "quorumbook-explain";
     private static final String COMPLETE = "quorumbook-complete";
 
@@ -42,22 +42,22 @@ final class EditLine extends ScreenLine {
 
     private final Conversation conversation;
     private final Look look;
-    private final Consumer<Page> above;
+    private final Consumer<Page> showPage;
     private String offered = "";
-    private String lastTab = "";
-    private String lastExplained = "";
+    private String lastTabPosition = "";
+    private String lastExplainedPosition = "";
 
-    EditLine(
+    PromptLineEditor(
             Terminal terminal,
             BottomLine bottom,
             Runnable onResize,
             Conversation conversation,
             Look look,
-            Consumer<Page> above) {
+            Consumer<Page> showPage) {
         super(terminal, bottom, onResize, conversation::remoteCommands);
         this.conversation = conversation;
         this.look = look;
-        this.above = above;
+        this.showPage = showPage;
         setParser(new TypedLine.Reader(conversation));
         setCompleter((reader, line, candidates) -> {
             if (line instanceof TypedLine typed) {
@@ -78,8 +78,8 @@ final class EditLine extends ScreenLine {
     /** Sets the input that Enter runs on an empty line. An empty text means that there is no offer. */
     void offer(String text) {
         offered = text;
-        lastTab = "";
-        lastExplained = "";
+        lastTabPosition = "";
+        lastExplainedPosition = "";
     }
 
     private boolean takeOffer() {
@@ -137,20 +137,20 @@ final class EditLine extends ScreenLine {
         }
         // After "(", the method's signature helps more than hundreds of completions. The next Tab shows the
         // completions.
-        if (takeOffer() || isCallBegun() && !position().equals(lastExplained) && explain()) {
+        if (takeOffer() || isCallBegun() && !position().equals(lastExplainedPosition) && explain()) {
             return true;
         }
         List<Suggestion> suggestions = conversation.complete(buf.toString(), buf.cursor());
-        boolean again = position().equals(lastTab);
+        boolean again = position().equals(lastTabPosition);
         boolean done;
         if (suggestions.isEmpty() || again && isComplete(suggestions)) {
             done = explain();
         } else if (look.motion() == Look.Motion.APPENDS && suggestions.size() > 1) {
-            done = spellOut(suggestions);
+            done = completeWithoutMenu(suggestions);
         } else {
             done = completeWord();
         }
-        lastTab = position();
+        lastTabPosition = position();
         return done;
     }
 
@@ -165,13 +165,13 @@ final class EditLine extends ScreenLine {
 
     private boolean explain() {
         Optional<Page> page = conversation.explain(buf.toString(), buf.cursor());
-        page.ifPresent(above);
-        lastExplained = position();
+        page.ifPresent(showPage);
+        lastExplainedPosition = position();
         return page.isPresent();
     }
 
     /** Completes without redrawing: inserts the common prefix of the suggestions, or else prints them one per line. */
-    private boolean spellOut(List<Suggestion> suggestions) {
+    private boolean completeWithoutMenu(List<Suggestion> suggestions) {
         TypedLine line = TypedLine.of(buf.toString(), buf.cursor(), suggestions);
         String common = line.commonPrefix();
         if (common.length() > line.word().length()) {
@@ -182,7 +182,7 @@ final class EditLine extends ScreenLine {
         suggestions.forEach(suggestion -> page.line(
                 Span.code(suggestion.text()),
                 Span.faint(suggestion.about().isEmpty() ? "" : Texts.of("  {0}", suggestion.about()))));
-        above.accept(page.done());
+        showPage.accept(page.done());
         return true;
     }
 
@@ -195,8 +195,8 @@ final class EditLine extends ScreenLine {
                 .map(suggestion -> new Candidate(
                         line.whole(suggestion),
                         suggestion.text(),
-                        emptyToNone(Translator.current().text(suggestion.group())),
-                        emptyToNone(Translator.current().text(suggestion.about())),
+                        emptyToNull(Translator.current().text(suggestion.group())),
+                        emptyToNull(Translator.current().text(suggestion.about())),
                         null,
                         null,
                         suggestion.finished()))
@@ -205,7 +205,7 @@ final class EditLine extends ScreenLine {
 
     /** JLine expects null for a missing group or description. */
     @SuppressWarnings("NullAway")
-    private static String emptyToNone(String text) {
+    private static String emptyToNull(String text) {
         return text.isEmpty() ? null : text;
     }
 
