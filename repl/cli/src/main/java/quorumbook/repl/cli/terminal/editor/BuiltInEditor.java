@@ -153,7 +153,7 @@ public final class BuiltInEditor extends CodeNano {
             }
             default -> {
                 if (editing.press(key)) {
-                    file.keepUnsaved(code.text());
+                    file.writeRecoveryFile(code.text());
                     code.afterChange();
                 }
                 code.setDirty(!code.text().equals(file.savedText()));

@@ -80,7 +80,7 @@ final class EditedFile {
     }
 
     /** Writes the recovery file. A failure must not interrupt typing, and the next save reports its cause. */
-    void keepUnsaved(String text) {
+    void writeRecoveryFile(String text) {
         try {
             if (text.equals(savedText)) {
                 Files.deleteIfExists(recovery);
@@ -95,7 +95,7 @@ final class EditedFile {
     }
 
     void discardUnsaved() {
-        keepUnsaved(savedText);
+        writeRecoveryFile(savedText);
     }
 
     /** If the recovery file belongs to an older version of the file, renames it to a backup and returns the backup. */

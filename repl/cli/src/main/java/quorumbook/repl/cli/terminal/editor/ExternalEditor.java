@@ -45,9 +45,9 @@ public record ExternalEditor(String variable, String command) {
     }
 
     /** Runs the command on this process's terminal, and waits for it. Empty if the editor did not start. */
-    public Optional<EditResult> edit(Path file, int line, Consumer<String> say) throws IOException {
+    public Optional<EditResult> edit(Path file, int line, Consumer<String> showMessage) throws IOException {
         if (!program().matches(IN_TERMINAL) && !returnsAtOnce()) {
-            say.accept(Texts.of("Waiting for {0} to close the file.", command));
+            showMessage.accept(Texts.of("Waiting for {0} to close the file.", command));
         }
         List<Object> before = version(file);
         Instant start = Instant.now();
@@ -63,7 +63,7 @@ public record ExternalEditor(String variable, String command) {
             // A signal ended it, usually Ctrl-C.
             return Optional.of(EditResult.NOT_SAVED);
         }
-        say.accept(Texts.of(
+        showMessage.accept(Texts.of(
                 "Your editor ({0}) ended with exit code {1}. The environment variable {2} selects it.",
                 command, status, variable));
         return atOnce || status >= NOT_EXECUTABLE ? Optional.empty() : Optional.of(EditResult.NOT_SAVED);

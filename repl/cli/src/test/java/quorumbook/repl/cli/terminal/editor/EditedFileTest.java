@@ -57,7 +57,7 @@ class EditedFileTest {
     @Test
     void unsavedTextDoesNotHideALaterSave() throws IOException {
         Path path = Files.createFile(folder.resolve("a.jsh"));
-        new EditedFile(path).keepUnsaved("unsaved");
+        new EditedFile(path).writeRecoveryFile("unsaved");
         Files.setLastModifiedTime(folder.resolve("a.jsh.unsaved"), FileTime.fromMillis(0));
         EditedFile later = new EditedFile(Files.writeString(path, "later"));
 
@@ -71,7 +71,7 @@ class EditedFileTest {
         Files.setLastModifiedTime(path, FileTime.fromMillis(0));
         EditedFile first = new EditedFile(path);
         Files.writeString(path, "theirs");
-        first.keepUnsaved("mine");
+        first.writeRecoveryFile("mine");
 
         assertThat(new EditedFile(path).backUpOutdatedRecovery().orElseThrow()).hasContent("mine");
     }
