@@ -47,7 +47,7 @@ public final class GivenKafka {
     }
 
     public static Admin admin() {
-        return SnippetRunner.share("admin", closedLater(Admin.create(configuration(Map.of()))));
+        return SnippetRunner.share("admin", registerForClosing(Admin.create(configuration(Map.of()))));
     }
 
     /** A producer of strings. {@code more} overrides or adds to its configuration. */
@@ -55,7 +55,7 @@ public final class GivenKafka {
         KafkaProducer<String, String> producer = WorkerLogs.isCapturing() || ProducerLimits.areSet()
                 ? new TracedProducer<>(configuration(more), new StringSerializer(), new StringSerializer())
                 : new KafkaProducer<>(configuration(more), new StringSerializer(), new StringSerializer());
-        return closedLater(producer);
+        return registerForClosing(producer);
     }
 
     /** A consumer of strings in that group. It starts at the earliest offset if the group has no committed offset. */
@@ -83,7 +83,7 @@ public final class GivenKafka {
         return configuration;
     }
 
-    private static <T extends AutoCloseable> T closedLater(T client) {
+    private static <T extends AutoCloseable> T registerForClosing(T client) {
         Optional<WorkerInstance> instance = WorkerInstance.ofCaller();
         if (instance.isPresent()) {
             instance.get().onStop(() -> close(client));

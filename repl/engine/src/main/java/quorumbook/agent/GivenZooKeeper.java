@@ -25,7 +25,8 @@ public final class GivenZooKeeper {
     public static ZooKeeper open() throws IOException, InterruptedException {
         SessionWatcher watcher = new SessionWatcher();
         ZooKeeper client = new ZooKeeper(Given.connectString(), SESSION_TIMEOUT_MILLIS, watcher);
-        Given.zooKeeperOpened(() -> client.getState().isAlive() ? client.getSessionId() : 0, () -> end(client));
+        Given.zooKeeperOpened(
+                () -> client.getState().isAlive() ? client.getSessionId() : 0, () -> closeSession(client));
         if (!watcher.connected.await(FIRST_CONNECTION_SECONDS, TimeUnit.SECONDS)) {
             reportNotConnected();
         }
@@ -41,7 +42,7 @@ public final class GivenZooKeeper {
     }
 
     /** Closes the client, but returns as soon as a server has closed the session. The client needs another 100 ms to clean up. */
-    private static void end(ZooKeeper client) {
+    private static void closeSession(ZooKeeper client) {
         Thread closing = Daemons.start("zk-closing", () -> closeNow(client));
         try {
             while (closing.isAlive() && client.getState().isAlive()) {
