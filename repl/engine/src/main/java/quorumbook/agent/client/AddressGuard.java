@@ -14,7 +14,7 @@ import quorumbook.agent.protocol.Environment;
 import quorumbook.agent.protocol.Notice;
 import quorumbook.agent.worker.Workers;
 
-/** Refuses a {@link UsualAddress} in the learner's Java, unless a server of the exercise listens there. */
+/** Refuses a {@link TutorialAddress} in the learner's Java, unless a server of the exercise listens there. */
 public final class AddressGuard {
     /** Plain sockets may use this port, because programs often start a server of their own on it. */
     private static final int COMMON_SERVER_PORT = 9090;
@@ -49,18 +49,20 @@ public final class AddressGuard {
     }
 
     /**
-     * Whether the address is a {@link UsualAddress} outside the exercise's cluster. A local port may belong to the cluster: the playground
+     * Whether the address is a {@link TutorialAddress} outside the exercise's cluster. A local port may belong to the cluster: the playground
      * listens on 2181 and 9092, and an exercise may give the learner a port such as 22181. A name such as {@code kafka:9092} is always
      * another host.
      */
-    static boolean isForeign(String address, Environment lab) {
-        return UsualAddress.of(address)
-                .filter(usual -> !usual.isLocal() || !hasPort(lab, Integer.toString(usual.port())))
+    static boolean isForeign(String address, Environment environment) {
+        return TutorialAddress.of(address)
+                .filter(tutorial -> !tutorial.isLocal() || !hasPort(environment, Integer.toString(tutorial.port())))
                 .isPresent();
     }
 
-    private static boolean hasPort(Environment lab, String port) {
-        return Stream.concat(Stream.of(lab.connectString(), lab.bootstrapServers()), lab.values().values().stream())
+    private static boolean hasPort(Environment environment, String port) {
+        return Stream.concat(
+                        Stream.of(environment.connectString(), environment.bootstrapServers()),
+                        environment.values().values().stream())
                 .flatMap(value -> Stream.of(value.split("[:,/]")))
                 .anyMatch(port::equals);
     }
@@ -72,10 +74,10 @@ public final class AddressGuard {
             @Override
             public List<Proxy> select(URI uri) {
                 String address = uri.getHost() + ":" + uri.getPort();
-                UsualAddress.of(address)
-                        .filter(usual -> usual.port() != COMMON_SERVER_PORT)
-                        .ifPresent(usual ->
-                                refuse(address, usual.isOfZooKeeper() ? "connectString()" : "bootstrapServers()"));
+                TutorialAddress.of(address)
+                        .filter(tutorial -> tutorial.port() != COMMON_SERVER_PORT)
+                        .ifPresent(tutorial ->
+                                refuse(address, tutorial.isOfZooKeeper() ? "connectString()" : "bootstrapServers()"));
                 return before.map(selector -> selector.select(uri)).orElse(List.of(Proxy.NO_PROXY));
             }
 

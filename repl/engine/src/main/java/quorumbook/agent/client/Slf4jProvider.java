@@ -29,7 +29,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
             List.of("org.apache.kafka.", "org.apache.zookeeper.", "org.apache.curator.", "io.netty.");
 
     /** This provider is ignored: it comes from the workbook's own class path, with settings that turn it off. */
-    private static final String OF_THE_WORKBOOK = "org.slf4j.simple.SimpleServiceProvider";
+    private static final String WORKBOOK_PROVIDER = "org.slf4j.simple.SimpleServiceProvider";
 
     private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
     private final IMarkerFactory markers = new BasicMarkerFactory();
@@ -45,7 +45,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     private static Optional<SLF4JServiceProvider> startBackend() {
         Optional<SLF4JServiceProvider> found =
                 ServiceLoader.load(SLF4JServiceProvider.class, ClassLoader.getSystemClassLoader()).stream()
-                        .filter(provider -> !provider.type().getName().equals(OF_THE_WORKBOOK))
+                        .filter(provider -> !provider.type().getName().equals(WORKBOOK_PROVIDER))
                         .findFirst()
                         .map(ServiceLoader.Provider::get);
         found.ifPresent(SLF4JServiceProvider::initialize);
@@ -69,17 +69,17 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     /** slf4j calls this for every logger that is requested, so the result can depend on the caller. */
     @Override
     public ILoggerFactory getLoggerFactory() {
-        return backendFactory.filter(any -> !isAskedByAClient()).orElse(this::ourLogger);
+        return backendFactory.filter(any -> !isRequestedByClient()).orElse(this::agentLogger);
     }
 
-    private static boolean isAskedByAClient() {
+    private static boolean isRequestedByClient() {
         return LearnerFrames.callerOfSlf4j()
                 .filter(caller -> !LearnerFrames.isOwn(caller))
                 .filter(caller -> CLIENTS.stream().anyMatch(caller.getClassName()::startsWith))
                 .isPresent();
     }
 
-    private Logger ourLogger(String name) {
+    private Logger agentLogger(String name) {
         // The learner's class may be in a library's package, or borrow the name of a library's class for its logger.
         return AgentLogger.isLibraryName(name)
                         && LearnerFrames.callerOfSlf4j()

@@ -3,7 +3,7 @@
  * and records the settings. The entry point is {@link quorumbook.agent.client.Slf4jProvider}.
  *
  * <p>Runs in an agent JVM, on whichever thread logs. It holds nothing that must be closed. The workbook also uses
- * {@link quorumbook.agent.client.UsualAddress}, for the tools.
+ * {@link quorumbook.agent.client.TutorialAddress}, for the tools.
  */
 @NullMarked
 package quorumbook.agent.client;

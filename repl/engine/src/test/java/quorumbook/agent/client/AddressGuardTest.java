@@ -41,7 +41,7 @@ class AddressGuardTest {
         assertThat(IntStream.generate(() -> PortRange.ANY.draw(random))
                         .limit(300_000)
                         .distinct())
-                .noneMatch(port -> UsualAddress.of("localhost:" + port).isPresent());
+                .noneMatch(port -> TutorialAddress.of("localhost:" + port).isPresent());
     }
 
     @Test

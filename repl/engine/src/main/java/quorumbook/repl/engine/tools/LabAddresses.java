@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import quorumbook.agent.client.UsualAddress;
+import quorumbook.agent.client.TutorialAddress;
 import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.kit.Message;
 
@@ -71,7 +71,9 @@ public final class LabAddresses {
         }
         String first = typed.split(",", 2)[0];
         if (first.contains(":")
-                && UsualAddress.of(first).filter(UsualAddress::isOfZooKeeper).isPresent()) {
+                && TutorialAddress.of(first)
+                        .filter(TutorialAddress::isOfZooKeeper)
+                        .isPresent()) {
             tell.accept(Message.of(
                     "{0} is an address of ZooKeeper, but this tool needs a broker. It runs with the brokers of this lab.",
                     first));
@@ -89,11 +91,11 @@ public final class LabAddresses {
 
     /** Resolves one address. A server's real port or a numbered host name means that server. Any other usual address means all servers. */
     private static Stream<String> meant(String address, List<String> servers) {
-        Optional<UsualAddress> found = UsualAddress.of(address);
+        Optional<TutorialAddress> found = TutorialAddress.of(address);
         if (found.isEmpty()) {
             return Stream.of(address);
         }
-        UsualAddress usual = found.get();
+        TutorialAddress usual = found.get();
         String local = "127.0.0.1:" + usual.port();
         // The playground's first server listens on the usual port. That port means the whole cluster, unless the
         // server's address is typed exactly.

@@ -12,29 +12,29 @@ import java.util.regex.Pattern;
  * @param number the number at the end of a name such as {@code kafka2}; 0 if there is none
  * @param port 2181 if none is given, as in ZooKeeper's client
  */
-public record UsualAddress(boolean isLocal, int number, int port) {
+public record TutorialAddress(boolean isLocal, int number, int port) {
     private static final String THIS_MACHINE = "localhost(?:\\.localdomain)?|127(?:\\.\\d+){1,3}|0\\.0\\.0\\.0"
             + "|\\[?[0:]*:[01]?]?|host\\.docker\\.internal|";
     private static final String ZOOKEEPER_PORTS = "[1-4]?218\\d|[23]888";
     private static final String KAFKA_PORTS = "[1-4]?909\\d|9[1-3]92";
     private static final int DEFAULT_PORT = 2181;
 
-    private static final Pattern USUAL = Pattern.compile(
+    private static final Pattern PATTERN = Pattern.compile(
             "(?=.)(?:\\w+://)?(?:(?<local>" + THIS_MACHINE + ")"
                     + "|(?:zookeeper|zoo|zk|kafka|broker|(?:kafka-)?controller)[-_]?(?<number>\\d{1,2})?)"
                     + "(?::(?<port>" + ZOOKEEPER_PORTS + "|" + KAFKA_PORTS + "))?",
             Pattern.CASE_INSENSITIVE);
 
     /** Empty for any other address. */
-    public static Optional<UsualAddress> of(String address) {
-        Matcher usual = USUAL.matcher(address.strip());
-        if (!usual.matches()) {
+    public static Optional<TutorialAddress> of(String address) {
+        Matcher matcher = PATTERN.matcher(address.strip());
+        if (!matcher.matches()) {
             return Optional.empty();
         }
-        return Optional.of(new UsualAddress(
-                usual.group("local") != null,
-                usual.group("number") == null ? 0 : Integer.parseInt(usual.group("number")),
-                usual.group("port") == null ? DEFAULT_PORT : Integer.parseInt(usual.group("port"))));
+        return Optional.of(new TutorialAddress(
+                matcher.group("local") != null,
+                matcher.group("number") == null ? 0 : Integer.parseInt(matcher.group("number")),
+                matcher.group("port") == null ? DEFAULT_PORT : Integer.parseInt(matcher.group("port"))));
     }
 
     public boolean isOfZooKeeper() {
