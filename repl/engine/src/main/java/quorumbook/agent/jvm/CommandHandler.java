@@ -28,8 +28,8 @@ final class CommandHandler {
 
     private volatile Optional<StoppableTask> running = Optional.empty();
     // Incremented by the thread that executes commands, and read by the thread that reads frames.
-    private final AtomicInteger number = new AtomicInteger();
-    private volatile int stopped;
+    private final AtomicInteger currentNumber = new AtomicInteger();
+    private volatile int stoppedNumber;
     private boolean guardsSockets;
     private boolean isWorker;
 
@@ -42,15 +42,15 @@ final class CommandHandler {
 
     /** Stops the command with that number. If the command is still queued, it is stopped when it starts. */
     void stop(int latest) {
-        stopped = latest;
-        if (number.get() == latest) {
+        stoppedNumber = latest;
+        if (currentNumber.get() == latest) {
             running.ifPresent(StoppableTask::stop);
         }
     }
 
     /** Commands are numbered from 1 in the order of their arrival. */
     byte[] perform(byte[] command) throws InterruptedException {
-        number.incrementAndGet();
+        currentNumber.incrementAndGet();
         try (DataInputStream in = Payload.open(command)) {
             CommandType op = CommandType.values()[in.readByte()];
             return switch (op) {
@@ -107,7 +107,7 @@ final class CommandHandler {
 
     private byte[] perform(StoppableTask task, TaskThread thread) throws InterruptedException {
         running = Optional.of(task);
-        if (stopped == number.get()) {
+        if (stoppedNumber == currentNumber.get()) {
             task.stop();
         }
         try {

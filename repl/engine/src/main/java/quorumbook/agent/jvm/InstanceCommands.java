@@ -57,7 +57,7 @@ final class InstanceCommands {
         int id = in.readInt();
         WorkerInstance instance = Workers.open(id, Environment.read(in));
         RUNNING.put(id, new Hosted(instance, new CommandHandler(Optional.of(instance), stdin, () -> {})));
-        return Payload.of(ReplyType.VALUE, Long.toString(ThreadUsage.now()));
+        return Payload.of(ReplyType.VALUE, Long.toString(ThreadUsage.currentCount()));
     }
 
     static byte[] call(DataInputStream in) throws IOException {

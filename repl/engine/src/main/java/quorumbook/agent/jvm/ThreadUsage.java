@@ -38,7 +38,7 @@ final class ThreadUsage {
     }
 
     /** The current count. Call it on one of the agent's threads, whose thread group includes the groups of the learner's code. */
-    static long now() {
+    static long currentCount() {
         return Thread.activeCount() + (IS_SANDBOXED ? 0 : THREADS_PER_CONNECTION * sockets());
     }
 
@@ -86,7 +86,7 @@ final class ThreadUsage {
     private void sample() {
         if (runsLearnerCode) {
             boolean before = exceeded;
-            exceeded = upperBound() > MAX_THREADS && now() > MAX_THREADS;
+            exceeded = upperBound() > MAX_THREADS && currentCount() > MAX_THREADS;
             if (exceeded && !before) {
                 onExceeded.run();
             }
