@@ -96,7 +96,7 @@ final class CommandHandler {
                 }
             };
         } catch (IOException | ReflectiveOperationException | LinkageError | OutOfMemoryError e) {
-            return Payload.broken(e);
+            return Payload.agentFailure(e);
         }
     }
 

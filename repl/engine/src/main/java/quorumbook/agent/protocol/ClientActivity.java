@@ -80,7 +80,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
     void write(DataOutput out) throws IOException {
         Wire.writeList(out, configs, ClientActivity::writeConfig);
         Wire.writeList(out, calls, ClientActivity::writeCall);
-        Wire.writeList(out, threads, (same, thread) -> {
+        Wire.writeList(out, threads, (stream, thread) -> {
             writeText(out, thread.method);
             writeFrames(out, thread.frames);
         });
@@ -90,13 +90,13 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
         return new ClientActivity(
                 readAll(in, MAX_CONFIGS, ClientActivity::readConfig),
                 readAll(in, MAX_CALLS, ClientActivity::readCall),
-                readAll(in, MAX_THREADS, same -> new ThreadSample(readText(in), readFrames(in))));
+                readAll(in, MAX_THREADS, stream -> new ThreadSample(readText(in), readFrames(in))));
     }
 
     private static void writeConfig(DataOutput out, Config config) throws IOException {
         out.writeLong(config.nanos);
         out.writeByte(config.type.ordinal());
-        Wire.writeList(out, config.settings, (same, setting) -> {
+        Wire.writeList(out, config.settings, (stream, setting) -> {
             writeText(out, setting.name);
             writeText(out, setting.value);
             out.writeByte(setting.origin.ordinal());
@@ -111,7 +111,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
                 readAll(
                         in,
                         MAX_SETTINGS,
-                        same -> new Setting(readText(in), readText(in), readOneOf(in, Origin.values()))),
+                        stream -> new Setting(readText(in), readText(in), readOneOf(in, Origin.values()))),
                 readFrames(in));
     }
 
@@ -124,7 +124,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
         writeText(out, call.details);
         out.writeByte(call.state.ordinal());
         writeText(out, call.result);
-        Wire.writeList(out, call.records, (same, item) -> {
+        Wire.writeList(out, call.records, (stream, item) -> {
             writeText(out, item.topic);
             out.writeInt(item.partition);
             out.writeLong(item.offset);
@@ -147,7 +147,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
                 readAll(
                         in,
                         MAX_RECORDS,
-                        same -> new Item(readText(in), in.readInt(), in.readLong(), cut(readText(in), MAX_VALUE))),
+                        stream -> new Item(readText(in), in.readInt(), in.readLong(), cut(readText(in), MAX_VALUE))),
                 readFrames(in),
                 readText(in));
     }

@@ -11,7 +11,7 @@ public record Environment(String connectString, String bootstrapServers, Map<Str
     public void write(DataOutput out) throws IOException {
         Wire.writeText(out, connectString);
         Wire.writeText(out, bootstrapServers);
-        Wire.writeList(out, values.entrySet(), (same, each) -> {
+        Wire.writeList(out, values.entrySet(), (stream, each) -> {
             Wire.writeText(out, each.getKey());
             Wire.writeText(out, each.getValue());
         });

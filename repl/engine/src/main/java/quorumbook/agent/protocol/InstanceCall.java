@@ -13,7 +13,7 @@ public record InstanceCall(int instance, List<String> arguments, List<Step> step
         return Payload.of(CommandType.CALL_INSTANCE, out -> {
             out.writeInt(instance);
             Wire.writeList(out, arguments, Wire::writeText);
-            Wire.writeList(out, steps, (same, step) -> {
+            Wire.writeList(out, steps, (stream, step) -> {
                 Wire.writeBytes(out, step.command());
                 out.writeBoolean(step.required());
             });
@@ -24,6 +24,6 @@ public record InstanceCall(int instance, List<String> arguments, List<Step> step
         return new InstanceCall(
                 in.readInt(),
                 Wire.readList(in, Wire::readText),
-                Wire.readList(in, same -> new Step(Wire.readBytes(in), in.readBoolean())));
+                Wire.readList(in, stream -> new Step(Wire.readBytes(in), in.readBoolean())));
     }
 }

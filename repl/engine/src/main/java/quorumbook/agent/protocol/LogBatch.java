@@ -26,9 +26,9 @@ public record LogBatch(
             out.writeLong(nanos);
             out.writeBoolean(fetched);
             out.writeLong(omitted);
-            Wire.writeList(out, entries, (same, entry) -> entry.write(out));
+            Wire.writeList(out, entries, (stream, entry) -> entry.write(out));
             activity.write(out);
-            Wire.writeList(out, requests, (same, request) -> request.write(out));
+            Wire.writeList(out, requests, (stream, request) -> request.write(out));
         });
     }
 

@@ -40,7 +40,7 @@ public final class Payload {
     }
 
     /** The reply for a failure of the agent itself: the exception's description, then its stack trace for the log. */
-    public static byte[] broken(Throwable failure) {
+    public static byte[] agentFailure(Throwable failure) {
         return of(ReplyType.BROKEN, out -> {
             Wire.writeText(out, failure.toString());
             Wire.writeText(out, stackTrace(failure));

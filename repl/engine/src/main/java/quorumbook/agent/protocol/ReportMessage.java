@@ -29,11 +29,11 @@ public record ReportMessage(int number, String what, String value, int overlaps,
     }
 
     /** The payload of its acknowledgement. */
-    public byte[] receipt() {
+    public byte[] acknowledgement() {
         return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
     }
 
-    public static int number(byte[] receipt) {
-        return ByteBuffer.wrap(receipt).getInt();
+    public static int number(byte[] acknowledgement) {
+        return ByteBuffer.wrap(acknowledgement).getInt();
     }
 }

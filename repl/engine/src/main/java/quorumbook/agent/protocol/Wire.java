@@ -95,7 +95,7 @@ public final class Wire {
 
     /** Class files by their binary names, in the map's order. */
     public static void writeClasses(DataOutput out, Map<String, byte[]> classes) throws IOException {
-        writeList(out, classes.entrySet(), (same, each) -> {
+        writeList(out, classes.entrySet(), (stream, each) -> {
             writeText(out, each.getKey());
             writeBytes(out, each.getValue());
         });

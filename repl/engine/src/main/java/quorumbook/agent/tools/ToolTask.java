@@ -55,7 +55,7 @@ final class ToolTask extends StoppableTask {
 
     @Override
     protected byte[] failed(Throwable thrown) {
-        return isStopping() ? stopped() : Payload.broken(thrown);
+        return isStopping() ? stopped() : Payload.agentFailure(thrown);
     }
 
     @Override

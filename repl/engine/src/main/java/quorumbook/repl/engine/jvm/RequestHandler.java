@@ -64,7 +64,7 @@ final class RequestHandler {
         try {
             ReportMessage reported = ReportMessage.read(payload);
             listener.report(reported);
-            frames.write(Channel.REPORT_ACK, reported.receipt());
+            frames.write(Channel.REPORT_ACK, reported.acknowledgement());
         } catch (IOException e) {
             // The JVM has ended, or the frame was forged.
             return;
