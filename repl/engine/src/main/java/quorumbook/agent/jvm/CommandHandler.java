@@ -69,7 +69,7 @@ final class CommandHandler {
                 case END_SOURCES -> snippets.endSources(Wire.readList(in, Wire::readText));
                 case HAS_THREADS -> snippets.hasThreads();
                 case STOP_THREADS -> snippets.stopThreads();
-                case LEFT_SESSION -> snippets.leftSession();
+                case LEFT_SESSION -> snippets.hasOpenSession();
                 case CONNECT -> connect(in);
                 case SESSION -> Payload.of(ReplyType.VALUE, Long.toString(Given.session()));
                 case OPEN_INSTANCE -> {

@@ -10,7 +10,7 @@ import quorumbook.agent.protocol.Notice;
 /** A snippet task that, when stopped, also stops the threads and closes the clients that it created. Those of earlier snippets remain. */
 final class ProgramTask extends SnippetTask {
     /** Gives an interrupted Curator recipe time to delete its znode. */
-    private static final Duration AFTER_INTERRUPT = Duration.ofMillis(500);
+    private static final Duration INTERRUPT_TIMEOUT = Duration.ofMillis(500);
 
     private final Shutdown shutdown = Shutdown.ofSnippet(this);
 
@@ -29,7 +29,7 @@ final class ProgramTask extends SnippetTask {
     protected Optional<Duration> requestEnd(Thread running) throws InterruptedException {
         shutdown.askToEnd();
         running.interrupt();
-        return Optional.of(AFTER_INTERRUPT);
+        return Optional.of(INTERRUPT_TIMEOUT);
     }
 
     @Override

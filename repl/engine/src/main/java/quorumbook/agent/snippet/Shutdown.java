@@ -23,13 +23,13 @@ import quorumbook.agent.thread.TaskThread;
 
 /** Shuts down part of the learner's code as Ctrl-C would a program: runs its shutdown hooks, stops its threads, and closes its clients. */
 final class Shutdown {
-    private static final Duration FOR_HOOKS = Duration.ofSeconds(2);
-    private static final Duration AFTER_WAKEUP = Duration.ofSeconds(1);
-    private static final Duration FOR_THREADS = Duration.ofMillis(200);
-    private static final Duration FOR_STOPPED_THREADS = Duration.ofSeconds(1);
-    private static final Duration FOR_CLIENTS = Duration.ofMillis(1500);
+    private static final Duration HOOK_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration WAKEUP_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration STOP_ROUND_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration THREAD_EXIT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration CLIENT_CLOSE_TIMEOUT = Duration.ofMillis(1500);
     private static final int MAX_ROUNDS = 10;
-    private static final Duration BETWEEN_POLLS = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Predicate<Resource> ownsResource;
     private final Predicate<Thread> ownsThread;
@@ -80,12 +80,12 @@ final class Shutdown {
             TaskThread.SHARED.end();
             hooks.forEach(Thread::start);
             threads.addAll(hooks);
-            join(threads, FOR_HOOKS);
+            join(threads, HOOK_TIMEOUT);
         } else if (!all(AutoCloseable.class).stream()
                 .filter(Shutdown::wakeUp)
                 .toList()
                 .isEmpty()) {
-            awaitReturn(AFTER_WAKEUP);
+            awaitReturn(WAKEUP_TIMEOUT);
         }
     }
 
@@ -95,7 +95,7 @@ final class Shutdown {
     private void awaitReturn(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         for (List<Thread> left = threads(); !left.isEmpty() && System.nanoTime() < end; left = threads()) {
-            join(left, BETWEEN_POLLS);
+            join(left, POLL_INTERVAL);
         }
     }
 
@@ -124,7 +124,7 @@ final class Shutdown {
                 .filter(each -> !(each instanceof ExecutorService))
                 .map(each -> Daemons.start("quorumbook-closing", () -> close(each)))
                 .toList();
-        join(closing, FOR_CLIENTS);
+        join(closing, CLIENT_CLOSE_TIMEOUT);
         List<Thread> left = threadsLeft();
         asked.stream().filter(Predicate.not(left::contains)).forEach($Cancel$::release);
         if (!left.isEmpty()) {
@@ -148,7 +148,7 @@ final class Shutdown {
      * ignores interrupts inside a library.
      */
     private List<Thread> threadsLeft() throws InterruptedException {
-        join(threads(), FOR_STOPPED_THREADS);
+        join(threads(), THREAD_EXIT_TIMEOUT);
         return threads();
     }
 
@@ -179,7 +179,7 @@ final class Shutdown {
                 if (!isClientThread || round > 0) {
                     SnippetTask.stop(thread, requests.merge(thread, 1, Integer::sum) - 1);
                 }
-                join(List.of(thread), FOR_THREADS.dividedBy(threads.size()));
+                join(List.of(thread), STOP_ROUND_TIMEOUT.dividedBy(threads.size()));
             }
         }
         return requests.keySet();

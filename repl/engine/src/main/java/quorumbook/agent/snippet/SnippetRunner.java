@@ -58,12 +58,12 @@ public final class SnippetRunner {
             }
             return Payload.done();
         } catch (ClassNotFoundException | LinkageError e) {
-            int good = installed;
+            int installedCount = installed;
             return Payload.of(ReplyType.NOT_INSTALLED, out -> {
                 Wire.writeText(out, e.toString());
                 out.writeInt(classes.size());
                 for (int i = 0; i < classes.size(); i++) {
-                    out.writeBoolean(i < good);
+                    out.writeBoolean(i < installedCount);
                 }
             });
         }
@@ -132,7 +132,7 @@ public final class SnippetRunner {
                 ReplyType.VALUE, Boolean.toString(!snippetsWithThreads().isEmpty()));
     }
 
-    public byte[] leftSession() {
+    public byte[] hasOpenSession() {
         boolean isOpen = lastProgram.filter(ProgramTask::hasOpenSession).isPresent();
         return Payload.of(ReplyType.VALUE, Boolean.toString(isOpen));
     }
