@@ -92,7 +92,7 @@ public final class Agent {
                     received++;
                     pending.add(frame.payload());
                 }
-                case INPUT -> stdin.arrived(frame.payload());
+                case INPUT -> stdin.addLine(frame.payload());
                 case STOP -> commands.stop(received);
                 case REPORT_ACK -> ReportSender.acknowledged(frame.payload());
                 case LOG -> WorkerLogs.send(ByteBuffer.wrap(frame.payload()).getInt());

@@ -24,7 +24,7 @@ public final class StandardInput extends InputStream {
     }
 
     /** Adds a line, including its line break. An empty array means the end of input. */
-    public synchronized void arrived(byte[] typed) {
+    public synchronized void addLine(byte[] typed) {
         lines.add(typed);
         notifyAll();
     }
@@ -61,10 +61,10 @@ public final class StandardInput extends InputStream {
         if (!fill()) {
             return -1;
         }
-        int some = Math.min(length, line.length - next);
-        System.arraycopy(line, next, bytes, from, some);
-        next += some;
-        return some;
+        int count = Math.min(length, line.length - next);
+        System.arraycopy(line, next, bytes, from, count);
+        next += count;
+        return count;
     }
 
     @Override

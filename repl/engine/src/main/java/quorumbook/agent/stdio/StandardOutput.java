@@ -83,11 +83,11 @@ public final class StandardOutput {
                 }
             }
             channel = to;
-            int some = Math.min(left, buffer.length - filled);
-            System.arraycopy(bytes, at, buffer, filled, some);
-            filled += some;
-            at += some;
-            left -= some;
+            int count = Math.min(left, buffer.length - filled);
+            System.arraycopy(bytes, at, buffer, filled, count);
+            filled += count;
+            at += count;
+            left -= count;
             notifyAll();
         }
         if (interrupted) {
@@ -104,8 +104,8 @@ public final class StandardOutput {
         }
 
         @Override
-        public void write(int one) {
-            put(to, new byte[] {(byte) one}, 0, 1);
+        public void write(int value) {
+            put(to, new byte[] {(byte) value}, 0, 1);
         }
 
         @Override

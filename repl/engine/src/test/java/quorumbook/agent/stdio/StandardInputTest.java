@@ -26,7 +26,7 @@ class StandardInputTest {
 
         assertThat(read.get()).isEqualTo(-1);
         typed.clear();
-        typed.arrived(new byte[] {7});
+        typed.addLine(new byte[] {7});
         assertThat(typed.read()).isEqualTo(7);
     }
 }
