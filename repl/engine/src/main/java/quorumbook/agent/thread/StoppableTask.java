@@ -76,8 +76,8 @@ public abstract class StoppableTask {
 
     private void requestStopUntilEnded(Thread running) {
         try {
-            Optional<Duration> patience = requestEnd(running);
-            if (patience.isPresent() && bodyEnded.await(patience.get().toMillis(), TimeUnit.MILLISECONDS)) {
+            Optional<Duration> timeout = requestEnd(running);
+            if (timeout.isPresent() && bodyEnded.await(timeout.get().toMillis(), TimeUnit.MILLISECONDS)) {
                 hasEndedOnRequest.complete(true);
                 return;
             }
