@@ -13,7 +13,7 @@ import quorumbook.agent.thread.Daemons;
 
 /** Intercepts the exits and shutdown hooks of Kafka's tools, so that the JVM survives them. */
 final class ToolExit {
-    private static final long LONGEST_HOOK_MILLIS = 1000;
+    private static final long HOOK_TIMEOUT_MILLIS = 1000;
 
     // Guarded by this.
     private final List<Runnable> hooks = new ArrayList<>();
@@ -36,7 +36,7 @@ final class ToolExit {
     }
 
     /** Called when the tool's main method has ended. */
-    synchronized void unwound() {
+    synchronized void onMainEnded() {
         unmute.ifPresent(Runnable::run);
         unmute = Optional.empty();
         main = Optional.empty();
@@ -57,7 +57,7 @@ final class ToolExit {
             // A hook may wait for the main thread to end, so it gets its own thread and a timeout.
             Thread thread = Daemons.start("tool-shutdown", hook);
             try {
-                thread.join(LONGEST_HOOK_MILLIS);
+                thread.join(HOOK_TIMEOUT_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -79,11 +79,11 @@ final class ToolExit {
         } else {
             main.ifPresent(Thread::interrupt);
         }
-        throw new Unwound(code);
+        throw new ExitError(code);
     }
 
     /**
-     * Discards further output. After a real exit nothing is printed, but a tool that catches {@link Unwound} would print its stack trace.
+     * Discards further output. After a real exit nothing is printed, but a tool that catches {@link ExitError} would print its stack trace.
      */
     private void mute() {
         if (unmute.isPresent()) {
@@ -102,8 +102,8 @@ final class ToolExit {
 
     /** Thrown in place of an exit, to unwind the stack of the tool's main method. */
     @SuppressWarnings("serial")
-    private static final class Unwound extends Error {
-        Unwound(int code) {
+    private static final class ExitError extends Error {
+        ExitError(int code) {
             super("exit " + code, null, false, false);
         }
     }

@@ -39,18 +39,18 @@ final class ToolTask extends StoppableTask {
             main.invoke(null, (Object) files.withCopies(arguments));
             status = exit.status().orElse(0);
         } catch (InvocationTargetException e) {
-            exit.unwound();
+            exit.onMainEnded();
             Throwable cause = e.getCause() == null ? e : e.getCause();
             if (exit.status().isEmpty() && !isStopping()) {
                 cause.printStackTrace();
             }
             status = exit.status().orElse(1);
         } finally {
-            exit.unwound();
+            exit.onMainEnded();
             exit.runHooks();
             files.close();
         }
-        return ended(isStopping() ? INTERRUPTED : status);
+        return exitReply(isStopping() ? INTERRUPTED : status);
     }
 
     @Override
@@ -60,10 +60,10 @@ final class ToolTask extends StoppableTask {
 
     @Override
     protected byte[] stopped() {
-        return ended(INTERRUPTED);
+        return exitReply(INTERRUPTED);
     }
 
-    private static byte[] ended(int status) {
+    private static byte[] exitReply(int status) {
         return Payload.of(ReplyType.EXIT, out -> out.writeInt(status));
     }
 
