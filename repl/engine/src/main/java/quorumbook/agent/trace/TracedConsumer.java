@@ -144,22 +144,22 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     @Override
     public void commitAsync() {
         int id = trace.begin("commitAsync", () -> "");
-        trace.attempt(id, () -> super.commitAsync(ending(id, null)));
+        trace.attempt(id, () -> super.commitAsync(tracingCallback(id, null)));
     }
 
     @Override
     public void commitAsync(@Nullable OffsetCommitCallback callback) {
         int id = trace.begin("commitAsync", () -> "");
-        trace.attempt(id, () -> super.commitAsync(ending(id, callback)));
+        trace.attempt(id, () -> super.commitAsync(tracingCallback(id, callback)));
     }
 
     @Override
     public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, @Nullable OffsetCommitCallback callback) {
         int id = trace.begin("commitAsync", () -> offsets(offsets));
-        trace.attempt(id, () -> super.commitAsync(offsets, ending(id, callback)));
+        trace.attempt(id, () -> super.commitAsync(offsets, tracingCallback(id, callback)));
     }
 
-    private OffsetCommitCallback ending(int id, @Nullable OffsetCommitCallback callback) {
+    private OffsetCommitCallback tracingCallback(int id, @Nullable OffsetCommitCallback callback) {
         return (offsets, failure) -> {
             trace.end(id, failure);
             if (callback != null) {
