@@ -61,14 +61,14 @@ public final class TunnelStream {
     /** Handles a packet from the peer. Never blocks. */
     public void receive(TunnelPacket packet) throws IOException {
         switch (packet.kind()) {
-            case DATA -> arrived(packet.content());
-            case ACK -> acknowledged(packet.number());
-            case END -> ended();
+            case DATA -> onData(packet.content());
+            case ACK -> onAck(packet.number());
+            case END -> onPeerEnd();
             default -> drop();
         }
     }
 
-    private synchronized void arrived(byte[] content) {
+    private synchronized void onData(byte[] content) {
         unacknowledged += content.length;
         if (unacknowledged > WINDOW) {
             // The peer exceeded the flow-control window.
@@ -79,12 +79,12 @@ public final class TunnelStream {
         notifyAll();
     }
 
-    private synchronized void acknowledged(int bytes) {
+    private synchronized void onAck(int bytes) {
         credit = Math.min(WINDOW, credit + Math.max(0, bytes));
         notifyAll();
     }
 
-    private synchronized void ended() {
+    private synchronized void onPeerEnd() {
         peerEnded = true;
         notifyAll();
     }
@@ -121,7 +121,7 @@ public final class TunnelStream {
                     finishDirection();
                     return;
                 }
-                spend(read);
+                useCredit(read);
                 send(new TunnelPacket(Kind.DATA, number, Arrays.copyOf(chunk, read)));
             }
         } catch (IOException e) {
@@ -140,7 +140,7 @@ public final class TunnelStream {
         return closed ? 0 : Math.min(credit, CHUNK);
     }
 
-    private synchronized void spend(int bytes) {
+    private synchronized void useCredit(int bytes) {
         credit -= bytes;
     }
 
@@ -148,7 +148,7 @@ public final class TunnelStream {
         try {
             for (Optional<byte[]> next = next(); next.isPresent(); next = next()) {
                 out.write(next.get());
-                done(next.get().length);
+                markDelivered(next.get().length);
                 send(TunnelPacket.ack(number, next.get().length));
             }
             if (!isClosed()) {
@@ -172,7 +172,7 @@ public final class TunnelStream {
         return next.length == 0 ? Optional.empty() : Optional.of(next);
     }
 
-    private synchronized void done(int bytes) {
+    private synchronized void markDelivered(int bytes) {
         unacknowledged -= bytes;
     }
 
