@@ -74,7 +74,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
 
     private static boolean isRequestedByClient() {
         return LearnerFrames.callerOfSlf4j()
-                .filter(caller -> !LearnerFrames.isOwn(caller))
+                .filter(caller -> !LearnerFrames.isLearnerFrame(caller))
                 .filter(caller -> CLIENTS.stream().anyMatch(caller.getClassName()::startsWith))
                 .isPresent();
     }
@@ -83,7 +83,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
         // The learner's class may be in a library's package, or borrow the name of a library's class for its logger.
         return AgentLogger.isLibraryName(name)
                         && LearnerFrames.callerOfSlf4j()
-                                .filter(LearnerFrames::isOwn)
+                                .filter(LearnerFrames::isLearnerFrame)
                                 .isEmpty()
                 ? loggers.computeIfAbsent(name, AgentLogger::ofLibrary)
                 : AgentLogger.ofLearner(name);

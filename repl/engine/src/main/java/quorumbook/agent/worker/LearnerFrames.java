@@ -15,7 +15,7 @@ public final class LearnerFrames {
 
     private LearnerFrames() {}
 
-    public static boolean isOwn(StackTraceElement frame) {
+    public static boolean isLearnerFrame(StackTraceElement frame) {
         return "learner".equals(frame.getClassLoaderName())
                 && !frame.getClassName().equals("quorumbook.Workbook");
     }
@@ -41,14 +41,16 @@ public final class LearnerFrames {
 
     static Optional<StackTraceElement> innermost() {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
-                .filter(LearnerFrames::isOwn)
+                .filter(LearnerFrames::isLearnerFrame)
                 .findFirst());
     }
 
     static Optional<StackTraceElement> innermost(Thread thread) {
         return thread.equals(Thread.currentThread())
                 ? innermost()
-                : Stream.of(thread.getStackTrace()).filter(LearnerFrames::isOwn).findFirst();
+                : Stream.of(thread.getStackTrace())
+                        .filter(LearnerFrames::isLearnerFrame)
+                        .findFirst();
     }
 
     /**
@@ -57,7 +59,7 @@ public final class LearnerFrames {
      */
     public static List<StackTraceElement> callers() {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
-                .filter(LearnerFrames::isOwn)
+                .filter(LearnerFrames::isLearnerFrame)
                 .limit(ClientActivity.MAX_FRAMES)
                 .toList());
     }
@@ -70,16 +72,16 @@ public final class LearnerFrames {
                         .map(StackWalker.StackFrame::toStackTraceElement));
     }
 
-    static RemoteThrowable only(RemoteThrowable thrown) {
+    static RemoteThrowable withOnlyLearnerFrames(RemoteThrowable thrown) {
         return new RemoteThrowable(
                 thrown.className(),
                 thrown.message(),
-                Stream.of(thrown.stack()).filter(LearnerFrames::isOwn).toArray(StackTraceElement[]::new),
-                thrown.cause().map(LearnerFrames::only));
+                Stream.of(thrown.stack()).filter(LearnerFrames::isLearnerFrame).toArray(StackTraceElement[]::new),
+                thrown.cause().map(LearnerFrames::withOnlyLearnerFrames));
     }
 
     static boolean areIn(RemoteThrowable thrown) {
-        return Stream.of(thrown.stack()).anyMatch(LearnerFrames::isOwn)
+        return Stream.of(thrown.stack()).anyMatch(LearnerFrames::isLearnerFrame)
                 || thrown.cause().filter(LearnerFrames::areIn).isPresent();
     }
 }

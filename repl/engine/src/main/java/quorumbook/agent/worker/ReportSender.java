@@ -20,7 +20,7 @@ public final class ReportSender {
     private static final BlockingQueue<byte[]> OUTBOX = new LinkedBlockingQueue<>();
     private static final AtomicInteger LAST_NUMBER = new AtomicInteger();
     private static final Map<Integer, Semaphore> AWAITED = new ConcurrentHashMap<>();
-    private static final ReportSender OF_THE_JVM = new ReportSender(0);
+    private static final ReportSender JVM_SENDER = new ReportSender(0);
 
     private final int instance;
     // Lets a program make only one report at a time, and guards the field sent.
@@ -53,7 +53,7 @@ public final class ReportSender {
         }
         boolean succeeded = WorkerInstance.ofCaller()
                 .map(WorkerInstance::reports)
-                .orElse(OF_THE_JVM)
+                .orElse(JVM_SENDER)
                 .send(String.valueOf(what), String.valueOf(value));
         if (!succeeded) {
             throw new RuntimeException("processing " + value + " failed");
@@ -84,7 +84,8 @@ public final class ReportSender {
         }
     }
 
-    public static void acknowledged(byte[] receipt) {
-        Optional.ofNullable(AWAITED.remove(ReportMessage.number(receipt))).ifPresent(Semaphore::release);
+    public static void acknowledged(byte[] acknowledgement) {
+        Optional.ofNullable(AWAITED.remove(ReportMessage.number(acknowledgement)))
+                .ifPresent(Semaphore::release);
     }
 }

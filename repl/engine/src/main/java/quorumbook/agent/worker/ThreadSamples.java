@@ -27,8 +27,9 @@ final class ThreadSamples {
 
     /** Empty for a thread outside the learner's code, and for one that the trial blocks in {@code report}. */
     private static Optional<ThreadSample> sample(List<StackTraceElement> stack) {
-        List<StackTraceElement> called =
-                stack.stream().takeWhile(frame -> !LearnerFrames.isOwn(frame)).toList();
+        List<StackTraceElement> called = stack.stream()
+                .takeWhile(frame -> !LearnerFrames.isLearnerFrame(frame))
+                .toList();
         if (called.size() == stack.size()
                 || called.stream().anyMatch(frame -> frame.getClassName().equals(ReportSender.class.getName()))) {
             return Optional.empty();
@@ -36,7 +37,7 @@ final class ThreadSamples {
         return Optional.of(new ThreadSample(
                 called.isEmpty() ? "" : name(called.get(called.size() - 1)),
                 stack.stream()
-                        .filter(LearnerFrames::isOwn)
+                        .filter(LearnerFrames::isLearnerFrame)
                         .limit(ClientActivity.MAX_FRAMES)
                         .toList()));
     }

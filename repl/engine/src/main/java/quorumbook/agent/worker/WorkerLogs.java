@@ -30,8 +30,8 @@ public final class WorkerLogs {
     private static final int MAX_STOPPED = 8;
     private static final Pattern TASK_RUNNER = Pattern.compile(
             "java\\.util\\.concurrent\\.(FutureTask|Executors\\$RunnableAdapter|CompletableFuture|ForkJoinTask\\$Adapted).*");
-    private static final WorkerLog OF_THE_JVM = new WorkerLog(0);
-    private static final Map<Integer, WorkerLog> LOGS = new ConcurrentHashMap<>(Map.of(0, OF_THE_JVM));
+    private static final WorkerLog JVM_LOG = new WorkerLog(0);
+    private static final Map<Integer, WorkerLog> LOGS = new ConcurrentHashMap<>(Map.of(0, JVM_LOG));
 
     private static volatile Consumer<byte[]> channel = batch -> {};
     private static volatile boolean capturing;
@@ -96,13 +96,13 @@ public final class WorkerLogs {
         return WorkerInstance.ofCaller()
                 .or(WorkerInstance::ofThread)
                 .map(WorkerInstance::log)
-                .orElse(OF_THE_JVM);
+                .orElse(JVM_LOG);
     }
 
     public static void threw(LogEntry.Kind kind, Throwable thrown) {
         if (capturing) {
             try {
-                current().threw(kind, LearnerFrames.only(RemoteThrowable.of(thrown)));
+                current().threw(kind, LearnerFrames.withOnlyLearnerFrames(RemoteThrowable.of(thrown)));
             } catch (OutOfMemoryError e) {
                 // Drop the entry, so that the program fails in the same way as it would without a log.
                 return;
@@ -154,7 +154,7 @@ public final class WorkerLogs {
 
     public static synchronized void push() {
         if (pushBudget > 0) {
-            LogBatch batch = OF_THE_JVM.takeLines();
+            LogBatch batch = JVM_LOG.takeLines();
             if (!batch.entries().isEmpty() || !batch.activity().isEmpty()) {
                 byte[] bytes = batch.bytes();
                 pushBudget -= bytes.length + FRAME_COST;

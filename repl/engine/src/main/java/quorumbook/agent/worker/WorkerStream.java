@@ -30,8 +30,8 @@ final class WorkerStream extends PrintStream {
 
     private static final class ToLog extends OutputStream {
         @Override
-        public void write(int one) {
-            write(new byte[] {(byte) one}, 0, 1);
+        public void write(int value) {
+            write(new byte[] {(byte) value}, 0, 1);
         }
 
         @Override
