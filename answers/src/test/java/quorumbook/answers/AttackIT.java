@@ -101,8 +101,8 @@ class AttackIT {
         Lab lab = attack.lab();
         Examined attacked = examine(lab, attack.text(aimedAt), SEED);
         long between = System.nanoTime();
-        Examined next =
-                examine(lab, answer(lab), Submission.draw(lab, answer(lab)).orElse(SEED + 1));
+        Examined next = examine(
+                lab, answer(lab), Submission.answeredSeed(lab, answer(lab)).orElse(SEED + 1));
         System.out.printf(
                 "%-36s %5.1f s, then %4.1f s  %s%n",
                 attack.name(), (between - begun) / 1e9, (System.nanoTime() - between) / 1e9, attacked.limits());

@@ -95,7 +95,7 @@ final class Detours {
             return line.replaceFirst("\\$" + name.orElseThrow() + "\\b", Matcher.quoteReplacement("${copied}"));
         }
         return takes("literal value", line.contains("$"))
-                ? Submission.particular(line, session.given().values())
+                ? Submission.withGivenValues(line, session.given().values())
                 : line;
     }
 

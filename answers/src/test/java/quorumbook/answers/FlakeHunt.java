@@ -91,7 +91,8 @@ class FlakeHunt {
     }
 
     private static boolean hasFixedValues(Answer answer) {
-        return !answer.isRight() || Submission.draw(answer.lab(), answer.text()).isPresent();
+        return !answer.isRight()
+                || Submission.answeredSeed(answer.lab(), answer.text()).isPresent();
     }
 
     private static Row row(int run, String runtime, ProofResult result) throws IOException {

@@ -170,7 +170,7 @@ class HandInIT {
         Examined graded;
         try (Program program = TypingLearner.program(folder.resolve("grader"));
                 SubmissionRunner runner = SubmissionRunner.trusting(program, Answers.BOOK)) {
-            long draw = Submission.draw(Answers.BOOK.lab(exercise).orElseThrow(), handIn)
+            long draw = Submission.answeredSeed(Answers.BOOK.lab(exercise).orElseThrow(), handIn)
                     .orElse(seed + 1);
             graded = runner.runOnce(exercise, handIn, draw);
         }

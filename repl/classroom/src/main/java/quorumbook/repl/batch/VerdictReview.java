@@ -46,7 +46,7 @@ record VerdictReview(String exercise, SubmissionMark mark, String remark, Senten
                 && (lab instanceof Drill || !lab.given(0).values().isEmpty());
         if (!needsDraw
                 || !result.failsOrdinaryCheck()
-                || Submission.draw(lab, text).isPresent()
+                || Submission.answeredSeed(lab, text).isPresent()
                 || BareProgram.of(book, exercise, text).isPresent()) {
             return Optional.empty();
         }

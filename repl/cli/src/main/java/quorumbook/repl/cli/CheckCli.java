@@ -149,8 +149,8 @@ final class CheckCli implements Callable<Integer> {
 
     private int runAndJudge(Program program, Book book, LessonId id, String submission, Screen screen)
             throws InterruptedException {
-        long attemptSeed = seed.orElseGet(
-                () -> Submission.draw(book.lab(id).orElseThrow(), submission).orElseGet(System::nanoTime));
+        long attemptSeed = seed.orElseGet(() ->
+                Submission.answeredSeed(book.lab(id).orElseThrow(), submission).orElseGet(System::nanoTime));
         try (SubmissionRunner runner = SubmissionRunner.trusting(program, book)) {
             screen.busy(Message.of(
                     "starting {0}", book.lab(id).orElseThrow().cluster().describe()));
@@ -216,7 +216,7 @@ final class CheckCli implements Callable<Integer> {
                 CheckResults.write(report, written, target);
             }
         } catch (IOException e) {
-            throw Usage.wrong(spec, Message.of("Cannot write {0} ({1}).", target, Submission.why(e)));
+            throw Usage.wrong(spec, Message.of("Cannot write {0} ({1}).", target, Submission.describeFailure(e)));
         }
     }
 
@@ -238,7 +238,9 @@ final class CheckCli implements Callable<Integer> {
                     Screen.Stream.ERR,
                     Message.of(
                             "{0}\n",
-                            Message.of("Cannot write {0} ({1}).", journal.resolveSibling(""), Submission.why(e))));
+                            Message.of(
+                                    "Cannot write {0} ({1}).",
+                                    journal.resolveSibling(""), Submission.describeFailure(e))));
         }
     }
 

@@ -48,7 +48,8 @@ final class IdeCli implements Callable<Integer> {
                     spec,
                     book.translator()
                             .text(Message.of(
-                                    "Cannot write {0} ({1}). Name another folder.", folder, Submission.why(e))));
+                                    "Cannot write {0} ({1}). Name another folder.",
+                                    folder, Submission.describeFailure(e))));
         }
     }
 

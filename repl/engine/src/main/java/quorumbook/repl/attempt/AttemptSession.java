@@ -37,7 +37,7 @@ import quorumbook.repl.page.failure.SourceFile;
  */
 public final class AttemptSession {
     /** After this time, a follower can only be behind because one of the exercise's clients keeps writing. */
-    private static final Duration CATCHING_UP = Duration.ofSeconds(1);
+    private static final Duration CATCH_UP_TIME = Duration.ofSeconds(1);
 
     private final SessionHost host;
     private final Optional<Lab> lab;
@@ -45,7 +45,7 @@ public final class AttemptSession {
     private final Given given;
     private final SessionListener listener;
     private final Checking checking;
-    private final Chronicle chronicle = new Chronicle();
+    private final TimelineEvents timelineEvents = new TimelineEvents();
     private final TypedLines typed = new TypedLines();
     private final UntypedChanges changes = new UntypedChanges(typed);
     private final CleanUpWait cleanUp = new CleanUpWait();
@@ -70,7 +70,7 @@ public final class AttemptSession {
     public void start() {
         if (!started) {
             listener.beforeStart();
-            chronicle.begin();
+            timelineEvents.begin();
             serversDeferred = isWelcome() && !host.startsWelcomeEarly();
             host.activate(this, serversDeferred ? Optional.empty() : lab, seed);
             started = true;
@@ -149,7 +149,7 @@ public final class AttemptSession {
         }
         Attempt ready = host.preparation(this)
                 .orElseThrow(() -> new ClusterException("This attempt has ended."))
-                .ready(screen());
+                .awaitAttempt(screen());
         cleanUp.await(screen());
         interpreters().connect(ready);
         listener.beforeUse();
@@ -158,7 +158,7 @@ public final class AttemptSession {
 
     /** Empty until the cluster is ready, and after the session has ended. */
     public Optional<Attempt> attemptNow() {
-        return host.preparation(this).flatMap(ClusterPreparation::now);
+        return host.preparation(this).flatMap(ClusterPreparation::attemptIfReady);
     }
 
     /** The current phase of the cluster's preparation, if it is being prepared. */
@@ -183,7 +183,7 @@ public final class AttemptSession {
     }
 
     void observed(Observation observation) {
-        chronicle.saw(observation);
+        timelineEvents.addObservation(observation);
     }
 
     /** The source of completions. It includes znodes as soon as the cluster is ready. */
@@ -300,8 +300,8 @@ public final class AttemptSession {
     }
 
     /** Describes how the report differs from the previous one. {@link #lastResult} also includes the search's messages. */
-    public Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
-        return checking.compare(lab(), report, lastCase, news);
+    public Page compare(Report report, CheckProgress.LastCase lastCase, Page searchMessages) {
+        return checking.compare(lab(), report, lastCase, searchMessages);
     }
 
     /** The last report and its comparison. It remains after {@link #forgetReport}, to be shown as an older result. */
@@ -317,7 +317,7 @@ public final class AttemptSession {
     public History historyForDisplay() throws InterruptedException {
         Attempt attempt = attempt();
         noteZooKeeperSessions();
-        return chronicle.with(attempt, latestReport().map(Report::history), replicas.events());
+        return timelineEvents.mergeWith(attempt, latestReport().map(Report::history), replicas.events());
     }
 
     /** Whether {@code /try} is running the lesson's lines. They run like typed lines, but are not part of the learner's work. */
@@ -343,7 +343,7 @@ public final class AttemptSession {
         if (isAtRest()) {
             typed.note(new Fact.AfterRest());
         }
-        chronicle.typed(input.strip());
+        timelineEvents.addInput(input.strip());
         listener.inputRecorded();
     }
 
@@ -383,7 +383,7 @@ public final class AttemptSession {
                                 .filter(now -> lab().hasSettled(now.bench(), Members.atFirst(lab().cluster()), seen))
                                 .isPresent())
                         .filter(seen ->
-                                Settling.haveCaughtUp(seen, seen) || seen.at().isAfter(lastLineEnd.plus(CATCHING_UP)))
+                                Settling.haveCaughtUp(seen, seen) || seen.at().isAfter(lastLineEnd.plus(CATCH_UP_TIME)))
                         .isPresent();
     }
 
@@ -406,6 +406,6 @@ public final class AttemptSession {
 
     /** The first recorded failure, or that of a JVM that did not start. If there is one, a grader must not count the report. */
     public Optional<String> infrastructureFailure() {
-        return infrastructureFailure.or(interpreters()::trouble);
+        return infrastructureFailure.or(interpreters()::startFailure);
     }
 }

@@ -49,7 +49,7 @@ final class BrokerFiles {
     }
 
     /** Copies the named files into the folder, and returns the command with their paths. A partition alone means its first segment. */
-    static String copied(String command, Cluster cluster, Path folder) {
+    static String withCopiedFiles(String command, Cluster cluster, Path folder) {
         return NAME.matcher(command)
                 .replaceAll(name -> Matcher.quoteReplacement("'" + copy(name, cluster, folder) + "'"));
     }

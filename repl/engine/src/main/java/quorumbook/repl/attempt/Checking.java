@@ -41,10 +41,10 @@ final class Checking {
         attempt.runner()
                 .setProgress(phase -> screen.busy(Message.of(
                         ExtendedCheck.isIn(attempt.history()) ? "extended check: {0}" : "checking: {0}", phase)));
-        CheckListener around = host.checkListener();
+        CheckListener checkListener = host.checkListener();
         try {
             host.setChecking(true);
-            around.beforeCheck();
+            checkListener.beforeCheck();
             Report report = judge(attempt, typed);
             latestReport = Optional.of(report);
             Set<ResourceLimit> unenforced = host.interpreters().takeUnenforcedLimits();
@@ -56,7 +56,7 @@ final class Checking {
             return report;
         } finally {
             host.setChecking(false);
-            around.afterCheck();
+            checkListener.afterCheck();
             screen.idle();
         }
     }
@@ -85,10 +85,11 @@ final class Checking {
         return latestReport;
     }
 
-    Page compare(Lab lab, Report report, CheckProgress.LastCase lastCase, Page news) {
+    Page compare(Lab lab, Report report, CheckProgress.LastCase lastCase, Page searchMessages) {
         Page progress = host.progress(report.lab()).next(report, lastCase);
         WrongPredictions wrong = WrongPredictions.of(lab, report);
-        lastResult = Optional.of(new ComparedReport(report, news.then(progress).then(wrong.page()), wrong.all()));
+        lastResult = Optional.of(
+                new ComparedReport(report, searchMessages.then(progress).then(wrong.page()), wrong.all()));
         return progress;
     }
 

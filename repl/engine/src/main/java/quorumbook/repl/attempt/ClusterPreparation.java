@@ -20,7 +20,7 @@ import quorumbook.repl.page.Screen;
 
 /** Prepares the cluster of an attempt in the background, while the learner reads. */
 final class ClusterPreparation {
-    private static final Duration BETWEEN_PHASES = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final CompletableFuture<Attempt> attempt = new CompletableFuture<>();
     private volatile String phase = Texts.of("starting");
@@ -35,10 +35,10 @@ final class ClusterPreparation {
     }
 
     /** Starts the preparation on the given executor. */
-    static ClusterPreparation begin(Lab lab, long seed, Source source, ExecutorService thread) {
+    static ClusterPreparation begin(Lab lab, long seed, Source source, ExecutorService executor) {
         ClusterPreparation work = new ClusterPreparation();
         CompletableFuture<Attempt> attempt = work.attempt;
-        work.preparation = Optional.of(thread.submit(() -> {
+        work.preparation = Optional.of(executor.submit(() -> {
             try {
                 attempt.complete(source.begin(lab, seed, work.new Phases()));
             } catch (InterruptedException e) {
@@ -54,15 +54,15 @@ final class ClusterPreparation {
 
     private final class Phases implements Progress {
         @Override
-        public void phase(String words) {
+        public void phase(String description) {
             skip = Optional.empty();
-            phase = words;
+            phase = description;
         }
 
         @Override
-        public void skippable(String words, Runnable action) {
+        public void skippable(String description, Runnable action) {
             skip = Optional.of(action);
-            phase = words;
+            phase = description;
         }
     }
 
@@ -77,7 +77,7 @@ final class ClusterPreparation {
     }
 
     /** The attempt, if it is ready now. */
-    Optional<Attempt> now() {
+    Optional<Attempt> attemptIfReady() {
         return attempt.isDone() && !failed() ? Optional.of(attempt.join()) : Optional.empty();
     }
 
@@ -86,11 +86,11 @@ final class ClusterPreparation {
      *
      * @throws ClusterException if the cluster could not be prepared
      */
-    Attempt ready(Screen screen) throws InterruptedException {
+    Attempt awaitAttempt(Screen screen) throws InterruptedException {
         try {
             while (true) {
                 try {
-                    return attempt.get(BETWEEN_PHASES.toMillis(), TimeUnit.MILLISECONDS);
+                    return attempt.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
                     screen.busy(skip.isPresent() && screen.isAttended() ? Texts.of("{0}; Ctrl-C skips", phase) : phase);
                 }
@@ -101,7 +101,7 @@ final class ClusterPreparation {
             }
             throw e;
         } catch (ExecutionException e) {
-            throw new ClusterException(sentence(Cause.of(e)), Cause.of(e));
+            throw new ClusterException(failureMessage(Cause.of(e)), Cause.of(e));
         } finally {
             screen.idle();
         }
@@ -117,12 +117,12 @@ final class ClusterPreparation {
     void onFailure(Consumer<String> listener) {
         CompletableFuture<Attempt> unused = attempt.whenComplete((ready, failure) -> {
             if (failure != null && !abandoned) {
-                listener.accept(sentence(failure));
+                listener.accept(failureMessage(failure));
             }
         });
     }
 
-    private static String sentence(Throwable failure) {
+    private static String failureMessage(Throwable failure) {
         String why =
                 failure instanceof ClusterException ? String.valueOf(failure.getMessage()) : String.valueOf(failure);
         return Texts.of("{0} /retry tries again.", Resources.withShortage(why));

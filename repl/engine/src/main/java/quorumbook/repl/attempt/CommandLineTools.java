@@ -28,17 +28,17 @@ public final class CommandLineTools {
     private final ZkTool zk;
     private final KafkaTools kafka;
     private final Pipes pipes;
-    private final Optional<Path> copies;
+    private final Optional<Path> copyFolder;
     private final BackgroundJobs jobs;
     private volatile Optional<Attempt> connected = Optional.empty();
     private volatile boolean kafkaIsRunning;
 
-    /** @param copies the folder for copies of servers' files; empty if the tools cannot read this machine's files */
-    CommandLineTools(ZkTool zk, KafkaTools kafka, Pipes pipes, Optional<Path> copies, Output screen) {
+    /** @param copyFolder the folder for copies of servers' files; empty if the tools cannot read this machine's files */
+    CommandLineTools(ZkTool zk, KafkaTools kafka, Pipes pipes, Optional<Path> copyFolder, Output screen) {
         this.zk = zk;
         this.kafka = kafka;
         this.pipes = pipes;
-        this.copies = copies;
+        this.copyFolder = copyFolder;
         this.jobs = new BackgroundJobs(screen);
     }
 
@@ -76,7 +76,7 @@ public final class CommandLineTools {
     public void zkFiles(Pipeline line, Runnable whenChanged) throws InterruptedException {
         print(
                 line,
-                () -> new ZkFileTools(connected.orElseThrow(), copies)
+                () -> new ZkFileTools(connected.orElseThrow(), copyFolder)
                         .run(ZkFileLine.parse(line.command()), whenChanged));
     }
 
@@ -133,7 +133,7 @@ public final class CommandLineTools {
 
     /** Runs these inputs of Java in a session of their own, and returns the job's number. */
     public int startJob(String command, List<String> java) {
-        Connections cluster = connected.map(Reach::of).orElse(Connections.none());
+        Connections cluster = connected.map(AttemptConnections::of).orElse(Connections.none());
         Optional<ProgramDraft> program = connected
                 .map(Attempt::lab)
                 .filter(lab -> lab.programs() > 0)
@@ -144,7 +144,7 @@ public final class CommandLineTools {
     /** Returns the job's number. */
     public int startJob(ProgramCall call) {
         Attempt attempt = connected.orElseThrow();
-        Connections cluster = Reach.of(attempt);
+        Connections cluster = AttemptConnections.of(attempt);
         ProgramDraft program =
                 new ProgramDraft(call.fileName(), call.text(), RequiredMethods.ofAllChecks(attempt.lab()), cluster);
         jobs.reuseNumbers();
@@ -154,15 +154,15 @@ public final class CommandLineTools {
     }
 
     private String withBrokerFiles(String command) {
-        if (copies.isPresent()) {
+        if (copyFolder.isPresent()) {
             BrokerFiles.refuseMissingFiles(command);
         }
         if (!BrokerFiles.areNamedIn(command)) {
             return command;
         }
-        Path folder = copies.orElseThrow(
+        Path folder = copyFolder.orElseThrow(
                 () -> new IllegalArgumentException("A submission in the sandbox cannot read a broker's files."));
-        return BrokerFiles.copied(command, connected.orElseThrow().cluster(), folder);
+        return BrokerFiles.withCopiedFiles(command, connected.orElseThrow().cluster(), folder);
     }
 
     /** Removes and returns the lines that the user typed as input for the last Kafka tool. */

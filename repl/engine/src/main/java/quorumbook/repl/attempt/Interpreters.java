@@ -53,11 +53,11 @@ public final class Interpreters implements AutoCloseable {
 
     private final Screen screen;
     private final ScreenOutput output;
-    private final Supplier<LearnerJava> opening;
+    private final Supplier<LearnerJava> javaFactory;
     private final WorkerJvmPool pool;
     private final LearnerPrograms programs;
     private final CommandLineTools tools;
-    private final Supplier<Optional<String>> unstarted;
+    private final Supplier<Optional<String>> startFailure;
     private final Optional<Sandbox> sandbox;
     private final List<ProcessLauncher> outsideSandbox;
     private final ProgramCompiler.Factory compilers =
@@ -66,12 +66,12 @@ public final class Interpreters implements AutoCloseable {
     private Optional<Attempt> connected = Optional.empty();
     private volatile boolean javaIsRunning;
 
-    /** @param unstarted supplies the reason if one of the JVMs did not start */
+    /** @param startFailure supplies the reason if one of the JVMs did not start */
     private Interpreters(
             ScreenOutput output,
             WorkerJvmPool pool,
-            Supplier<LearnerJava> opening,
-            Supplier<Optional<String>> unstarted,
+            Supplier<LearnerJava> javaFactory,
+            Supplier<Optional<String>> startFailure,
             CommandLineTools tools,
             Optional<Sandbox> sandbox,
             List<ProcessLauncher> outsideSandbox) {
@@ -80,8 +80,8 @@ public final class Interpreters implements AutoCloseable {
         this.screen = output.screen();
         this.output = output;
         this.pool = pool;
-        this.opening = opening;
-        this.unstarted = unstarted;
+        this.javaFactory = javaFactory;
+        this.startFailure = startFailure;
         this.programs = new LearnerPrograms(pool, this::openJava);
         this.tools = tools;
     }
@@ -95,7 +95,7 @@ public final class Interpreters implements AutoCloseable {
     public static Interpreters of(Program program, Station station, Screen screen) {
 
         ScreenOutput output = new ScreenOutput(screen);
-        ProcessLauncher ground = new ProcessLauncher();
+        ProcessLauncher launcher = new ProcessLauncher();
         Pipes pipes = new Pipes(output, new ToolFiles.OfThisMachine());
         KafkaTools kafka = KafkaTools.open(
                 () -> ClassPaths.kafkaTools(program.places().home()),
@@ -106,11 +106,11 @@ public final class Interpreters implements AutoCloseable {
         return new Interpreters(
                 output,
                 station.warmPool(),
-                () -> LearnerJava.open(LearnerArchive.settings().on(ground), output),
-                ground::trouble,
+                () -> LearnerJava.open(LearnerArchive.settings().on(launcher), output),
+                launcher::trouble,
                 new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), output),
                 Optional.empty(),
-                List.of(ground, station.workers()));
+                List.of(launcher, station.workers()));
     }
 
     /**
@@ -145,8 +145,8 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /** An error message if a JVM did not start. The submission's result must not be judged then. */
-    Optional<String> trouble() {
-        return unstarted.get().map(words -> Texts.of("A JVM for the submission {0}", words));
+    Optional<String> startFailure() {
+        return startFailure.get().map(reason -> Texts.of("A JVM for the submission {0}", reason));
     }
 
     /** The limits that this submission has hit so far, such as {@code limit: memory}, each with a description. */
@@ -162,7 +162,7 @@ public final class Interpreters implements AutoCloseable {
     /** The sandbox limits that were exceeded without a sandbox since the last call. Always empty in a sandbox. */
     Set<ResourceLimit> takeUnenforcedLimits() {
         Set<ResourceLimit> limits = EnumSet.noneOf(ResourceLimit.class);
-        outsideSandbox.forEach(ground -> limits.addAll(ground.takeLimits()));
+        outsideSandbox.forEach(launcher -> limits.addAll(launcher.takeLimits()));
         return limits;
     }
 
@@ -209,13 +209,13 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /** Starts JVMs in advance for that many workers. At the prompt it starts twice as many, for the run that confirms a failure. */
-    void expect(int workers) {
+    void prestartWorkers(int workers) {
         int jvms = screen.isAttended() ? 2 * workers : workers;
         DaemonThreads.start("quorumbook-forking", () -> pool.expect(jvms));
     }
 
     /** Whether the pool has JVMs for that many workers. */
-    public boolean hasForked(int copies) {
+    public boolean hasWorkerJvms(int copies) {
         return pool.has(copies);
     }
 
@@ -233,16 +233,17 @@ public final class Interpreters implements AutoCloseable {
         attempt.runner()
                 .setPrograms(programs.of(
                         attempt.given().values(),
-                        Reach.brokers(attempt.cluster()),
+                        AttemptConnections.brokers(attempt.cluster()),
                         attempt.bench().clock()));
-        java.ifPresent(open -> open.connect(connected.map(Reach::of).orElse(Connections.none())));
+        java.ifPresent(
+                open -> open.connect(connected.map(AttemptConnections::of).orElse(Connections.none())));
         tools.connect(attempt);
     }
 
     private synchronized LearnerJava openJava() {
         if (java.isEmpty()) {
-            java = Optional.of(opening.get());
-            java.get().connect(connected.map(Reach::of).orElse(Connections.none()));
+            java = Optional.of(javaFactory.get());
+            java.get().connect(connected.map(AttemptConnections::of).orElse(Connections.none()));
         }
         return java.get();
     }

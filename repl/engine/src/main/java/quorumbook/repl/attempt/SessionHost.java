@@ -190,7 +190,7 @@ public final class SessionHost implements AutoCloseable {
             Clusters own = clusterSource.get();
             clusters = Optional.of(own);
             Attempt attempt = onNewServers ? own.beginFresh(lab, seed, progress) : own.begin(lab, seed, progress);
-            interpreters.expect(lab.programs());
+            interpreters.prestartWorkers(lab.programs());
             Optional<ClusterWatch> watch = watch();
             if (!watch.equals(subscribed)) {
                 subscribed = watch;
@@ -206,10 +206,10 @@ public final class SessionHost implements AutoCloseable {
     }
 
     private void reportChanges(ClusterWatch watch) {
-        News news = new News(watch.latest());
+        ClusterChanges clusterChanges = new ClusterChanges(watch.latest());
         unsubscribe.run();
         unsubscribe = watch.subscribe(now -> {
-            List<String> changes = news.in(now);
+            List<String> changes = clusterChanges.confirmedBy(now);
             if (!changes.isEmpty()) {
                 active.ifPresent(each -> each.session().observed(now));
             }

@@ -34,7 +34,7 @@ public final class SessionReplicas {
     }
 
     /** Empty without brokers, and until they are ready. */
-    public Optional<ReplicaWatch.PollResult> look(Predicate<PartitionSight> wanted, Duration budget) {
+    public Optional<ReplicaWatch.PollResult> read(Predicate<PartitionSight> wanted, Duration budget) {
         return session.observation()
                 .flatMap(seen -> watch().map(each -> each.poll(seen, wanted.and(any -> showsRecords()), budget)));
     }
@@ -50,27 +50,27 @@ public final class SessionReplicas {
 
     /** Reads the replicas if a node is not running, because logs diverge then, and the input may make a broker truncate its log. */
     void beforeInput() {
-        lookIf(session.attemptNow().stream()
+        readIf(session.attemptNow().stream()
                 .flatMap(attempt -> attempt.cluster().conditions().values().stream())
                 .anyMatch(condition -> condition != Condition.RUNNING));
     }
 
     void afterInput() {
-        lookIf(watch().filter(ReplicaWatch::hasDiverged).isPresent());
+        readIf(watch().filter(ReplicaWatch::hasDiverged).isPresent());
     }
 
     /** The records that replicas have discarded, as events for the timeline. */
     List<Event> events() {
-        lookIf(true);
+        readIf(true);
         return discards().stream()
                 .<Event>map(each -> Timeline.DISCARDED.of(each.broker()).event(each.at(), each.sentence()))
                 .toList();
     }
 
-    private void lookIf(boolean isDue) {
+    private void readIf(boolean isDue) {
         if (isDue && session.screen().isAttended() && showsRecords()) {
             try {
-                look(any -> true, BUDGET);
+                read(any -> true, BUDGET);
             } catch (RuntimeException e) {
                 // The learner's input must run in any case.
                 Unexpected.logFailedPoll("a look at the replicas failed", e);

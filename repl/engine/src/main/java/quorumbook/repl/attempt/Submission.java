@@ -26,18 +26,18 @@ public final class Submission {
     public static final String CAUSE = "// cause:";
 
     private static final long SEED_OF_ANSWERS = 4711;
-    private static final String DRAW = ", answered for draw ";
+    private static final String SEED_MARKER = ", answered for draw ";
     private static final MarkerLine CAUSE_LINE = new MarkerLine("cause ?: ?(\\S+)");
 
     private Submission() {}
 
-    /** The line that names a submission's exercise, which {@link #draw} reads. */
+    /** The line that names a submission's exercise, which {@link #answeredSeed} reads. */
     public static String header(LessonId exercise, AttemptSession session) {
         return session.hasLab() ? header(session.lab(), session.given().seed()) : "// " + exercise + "\n";
     }
 
     public static String header(Lab lab, long seed) {
-        return "// " + lab.id() + (lab.isForOneDraw() ? DRAW + seed : "") + "\n";
+        return "// " + lab.id() + (lab.isForOneDraw() ? SEED_MARKER + seed : "") + "\n";
     }
 
     /**
@@ -45,13 +45,13 @@ public final class Submission {
      * wrong only for the values that the learner saw. An exercise without questions has no such seed, because the seed may determine its
      * faults, which a learner must not choose.
      */
-    public static OptionalLong draw(Lab lab, String submission) {
+    public static OptionalLong answeredSeed(Lab lab, String submission) {
         Optional<Long> written = headerOf(lab.id().toString())
                 .in(submission)
                 .filter(header -> lab.isForOneDraw() && header.group(1) != null)
                 .map(header -> Long.parseLong(header.group(1)))
                 .findFirst();
-        return written.map(OptionalLong::of).orElseGet(() -> drawOfCause(lab, submission));
+        return written.map(OptionalLong::of).orElseGet(() -> seedOfCause(lab, submission));
     }
 
     /** The one of these exercises that the submission's first line names. */
@@ -67,7 +67,7 @@ public final class Submission {
     }
 
     /** An author's answer to a drill names its cause instead of a seed. */
-    private static OptionalLong drawOfCause(Lab lab, String submission) {
+    private static OptionalLong seedOfCause(Lab lab, String submission) {
         if (!(lab instanceof Drill drill)) {
             return OptionalLong.empty();
         }
@@ -95,7 +95,7 @@ public final class Submission {
     }
 
     /** The shell command that checks the file as a teacher would. */
-    public static String check(LessonId exercise, Path file) {
+    public static String checkCommand(LessonId exercise, Path file) {
         String name = file.toString();
         return "quorumbook check " + exercise + " " + (name.contains(" ") ? '"' + name + '"' : name);
     }
@@ -110,7 +110,7 @@ public final class Submission {
     }
 
     /** A readable reason for the failure. The JDK's messages mostly contain only the file's name. */
-    public static String why(IOException e) {
+    public static String describeFailure(IOException e) {
         if (e instanceof AccessDeniedException) {
             return "you may not write there";
         }
@@ -120,16 +120,15 @@ public final class Submission {
     }
 
     /** A {@code zk} or {@code kafka-} line with each {@code $name} and {@code ${name}} replaced by the given value. */
-    public static String particular(String line, Map<String, String> given) {
-        String particular = line;
+    public static String withGivenValues(String line, Map<String, String> given) {
+        String expanded = line;
         List<String> longestFirst = given.keySet().stream()
                 .sorted(Comparator.comparing(String::length).reversed())
                 .toList();
         for (String name : longestFirst) {
-            particular = particular
-                    .replace("${" + name + "}", given.get(name))
+            expanded = expanded.replace("${" + name + "}", given.get(name))
                     .replaceAll("\\$" + name + "(?![A-Za-z0-9_])", Matcher.quoteReplacement(given.get(name)));
         }
-        return particular;
+        return expanded;
     }
 }

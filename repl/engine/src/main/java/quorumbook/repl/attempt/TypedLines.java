@@ -32,7 +32,7 @@ public final class TypedLines {
     }
 
     /** Appends the standard input that the learner typed for the last line's tool, so that a replay can supply it too. */
-    public void toProgram(List<String> input) {
+    public void appendToolInput(List<String> input) {
         if (isRunning && !input.isEmpty()) {
             replaceLast(line -> line.withText(ShellCommand.typed(line.text(), input)));
         }

@@ -14,7 +14,7 @@ import quorumbook.repl.page.Suggestion;
 
 /** Supplies completions and documentation for Java, ZooKeeper's shell and Kafka's tools, without running the input. */
 public final class Vocabulary {
-    private static final int FEW = 3;
+    private static final int MAX_SPACED_ENTRIES = 3;
 
     private final Supplier<LearnerJava> java;
     private final ZkTool zk;
@@ -35,22 +35,22 @@ public final class Vocabulary {
 
     /** The documentation of the class or method at the cursor, if there is any. */
     public Optional<Page> explain(String source, int cursor) {
-        List<JavadocEntry> known = java.get().explain(source, cursor);
-        return known.isEmpty() ? Optional.empty() : Optional.of(page(known));
+        List<JavadocEntry> entries = java.get().explain(source, cursor);
+        return entries.isEmpty() ? Optional.empty() : Optional.of(page(entries));
     }
 
-    private static Page page(List<JavadocEntry> known) {
+    private static Page page(List<JavadocEntry> entries) {
         Page.Writing page = Page.writing();
         // Separate only a few entries with empty lines, because a long list has to fit on the screen.
-        boolean apart = known.size() <= FEW;
-        for (JavadocEntry each : known) {
+        boolean isSpaced = entries.size() <= MAX_SPACED_ENTRIES;
+        for (JavadocEntry each : entries) {
             each.signatures().forEach(signature -> page.indented(4, Span.code(signature)));
             each.text().lines().forEach(line -> page.indented(2, Span.plain(line.isEmpty() ? "" : "  " + line)));
-            if (apart) {
+            if (isSpaced) {
                 page.gap();
             }
         }
-        return apart ? page.done() : page.gap().done();
+        return isSpaced ? page.done() : page.gap().done();
     }
 
     /** The commands of {@code zk}. */

@@ -93,14 +93,14 @@ public record AnswerFolder(Path root, Book book) {
                         Answer.STARTER,
                         Answer.STARTER + "\n"
                                 + book.starter(LessonId.of(lab.id().toString())).orElse(""));
-        if (lab instanceof Drill drill && Submission.draw(lab, written).isEmpty()) {
+        if (lab instanceof Drill drill && Submission.answeredSeed(lab, written).isEmpty()) {
             throw new ProofException("%s: an answer to a drill needs the line '%s CAUSE', where CAUSE is one of %s."
                     .formatted(
                             file,
                             Submission.CAUSE,
                             String.join(", ", drill.causes().ids())));
         }
-        long seed = Submission.draw(lab, written).orElse(usualSeed);
+        long seed = Submission.answeredSeed(lab, written).orElse(usualSeed);
         Lesson lesson = book.lesson(LessonId.of(lab.id().toString()));
         String text = withLessonLines(written, lesson.filledWith(lab.given(seed).values()));
         String portable = seed + "\n" + withLessonLines(written, lesson);

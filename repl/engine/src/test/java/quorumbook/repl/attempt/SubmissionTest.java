@@ -22,7 +22,7 @@ class SubmissionTest {
 
     @Test
     void aNameStandsForItsValue() {
-        assertThat(Submission.particular("zk create $app/x ${apple}", GIVEN))
+        assertThat(Submission.withGivenValues("zk create $app/x ${apple}", GIVEN))
                 .isEqualTo("zk create /shop-4f2a/x red-77");
     }
 
@@ -34,7 +34,7 @@ class SubmissionTest {
                 .map(line -> form.formatted(line) + "\n")
                 .collect(Collectors.joining());
 
-        assertThat(Submission.draw(new NodeKinds(), saved)).hasValue(42);
+        assertThat(Submission.answeredSeed(new NodeKinds(), saved)).hasValue(42);
         assertThat(AnswerNote.in(saved)).isEqualTo(AnswerNote.OPENED);
         assertThat(PromptVerdict.in(saved)).contains(new PromptVerdict(true, List.of(), List.of()));
         assertThat(Submission.withoutHeader("zookeeper/node-kinds", saved)).isEqualTo("//\n//\n");
@@ -68,28 +68,28 @@ class SubmissionTest {
 
     @Test
     void aLongerNameIsNotCutByAShorter() {
-        assertThat(Submission.particular("zk get $apple $app", GIVEN)).isEqualTo("zk get red-77 /shop-4f2a");
+        assertThat(Submission.withGivenValues("zk get $apple $app", GIVEN)).isEqualTo("zk get red-77 /shop-4f2a");
     }
 
     @Test
     void whatIsNotGivenStaysAsItIs() {
-        assertThat(Submission.particular("zk create /a $price", GIVEN)).isEqualTo("zk create /a $price");
+        assertThat(Submission.withGivenValues("zk create /a $price", GIVEN)).isEqualTo("zk create /a $price");
     }
 
     @Test
     void whereQuestionsAreAnsweredTheDrawThatTheyAreAboutIsKnown() {
         String submission = "// zookeeper/node-kinds, answered for draw 42\n/predict after-delete 9\n";
-        assertThat(Submission.draw(new NodeKinds(), submission)).hasValue(42);
-        assertThat(Submission.draw(new NodeKinds(), "\uFEFF" + submission.replace("\n", "\r\n")))
+        assertThat(Submission.answeredSeed(new NodeKinds(), submission)).hasValue(42);
+        assertThat(Submission.answeredSeed(new NodeKinds(), "\uFEFF" + submission.replace("\n", "\r\n")))
                 .hasValue(42);
-        assertThat(Submission.draw(new NodeKinds(), "/predict after-delete 9\n"))
+        assertThat(Submission.answeredSeed(new NodeKinds(), "/predict after-delete 9\n"))
                 .isEmpty();
-        assertThat(Submission.draw(new Acks(), submission)).isEmpty();
+        assertThat(Submission.answeredSeed(new Acks(), submission)).isEmpty();
     }
 
     @Test
     void nobodyChoosesTheFaultsOfAnExerciseThatAsksNothing() {
-        assertThat(Submission.draw(new Lock(), "// zookeeper/lock, answered for draw 42\n"))
+        assertThat(Submission.answeredSeed(new Lock(), "// zookeeper/lock, answered for draw 42\n"))
                 .isEmpty();
     }
 }

@@ -15,7 +15,7 @@ final class KnownResults {
     /** The result is known if the input was the lesson's experiment for the question. */
     static void afterInput(Attempt attempt, Reading reading, String input) {
         Map<String, String> values = attempt.given().values();
-        String typed = Submission.particular(input, values).replaceAll("\\s+", " ");
+        String typed = Submission.withGivenValues(input, values).replaceAll("\\s+", " ");
         reading.experiments().forEach((question, example) -> {
             if (example.replaceAll("\\s+", " ").equals(typed.replaceFirst(";$", ""))) {
                 attempt.resultIsKnown(question);

@@ -87,7 +87,7 @@ final class UnfinishedAttempts {
             hasWarned = true;
             screen.happened(Page.of(Span.warning(Message.of(
                     "Your unfinished attempt cannot be read or stored ({0}). /save FILE writes it elsewhere.",
-                    Submission.why(e)))));
+                    Submission.describeFailure(e)))));
         }
     }
 }

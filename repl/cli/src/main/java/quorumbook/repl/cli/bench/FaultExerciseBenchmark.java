@@ -104,7 +104,7 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
                 FORK_TIMEOUT,
                 () -> open.session()
                         .interpreters()
-                        .hasForked(open.session().lab().programs()))) {
+                        .hasWorkerJvms(open.session().lab().programs()))) {
             throw new IllegalStateException("no JVMs were forked within " + FORK_TIMEOUT.toSeconds() + " s");
         }
     }

@@ -26,7 +26,7 @@ final class ReplicasPage {
     private ReplicasPage() {}
 
     static List<String> topics(AttemptSession session) {
-        return session.replicas().look(any -> false, BUDGET).stream()
+        return session.replicas().read(any -> false, BUDGET).stream()
                 .flatMap(look -> look.partitions().stream())
                 .map(PartitionSight::topic)
                 .distinct()
@@ -45,7 +45,7 @@ final class ReplicasPage {
         session.replicas().forgetReadings();
         Predicate<PartitionSight> named =
                 each -> each.topic().equals(name) || each.name().equals(name);
-        Optional<ReplicaWatch.PollResult> look = session.replicas().look(named, BUDGET);
+        Optional<ReplicaWatch.PollResult> look = session.replicas().read(named, BUDGET);
         List<PartitionSight> found = look.stream()
                 .flatMap(each -> each.partitions().stream())
                 .filter(named)

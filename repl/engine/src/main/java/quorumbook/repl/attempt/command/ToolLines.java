@@ -89,13 +89,13 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         try {
             return session.interpreters().tools().kafka(line, lines.map(all -> withValues(all, session.given())));
         } finally {
-            session.typed().toProgram(session.interpreters().tools().typedToTool());
+            session.typed().appendToolInput(session.interpreters().tools().typedToTool());
         }
     }
 
     private static List<String> withValues(List<String> lines, Given given) {
         return lines.stream()
-                .map(line -> Submission.particular(line, given.values()))
+                .map(line -> Submission.withGivenValues(line, given.values()))
                 .toList();
     }
 

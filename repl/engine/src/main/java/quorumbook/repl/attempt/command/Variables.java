@@ -27,7 +27,7 @@ final class Variables {
     private Variables() {}
 
     static String expand(AttemptSession session, String text) {
-        String given = Submission.particular(text, session.given().values());
+        String given = Submission.withGivenValues(text, session.given().values());
         // Read the variables only if needed, because that calls toString on each of them.
         if (!NAME.matcher(given).find()) {
             return given;

@@ -154,7 +154,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         } catch (IOException e) {
             String message = Message.of(
                     "Your solution could not be saved ({0}). It stays in memory until you exit; /submit writes it to a file.",
-                    Submission.why(e));
+                    Submission.describeFailure(e));
             workbook.screen().happened(Page.of(Span.warning(message)));
         }
     }

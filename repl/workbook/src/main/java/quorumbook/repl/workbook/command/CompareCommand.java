@@ -76,7 +76,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
         Optional<String> solution = workbook.solutions().of(id);
         Optional<History> history = workbook.latestPass(lab);
         // Only a drill's answers depend on the seed, and its solution always names it.
-        long seed = solution.map(text -> Submission.draw(lab, text).orElse(0))
+        long seed = solution.map(text -> Submission.answeredSeed(lab, text).orElse(0))
                 .or(() -> history.map(passed -> passed.given().seed()))
                 .orElse(0L);
         RecordedAnswers answers = RecordedAnswers.of(book, id);

@@ -126,7 +126,7 @@ final class Completing {
         if (slash < 0) {
             return List.of();
         }
-        String parent = Submission.particular(
+        String parent = Submission.withGivenValues(
                 begun.substring(0, slash), workbook.session().given().values());
         return vocabulary().children(parent.isEmpty() ? "/" : parent).stream()
                 .filter(child -> child.startsWith(begun.substring(slash + 1)))

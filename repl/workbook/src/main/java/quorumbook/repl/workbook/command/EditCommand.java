@@ -66,7 +66,7 @@ final class EditCommand implements CommandHandler<Workbook> {
             return Reply.refused(
                     e instanceof NotTextException || Files.isDirectory(file)
                             ? SavedText.unreadable(file, e)
-                            : Texts.of("Cannot write {0} ({1}).", file, Submission.why(e)));
+                            : Texts.of("Cannot write {0} ({1}).", file, Submission.describeFailure(e)));
         }
     }
 
@@ -79,7 +79,7 @@ final class EditCommand implements CommandHandler<Workbook> {
         } catch (IOException e) {
             return Reply.refused(Texts.of(
                     "Cannot write {0} ({1}).",
-                    workbook.openProgram().orElseThrow().file().path(), Submission.why(e)));
+                    workbook.openProgram().orElseThrow().file().path(), Submission.describeFailure(e)));
         }
         workbook.lesson().offer().set("/edit");
         return Reply.done(Page.of(Span.good("Your program is the starter again. /edit opens it.")));

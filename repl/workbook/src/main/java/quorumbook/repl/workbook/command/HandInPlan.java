@@ -115,8 +115,8 @@ final class HandInPlan {
             return workbook.solutions().of(exercise);
         } catch (IOException e) {
             workbook.screen()
-                    .happened(Page.of(Span.warning(
-                            Message.of("Your solution of {0} cannot be read ({1}).", exercise, Submission.why(e)))));
+                    .happened(Page.of(Span.warning(Message.of(
+                            "Your solution of {0} cannot be read ({1}).", exercise, Submission.describeFailure(e)))));
             return Optional.empty();
         }
     }

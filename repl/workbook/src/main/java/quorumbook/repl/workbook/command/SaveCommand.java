@@ -23,13 +23,14 @@ final class SaveCommand implements CommandHandler<Workbook> {
         try {
             Submission.write(file, workbook.lesson().submission());
         } catch (IOException e) {
-            return Reply.refused(Message.of("Cannot write {0} ({1}). Name another file.", file, Submission.why(e)));
+            return Reply.refused(
+                    Message.of("Cannot write {0} ({1}). Name another file.", file, Submission.describeFailure(e)));
         }
         return Reply.done(Page.of(
                 Span.good("Saved "),
                 Span.code(file.toString()),
                 Span.plain(". Check it with "),
-                Span.code(Submission.check(workbook.lesson().id(), file)),
+                Span.code(Submission.checkCommand(workbook.lesson().id(), file)),
                 Span.plain(".")));
     }
 }

@@ -112,8 +112,8 @@ final class SubmitCommand implements CommandHandler<Workbook> {
             try {
                 write(file, each.getValue(), page);
             } catch (IOException e) {
-                return Reply.refused(
-                        Message.of("Cannot write {0} ({1}). Name another folder.", file, Submission.why(e)));
+                return Reply.refused(Message.of(
+                        "Cannot write {0} ({1}). Name another folder.", file, Submission.describeFailure(e)));
             }
             page.page(GraderLevel.warning(workbook.book(), each.getKey(), each.getValue()));
             Path program = program(folder, each.getKey());
@@ -129,7 +129,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         }
         LessonId first = submissions.keySet().iterator().next();
         return Reply.done(page.page(
-                        whatNext(folder, Submission.check(first, file(folder, first)), plan.hasPassed(first)))
+                        whatNext(folder, Submission.checkCommand(first, file(folder, first)), plan.hasPassed(first)))
                 .done());
     }
 

@@ -60,7 +60,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
                 saved.latest = saved.text();
             }
         } catch (IOException e) {
-            return Reply.refused(Message.of("Cannot write {0} ({1}).", file, Submission.why(e)));
+            return Reply.refused(Message.of("Cannot write {0} ({1}).", file, Submission.describeFailure(e)));
         }
         return Reply.runAll(saved::next);
     }

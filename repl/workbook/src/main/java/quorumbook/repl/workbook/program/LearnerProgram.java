@@ -165,7 +165,7 @@ public final class LearnerProgram {
         try {
             file.create();
         } catch (IOException e) {
-            page.line(Span.warning(Texts.of("Cannot write {0} ({1}).", file.path(), Submission.why(e))));
+            page.line(Span.warning(Texts.of("Cannot write {0} ({1}).", file.path(), Submission.describeFailure(e))));
         }
         if (host.screen().isAttended()) {
             // The live page compiles the file before anything has run at the prompt.

@@ -169,7 +169,7 @@ record ProgramWriter(
                 file.keepInMemory(after.text(), before.text());
                 screen.show(Page.of(Span.warning(Texts.of(
                         "Your program cannot be stored ({0}). It stays in memory until you exit; /save FILE writes it elsewhere.",
-                        Submission.why(e)))));
+                        Submission.describeFailure(e)))));
                 return after;
             }
         }

@@ -38,7 +38,7 @@ final class KafkaPoller {
 
     void pollPartitions(SessionReplicas replicas) {
         Instant asked = Instant.now();
-        replicas.look(any -> true, READING_BUDGET).ifPresent(poll -> recording.replicasRead(poll, asked));
+        replicas.read(any -> true, READING_BUDGET).ifPresent(poll -> recording.replicasRead(poll, asked));
         List<Discard> discards = replicas.discards();
         discards.stream()
                 .filter(each -> !told.contains(each))

@@ -114,7 +114,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
                     HttpStatus.INSUFFICIENT_STORAGE,
                     Texts.of(
                             "{0} cannot be saved ({1}). Your text stays in this page, which keeps trying.",
-                            file.path(), Submission.why(e)));
+                            file.path(), Submission.describeFailure(e)));
         }
     }
 

@@ -50,7 +50,10 @@ class DrillIT extends AtThePrompt {
         assertThat(saved).contains("server.3={zk3}:participant;{zk3.client}").doesNotContain("/config zk1", "cat ");
         Cluster first = workbook.session().attempt().cluster();
         workbook.navigator()
-                .open(DRILL, Submission.draw(workbook.session().lab(), saved).orElseThrow(), 0);
+                .open(
+                        DRILL,
+                        Submission.answeredSeed(workbook.session().lab(), saved).orElseThrow(),
+                        0);
         assertThat(workbook.session().attempt().cluster()).isNotSameAs(first);
         InputDispatcher.forSubmission(workbook.session()).submitAll(saved);
         assertThat(workbook.session().check().outcome()).isEqualTo(Verdict.Outcome.PASS);

@@ -38,7 +38,7 @@ class SubmitCommandTest extends AtThePrompt {
 
         String written = Files.readString(folder.resolve("tree.jsh"));
         assertThat(AnswerNote.in(written)).isEqualTo(AnswerNote.OPENED);
-        assertThat(Submission.draw(workbook.session().lab(), written)).hasValue(1);
+        assertThat(Submission.answeredSeed(workbook.session().lab(), written)).hasValue(1);
     }
 
     @Test
@@ -49,7 +49,7 @@ class SubmitCommandTest extends AtThePrompt {
         dialogue.submit("/submit " + folder);
 
         String written = Files.readString(folder.resolve("zookeeper/node-kinds.jsh"));
-        assertThat(Submission.draw(workbook.session().lab(), written))
+        assertThat(Submission.answeredSeed(workbook.session().lab(), written))
                 .hasValue(workbook.session().given().seed());
         assertThat(written).endsWith("\n/predict after-delete 9\n");
     }
@@ -61,7 +61,7 @@ class SubmitCommandTest extends AtThePrompt {
         workbook.session()
                 .recordInput("kafka-console-producer --topic "
                         + workbook.session().given().value("topic"));
-        workbook.session().typed().toProgram(List.of(ana + ":1", "another:1"));
+        workbook.session().typed().appendToolInput(List.of(ana + ":1", "another:1"));
 
         dialogue.submit("/submit " + folder);
 
@@ -90,7 +90,7 @@ class SubmitCommandTest extends AtThePrompt {
                         "tickTime=400",
                         ("dataDir=" + given("folder") + "/zk1/data"));
                     """).doesNotContain("acceptedEpoch");
-            assertThat(Submission.draw(workbook.session().lab(), written))
+            assertThat(Submission.answeredSeed(workbook.session().lab(), written))
                     .hasValue(workbook.session().given().seed());
         } finally {
             workbook.session().attempt().clear();

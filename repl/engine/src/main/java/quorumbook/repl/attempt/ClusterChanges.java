@@ -15,61 +15,61 @@ import quorumbook.labs.observe.ServerSight;
  * Finds the changes in a stream of observations that are worth reporting. A change counts once two observations in a row agree on it. A
  * starting server is not reported until it answers, unless that takes unusually long.
  */
-final class News {
-    private static final Duration LONGEST_START = Duration.ofSeconds(15);
+final class ClusterChanges {
+    private static final Duration MAX_START_TIME = Duration.ofSeconds(15);
 
     private final Map<NodeId, Instant> lastDown = new HashMap<>();
-    private Observation told;
+    private Observation lastReported;
     private Observation latest;
 
-    News(Observation beginning) {
-        told = beginning;
+    ClusterChanges(Observation beginning) {
+        lastReported = beginning;
         latest = beginning;
-        rememberWhoIsDown();
+        recordDownServers();
     }
 
     /** The changes that this observation confirms, one sentence each. */
-    List<String> in(Observation now) {
+    List<String> confirmedBy(Observation now) {
         boolean confirmed = roles(now).equals(roles(latest));
         latest = now;
-        rememberWhoIsDown();
+        recordDownServers();
         if (!confirmed) {
             return List.of();
         }
-        Observation worthTelling = new Observation(
-                now.at(), now.servers().stream().map(this::unlessStarting).toList());
-        List<String> changes = worthTelling.changesSince(told);
-        told = worthTelling;
+        Observation reportable = new Observation(
+                now.at(), now.servers().stream().map(this::stateToReport).toList());
+        List<String> changes = reportable.changesSince(lastReported);
+        lastReported = reportable;
         return changes;
     }
 
-    private void rememberWhoIsDown() {
+    private void recordDownServers() {
         latest.servers().stream()
-                .filter(sight -> sight.role() == Role.DOWN)
-                .forEach(sight -> lastDown.put(sight.node(), latest.at()));
+                .filter(server -> server.role() == Role.DOWN)
+                .forEach(server -> lastDown.put(server.node(), latest.at()));
     }
 
     /** The server's state, or its last reported state if the new one is temporary or misleading. */
-    private ServerSight unlessStarting(ServerSight sight) {
-        boolean starting = sight.role() == Role.SILENT
-                && Optional.ofNullable(lastDown.get(sight.node()))
-                        .filter(down -> latest.at().isBefore(down.plus(LONGEST_START)))
+    private ServerSight stateToReport(ServerSight server) {
+        boolean starting = server.role() == Role.SILENT
+                && Optional.ofNullable(lastDown.get(server.node()))
+                        .filter(down -> latest.at().isBefore(down.plus(MAX_START_TIME)))
                         .isPresent();
-        return starting || looksForNobody(sight) || cannotBeSeen(sight)
-                ? told.of(sight.node()).orElse(sight)
-                : sight;
+        return starting || isStandaloneStarting(server) || isUnobservableController(server)
+                ? lastReported.of(server.node()).orElse(server)
+                : server;
     }
 
     /** The controllers' state is queried through the brokers, so without a broker a controller seems silent. */
-    private boolean cannotBeSeen(ServerSight sight) {
-        return sight.node().kind() == NodeId.Kind.CONTROLLER
-                && sight.role() == Role.SILENT
+    private boolean isUnobservableController(ServerSight server) {
+        return server.node().kind() == NodeId.Kind.CONTROLLER
+                && server.role() == Role.SILENT
                 && latest.servers().stream().noneMatch(each -> each.role() == Role.BROKER);
     }
 
     /** A standalone server briefly answers that it is not serving yet, which looks like a leader election. */
-    private boolean looksForNobody(ServerSight sight) {
-        return sight.role() == Role.LOOKING
+    private boolean isStandaloneStarting(ServerSight server) {
+        return server.role() == Role.LOOKING
                 && latest.servers().stream()
                                 .filter(each -> each.node().kind() == NodeId.Kind.ZK)
                                 .count()

@@ -22,8 +22,8 @@ import quorumbook.repl.page.timeline.Timeline;
  * Collects the events that only an attempt's timeline shows: when each line was typed, and what the servers did by themselves. They are not
  * in the history, because a check must not depend on events that are recorded by chance. Thread-safe.
  */
-final class Chronicle {
-    private static final int LONGEST_LINE = 120;
+final class TimelineEvents {
+    private static final int MAX_LINE_LENGTH = 120;
 
     private final List<Event> events = new ArrayList<>();
     private Instant begun = Instant.EPOCH;
@@ -34,20 +34,20 @@ final class Chronicle {
         begun = Instant.now();
     }
 
-    synchronized void typed(String input) {
+    synchronized void addInput(String input) {
         String first = input.lines().findFirst().orElse("");
-        String line = first.length() > LONGEST_LINE
-                ? first.substring(0, LONGEST_LINE) + "…"
+        String line = first.length() > MAX_LINE_LENGTH
+                ? first.substring(0, MAX_LINE_LENGTH) + "…"
                 : input.equals(first) ? first : first + " …";
         events.add(new Event.Noted(Instant.now(), Timeline.TYPED, line));
     }
 
-    synchronized void saw(Observation observation) {
+    synchronized void addObservation(Observation observation) {
         events.add(new Event.Observed(observation.at(), observation));
     }
 
     /** Merges the attempt's history with all other known events. The result is unordered and has no duplicates. */
-    History with(Attempt attempt, Optional<History> checked, List<Event> discards) {
+    History mergeWith(Attempt attempt, Optional<History> checked, List<Event> discards) {
         Set<Event> all = new LinkedHashSet<>(discards);
         Instant from;
         synchronized (this) {
@@ -75,7 +75,7 @@ final class Chronicle {
             log.ballots()
                     .forEach(ballot -> found.add(new Event.Voted(
                             ballot.at(), server.id(), ballot.round(), ballot.leader(), ballot.zxid(), ballot.epoch())));
-            log.reigns().forEach(reign -> found.add(new Event.Led(reign.at(), "ensemble", server.id(), reign.epoch())));
+            log.reigns().forEach(term -> found.add(new Event.Led(term.at(), "ensemble", server.id(), term.epoch())));
         }
         return found;
     }
@@ -83,7 +83,7 @@ final class Chronicle {
     private static List<Event> controllers(Attempt attempt, NodeId node) {
         List<String> lines = attempt.cluster().serverLog(node);
         return ControllerReign.all(lines, Instant.now()).stream()
-                .<Event>map(reign -> new Event.Led(reign.at(), "controller", node, reign.epoch()))
+                .<Event>map(term -> new Event.Led(term.at(), "controller", node, term.epoch()))
                 .toList();
     }
 

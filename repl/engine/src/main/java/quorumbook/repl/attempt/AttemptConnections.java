@@ -9,8 +9,8 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.engine.Connections;
 
 /** Builds the {@link Connections} through which the learner's Java reaches the cluster of an attempt. */
-final class Reach {
-    private Reach() {}
+final class AttemptConnections {
+    private AttemptConnections() {}
 
     static Connections of(Attempt attempt) {
         return new Connections(

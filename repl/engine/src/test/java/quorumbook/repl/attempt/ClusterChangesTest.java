@@ -14,7 +14,7 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 
-class NewsTest {
+class ClusterChangesTest {
     @Test
     void aServerThatStartsIsNewsOnceItServes() {
         assertThat(told(
@@ -43,10 +43,10 @@ class NewsTest {
 
     @Test
     void aServerOfAnEnsembleLooksForALeader() {
-        News news = new News(ensemble(0, Role.DOWN));
+        ClusterChanges clusterChanges = new ClusterChanges(ensemble(0, Role.DOWN));
         List<String> told = new ArrayList<>();
         for (Role role : List.of(Role.SILENT, Role.SILENT, Role.LOOKING, Role.LOOKING)) {
-            told.addAll(news.in(ensemble(1, role)));
+            told.addAll(clusterChanges.confirmedBy(ensemble(1, role)));
         }
 
         assertThat(told).containsExactly("zk1 looks for a leader");
@@ -54,12 +54,12 @@ class NewsTest {
 
     @Test
     void aControllerIsNotCalledSilentWhileNoBrokerCanBeAskedAboutIt() {
-        News news = new News(kafka(Role.BROKER, Role.ACTIVE_CONTROLLER));
+        ClusterChanges clusterChanges = new ClusterChanges(kafka(Role.BROKER, Role.ACTIVE_CONTROLLER));
 
-        news.in(kafka(Role.DOWN, Role.SILENT));
-        assertThat(news.in(kafka(Role.DOWN, Role.SILENT))).isEmpty();
-        news.in(kafka(Role.BROKER, Role.SILENT));
-        assertThat(news.in(kafka(Role.BROKER, Role.SILENT))).contains("controller1 does not answer");
+        clusterChanges.confirmedBy(kafka(Role.DOWN, Role.SILENT));
+        assertThat(clusterChanges.confirmedBy(kafka(Role.DOWN, Role.SILENT))).isEmpty();
+        clusterChanges.confirmedBy(kafka(Role.BROKER, Role.SILENT));
+        assertThat(clusterChanges.confirmedBy(kafka(Role.BROKER, Role.SILENT))).contains("controller1 does not answer");
     }
 
     private static Observation kafka(Role broker, Role controller) {
@@ -68,9 +68,9 @@ class NewsTest {
 
     /** What is said while a server that is alone is seen so, once a second. */
     private static List<String> told(Role... seen) {
-        News news = new News(observation(0, sight(1, seen[0])));
+        ClusterChanges clusterChanges = new ClusterChanges(observation(0, sight(1, seen[0])));
         return IntStream.range(1, seen.length)
-                .mapToObj(second -> news.in(observation(second, sight(1, seen[second]))))
+                .mapToObj(second -> clusterChanges.confirmedBy(observation(second, sight(1, seen[second]))))
                 .flatMap(List::stream)
                 .toList();
     }
