@@ -43,7 +43,7 @@ class OneScreenTest {
                 Page above = new CheckProgress()
                         .next(report, CheckProgress.LastCase.UNKNOWN)
                         .then(Measurements.of(answer.lab(), report));
-                Page page = above.then(ScreenVerdict.of(report, any -> List.of(100), NextSteps.USUAL, above));
+                Page page = above.then(ScreenVerdict.of(report, any -> List.of(100), NextSteps.DEFAULT, above));
                 failures++;
                 if (new PageWriter(Look.plain()).rows(page, 80).size() + ROWS_AROUND > ROWS) {
                     tooLong.add(answer.id());

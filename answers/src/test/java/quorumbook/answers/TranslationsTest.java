@@ -143,7 +143,7 @@ class TranslationsTest {
         Stream<Page> atPrompt = Stream.of(
                 Measurements.of(answer.lab(), report),
                 Verdicts.page(report),
-                ScreenVerdict.of(report, any -> List.of(), NextSteps.USUAL, Page.empty()),
+                ScreenVerdict.of(report, any -> List.of(), NextSteps.DEFAULT, Page.empty()),
                 SummaryPage.of(Timeline.of(report.history(), List.of())));
         return Stream.concat(
                 atPrompt.map(Page::translatedText),

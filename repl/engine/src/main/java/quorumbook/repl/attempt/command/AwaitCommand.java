@@ -24,17 +24,17 @@ import quorumbook.repl.page.Span;
 
 /** Implements {@code /await}, which waits until the cluster has settled. Actions return once a process runs, before any election. */
 final class AwaitCommand implements CommandHandler<AttemptSession> {
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(45);
 
     /** The timeout for the exercise's own condition, {@code isAtRest}. After it, the command succeeds with a warning. */
-    private static final Duration REST = Duration.ofSeconds(20);
+    private static final Duration AT_REST_TIMEOUT = Duration.ofSeconds(20);
 
     /** A little less than a grader allows for one input. */
-    private static final Duration DELETION = Duration.ofSeconds(55);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(55);
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws Exception {
-        return words.first().equals("deleted") ? awaitDeletion(session, words.rest()) : await(session);
+    public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
+        return arguments.first().equals("deleted") ? awaitDeletion(session, arguments.rest()) : await(session);
     }
 
     private static Reply awaitDeletion(AttemptSession session, String path) throws InterruptedException {
@@ -44,74 +44,76 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
         PathUtils.validatePath(path);
         ZooKeeper client = session.attempt().bench().zooKeeper();
         session.screen().busy(Message.of("waiting for the deletion of {0}", path));
-        return Eventually.holds(DELETION, () -> client.exists(path, false) == null)
+        return Eventually.holds(DELETION_TIMEOUT, () -> client.exists(path, false) == null)
                 ? Reply.done(Page.of(Span.plain(Message.of("{0} is gone.", path))))
-                : Reply.refused(Message.of("{0} is still there after {1} s.", path, DELETION.toSeconds()));
+                : Reply.refused(Message.of("{0} is still there after {1} s.", path, DELETION_TIMEOUT.toSeconds()));
     }
 
     private static Reply await(AttemptSession session) throws InterruptedException {
         Cluster cluster = session.attempt().cluster();
         Members members = Members.of(cluster);
         Instant begun = Instant.now();
-        Eventually.Sight<Observation> sight = settled(session, members, begun);
-        if (sight.satisfied()) {
+        Eventually.Sight<Observation> result = awaitSettled(session, members, begun);
+        if (result.satisfied()) {
             Bench bench = session.attempt().bench();
-            boolean isAtRest = Eventually.holds(REST, () -> session.lab().isAtRest(bench));
+            boolean isAtRest =
+                    Eventually.holds(AT_REST_TIMEOUT, () -> session.lab().isAtRest(bench));
             // The roles may have changed during that wait.
             Observation latest = session.observation()
                     .filter(seen -> session.lab().hasSettled(bench, members, seen))
-                    .orElse(sight.value());
-            Page.Writing page = Page.writing().line(Span.plain(sentence(members, latest)));
+                    .orElse(result.value());
+            Page.Writing page = Page.writing().line(Span.plain(summary(members, latest)));
             if (!isAtRest) {
                 page.line(Span.warning(Message.of(
                         "/await has stopped waiting after {0} s, although the cluster has not fully settled.",
-                        REST.toSeconds())));
+                        AT_REST_TIMEOUT.toSeconds())));
             }
             return Reply.done(page.done());
         }
         return Reply.refused(Message.of(
                 "The servers have not settled after {0} s: {1}. /cluster shows all servers, and /logs NODE shows a server's log.",
-                PATIENCE.toSeconds(), sight.last().map(AwaitCommand::roles).orElse("their state could not be read")));
+                SETTLE_TIMEOUT.toSeconds(),
+                result.last().map(AwaitCommand::roles).orElse("their state could not be read")));
     }
 
-    static Eventually.Sight<Observation> settled(AttemptSession session, Members members, Instant begun)
+    static Eventually.Sight<Observation> awaitSettled(AttemptSession session, Members members, Instant begun)
             throws InterruptedException {
         Bench bench = session.attempt().bench();
-        Predicate<Observation> isOver = seen -> session.lab().hasSettled(bench, members, seen);
-        Runnable calm = session.pollFaster();
+        Predicate<Observation> hasSettled = seen -> session.lab().hasSettled(bench, members, seen);
+        Runnable restorePolling = session.pollFaster();
         try {
             Eventually.Sight<Observation> agreed = Eventually.look(
-                    PATIENCE, () -> seen(session), seen -> seen.at().isAfter(begun) && isOver.test(seen));
+                    SETTLE_TIMEOUT, () -> observe(session), seen -> seen.at().isAfter(begun) && hasSettled.test(seen));
             // Clients may write constantly, so a server counts as up to date once it has what the leader had when the
             // roles settled.
             return agreed.satisfied()
                     ? Eventually.look(
-                            PATIENCE,
-                            () -> seen(session),
-                            seen -> isOver.test(seen) && Settling.haveCaughtUp(agreed.value(), seen))
+                            SETTLE_TIMEOUT,
+                            () -> observe(session),
+                            seen -> hasSettled.test(seen) && Settling.haveCaughtUp(agreed.value(), seen))
                     : agreed;
         } finally {
-            calm.run();
+            restorePolling.run();
         }
     }
 
-    private static Observation seen(AttemptSession session) {
+    private static Observation observe(AttemptSession session) {
         Optional<Observation> seen = session.observation();
         seen.map(AwaitCommand::roles).ifPresent(session.screen()::busy);
         return seen.orElseThrow(() -> new IllegalStateException("nothing has been seen yet"));
     }
 
-    private static String sentence(Members members, Observation seen) {
+    private static String summary(Members members, Observation seen) {
         if (running(seen).isEmpty()) {
             return "No server is running.";
         }
-        boolean nobody = running(seen).stream().anyMatch(server -> server.role() == Role.LOOKING);
+        boolean isAnyLooking = running(seen).stream().anyMatch(server -> server.role() == Role.LOOKING);
         long voters = members.votersAmong(
                 running(seen).stream().map(ServerSight::node).toList());
         boolean allVote = running(seen).stream()
                 .filter(server -> server.role() == Role.LOOKING)
                 .allMatch(server -> members.voters().contains(server.node()));
-        return nobody && seen.leader().isEmpty() && voters < members.majority()
+        return isAnyLooking && seen.leader().isEmpty() && voters < members.majority()
                 ? Message.of(
                         allVote
                                 ? "{0}. There is no leader: {1} of {2} servers are not a majority."
@@ -124,7 +126,7 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
 
     private static String roles(Observation seen) {
         return running(seen).stream()
-                .map(server -> Texts.of("{0} {1}", server.node(), Sights.word(server.role())))
+                .map(server -> Texts.of("{0} {1}", server.node(), ServerStateText.word(server.role())))
                 .collect(Texts.joining(", "));
     }
 

@@ -17,22 +17,22 @@ import quorumbook.repl.page.timeline.Timeline;
 public final class CheckCommand implements CommandHandler<AttemptSession> {
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws Exception {
-        return check(session, words, report -> Page.empty());
+    public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
+        return check(session, arguments, report -> Page.empty());
     }
 
     /** @param warningsFor supplies the warnings that are shown above the verdict */
-    public static Reply check(AttemptSession session, Words words, Function<Report, Page> warningsFor)
+    public static Reply check(AttemptSession session, CommandArguments arguments, Function<Report, Page> warningsFor)
             throws Exception {
-        boolean details = words.first().equals("details");
-        if (repeatsLastReport(session, words)) {
+        boolean details = arguments.first().equals("details");
+        if (repeatsLastReport(session, arguments)) {
             Report latest = session.latestReport().orElseThrow();
             return Reply.done(Verdicts.page(latest, moments(session, latest), NextSteps.of(session)));
         }
-        Page.Writing news = Page.writing();
+        Page.Writing searchMessages = Page.writing();
         SearchFeedback feedback = new SearchFeedback(
                 line -> {
-                    news.page(line);
+                    searchMessages.page(line);
                     session.screen().show(line);
                 },
                 session.screen()::busy,
@@ -43,7 +43,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         session.attempt().runner().setSearchListener(isAttended ? feedback : SearchListener.NONE);
         Report report = session.check();
         Page warnings = warningsFor.apply(report);
-        Page progress = session.compare(report, feedback.lastCase(), warnings.then(news.done()));
+        Page progress = session.compare(report, feedback.lastCase(), warnings.then(searchMessages.done()));
         Page above = warnings.then(isAttended ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
         Function<Report.Judged, List<Integer>> moments = moments(session, report);
         NextSteps next = NextSteps.of(session);
@@ -51,7 +51,10 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
                 details || !isAttended
                         ? Verdicts.page(report, moments, next)
                         : ScreenVerdict.of(
-                                report, moments, next, news.page(above).done()));
+                                report,
+                                moments,
+                                next,
+                                searchMessages.page(above).done()));
         return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
     }
 
@@ -70,8 +73,8 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
     }
 
     /** Whether these arguments show the last report again, instead of checking. */
-    public static boolean repeatsLastReport(AttemptSession session, Words words) {
-        return words.first().equals("details") && session.latestReport().isPresent();
+    public static boolean repeatsLastReport(AttemptSession session, CommandArguments arguments) {
+        return arguments.first().equals("details") && session.latestReport().isPresent();
     }
 
     /** The timeline's moments at which a claim was violated. The timeline is built only if a check has evidence. */

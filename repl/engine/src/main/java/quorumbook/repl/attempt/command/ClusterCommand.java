@@ -17,7 +17,7 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
     private static final String WATCH = "--watch";
 
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         Stream<String> topics = before.isEmpty() ? ReplicasPage.topics(session).stream() : Stream.empty();
         return Stream.concat(topics, Stream.of(WATCH))
                 .filter(word -> !before.all().contains(word))
@@ -25,24 +25,24 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
     }
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws Exception {
+    public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
         Attempt attempt = session.attempt();
         Optional<Observation> observation = session.observation();
         if (observation.isEmpty()) {
             return Reply.refused("The state of the servers has not been read yet. Try again in a second.");
         }
-        Optional<String> topic = words.all().stream()
+        Optional<String> topic = arguments.all().stream()
                 .filter(word -> !word.equals(WATCH))
                 .findFirst()
                 .filter(word -> word.matches("[\\w.$].*"));
-        if (topic.isPresent() && words.all().contains(WATCH)) {
+        if (topic.isPresent() && arguments.all().contains(WATCH)) {
             session.screen().follow(() -> ReplicasPage.read(session, topic.get()));
             return Reply.done(Page.empty());
         }
         if (topic.isPresent()) {
             return Reply.done(ReplicasPage.read(session, topic.get()));
         }
-        if (words.first().equals(WATCH)) {
+        if (arguments.first().equals(WATCH)) {
             session.screen().follow(() -> page(attempt, session.observation().orElse(observation.get())));
             return Reply.done(Page.empty());
         }
@@ -55,10 +55,10 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
     }
 
     private static Page page(Attempt attempt, Observation observation) throws InterruptedException {
-        ClusterSight sight = ClusterSight.of(attempt, observation);
-        Page page = ClusterPage.of(sight).then(SystemCommand.copies(attempt.bench()));
+        ClusterOverview overview = ClusterOverview.of(attempt, observation);
+        Page page = ClusterPage.of(overview).then(SystemCommand.workerTable(attempt.bench()));
         // Without partitions there is nothing to consume, or no broker that answers.
-        return sight.partitions().isEmpty()
+        return overview.partitions().isEmpty()
                 ? page
                 : page.then(GroupsPage.read(attempt.bench().admin(), observation));
     }

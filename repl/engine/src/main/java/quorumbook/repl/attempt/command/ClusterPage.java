@@ -13,25 +13,27 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Formats a {@link ClusterSight} as tables: the servers, the sessions with their watches, and the replicas of each partition. */
+/** Formats a {@link ClusterOverview} as tables: the servers, the sessions with their watches, and the replicas of each partition. */
 final class ClusterPage {
-    private static final int MOST_REPLICAS = 60;
+    private static final int MAX_REPLICAS = 60;
 
-    private final ClusterSight sight;
+    private final ClusterOverview overview;
     private final Page.Writing page = Page.writing();
 
-    private ClusterPage(ClusterSight sight) {
-        this.sight = sight;
+    private ClusterPage(ClusterOverview overview) {
+        this.overview = overview;
     }
 
-    static Page of(ClusterSight sight) {
-        return new ClusterPage(sight).page();
+    static Page of(ClusterOverview overview) {
+        return new ClusterPage(overview).page();
     }
 
     private Page page() {
-        boolean zooKeeper = sight.addresses().keySet().stream().anyMatch(node -> node.kind() == NodeId.Kind.ZK);
+        boolean zooKeeper = overview.addresses().keySet().stream().anyMatch(node -> node.kind() == NodeId.Kind.ZK);
         List<List<Span>> rows = new ArrayList<>();
-        sight.observation().servers().forEach(server -> rows.add(zooKeeper ? ensemble(server) : broker(server)));
+        overview.observation()
+                .servers()
+                .forEach(server -> rows.add(zooKeeper ? zooKeeperRow(server) : brokerRow(server)));
         page.table(
                 zooKeeper
                         ? List.of("server", "role", "condition", "epoch", "last zxid", "address")
@@ -42,59 +44,61 @@ final class ClusterPage {
         return page.done();
     }
 
-    private List<Span> ensemble(ServerSight server) {
+    private List<Span> zooKeeperRow(ServerSight server) {
         return List.of(
                 Span.strong(server.node().toString()),
-                Sights.role(server),
-                Span.plain(Sights.word(server.condition())),
-                Span.plain(sight.epochs().getOrDefault(server.node(), "")),
+                ServerStateText.role(server),
+                Span.plain(ServerStateText.word(server.condition())),
+                Span.plain(overview.epochs().getOrDefault(server.node(), "")),
                 Span.plain(server.lastZxid().map(Zxid::toString).orElse("")),
                 address(server));
     }
 
-    private List<Span> broker(ServerSight server) {
+    private List<Span> brokerRow(ServerSight server) {
         return List.of(
                 Span.strong(server.node().toString()),
-                Sights.role(server),
-                Span.plain(Sights.word(server.condition())),
+                ServerStateText.role(server),
+                Span.plain(ServerStateText.word(server.condition())),
                 address(server));
     }
 
     private Span address(ServerSight server) {
-        return Span.faint(String.valueOf(sight.addresses().get(server.node())));
+        return Span.faint(String.valueOf(overview.addresses().get(server.node())));
     }
 
     private void sessions() {
-        if (sight.sessions().isEmpty()) {
+        if (overview.sessions().isEmpty()) {
             return;
         }
         List<List<Span>> rows = new ArrayList<>();
-        for (SessionSight session : sight.sessions()) {
+        for (SessionSight session : overview.sessions()) {
             rows.add(List.of(
                     Span.strong("0x" + Long.toHexString(session.session())),
-                    whose(session.session()),
+                    owner(session.session()),
                     Span.plain(session.server().toString()),
                     Span.code(String.join(" ", session.watches()))));
         }
         page.gap().table(List.of("session", "of", "at", "watches"), rows);
-        if (sight.onChildren() > 0) {
+        if (overview.childWatchCount() > 0) {
             page.line(Span.plain(Texts.of(
                     "Watches on children: {0}. ZooKeeper does not report which sessions set them.",
-                    sight.onChildren())));
+                    overview.childWatchCount())));
         }
     }
 
-    private Span whose(long session) {
-        if (sight.learners().contains(session)) {
+    private Span owner(long session) {
+        if (overview.learnerSessions().contains(session)) {
             return Span.good("you");
         }
-        return sight.ours().equals(OptionalLong.of(session)) ? Span.faint("workbook") : Span.plain("another client");
+        return overview.workbookSession().equals(OptionalLong.of(session))
+                ? Span.faint("workbook")
+                : Span.plain("another client");
     }
 
     private void partitions() {
-        sight.trouble().ifPresent(sentence -> page.gap().line(Span.warning(sentence)));
+        overview.topicError().ifPresent(sentence -> page.gap().line(Span.warning(sentence)));
         List<List<Span>> rows = new ArrayList<>();
-        for (PartitionSight partition : sight.partitions()) {
+        for (PartitionSight partition : overview.partitions()) {
             partition.replicas().forEach(replica -> rows.add(replica(partition, replica)));
         }
         if (rows.isEmpty()) {
@@ -103,16 +107,16 @@ final class ClusterPage {
         page.gap()
                 .table(
                         List.of("partition", "replica", "role", "ISR", "log end", "high watermark"),
-                        rows.subList(0, Math.min(rows.size(), MOST_REPLICAS)));
-        if (rows.size() > MOST_REPLICAS) {
+                        rows.subList(0, Math.min(rows.size(), MAX_REPLICAS)));
+        if (rows.size() > MAX_REPLICAS) {
             page.line(Span.faint(
-                    Texts.of("{0} more replicas; kafka-topics --describe lists all.", rows.size() - MOST_REPLICAS)));
+                    Texts.of("{0} more replicas; kafka-topics --describe lists all.", rows.size() - MAX_REPLICAS)));
         }
     }
 
     private List<Span> replica(PartitionSight partition, ReplicaSight replica) {
         boolean leads = partition.isLedBy(replica);
-        NodeId node = sight.nodes().get(replica.broker());
+        NodeId node = overview.nodes().get(replica.broker());
         return List.of(
                 Span.plain(partition.name()),
                 Span.plain(node == null ? "node.id " + replica.broker() : node.toString()),

@@ -224,7 +224,7 @@ public enum Command {
     /** The command that an input such as {@code /stop zk1} names, if it names one. */
     public static Optional<Command> in(String input) {
         return Language.of(input) == Language.COMMAND
-                ? find(new Words(input.strip().substring(1)).first())
+                ? find(new CommandArguments(input.strip().substring(1)).first())
                 : Optional.empty();
     }
 

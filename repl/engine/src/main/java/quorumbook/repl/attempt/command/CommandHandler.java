@@ -9,10 +9,10 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface CommandHandler<C> {
-    Reply run(C context, Words words) throws Exception;
+    Reply run(C context, CommandArguments arguments) throws Exception;
 
     /** Completions for the argument that follows {@code before}. */
-    default List<String> choices(C context, Words before) {
+    default List<String> choices(C context, CommandArguments before) {
         return List.of();
     }
 }

@@ -11,7 +11,7 @@ public interface CommandSet {
     /** Why the command may not run here, if it may not. */
     Optional<String> refusal(Command command);
 
-    Reply run(Command command, Words words) throws Exception;
+    Reply run(Command command, CommandArguments arguments) throws Exception;
 
     /** Starts the saved program as a job that makes this call. Only the prompt has jobs. */
     default Reply startJob(String call) throws InterruptedException {

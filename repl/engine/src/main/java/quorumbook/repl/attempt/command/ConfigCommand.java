@@ -24,13 +24,13 @@ import quorumbook.repl.page.Tone;
 /** Shows or changes a server's configuration file. */
 final class ConfigCommand implements CommandHandler<AttemptSession> {
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         return before.isEmpty() ? Nodes.names(session) : List.of(ConfigEdit.UNSET);
     }
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws InterruptedException {
-        Pipeline line = Pipeline.parse("/config " + words.text(), UnaryOperator.identity());
+    public Reply run(AttemptSession session, CommandArguments commandArguments) throws InterruptedException {
+        Pipeline line = Pipeline.parse("/config " + commandArguments.text(), UnaryOperator.identity());
         List<String> arguments = ShellWords.of(line.command());
         Cluster cluster = session.attempt().cluster();
         if (arguments.size() < 2) {
@@ -44,11 +44,11 @@ final class ConfigCommand implements CommandHandler<AttemptSession> {
             session.interpreters()
                     .tools()
                     .print(line, () -> cluster.configuration(node).lines().toList());
-            boolean relayed = node.kind() == NodeId.Kind.ZK
+            boolean isProxied = node.kind() == NodeId.Kind.ZK
                     && !(cluster.spec() instanceof HandInstalled)
                     && placeholders.hasProxies();
             return Reply.done(
-                    relayed
+                    isProxied
                             ? Page.of(
                                     Span.faint(
                                             "In this lab each server reaches its peers through its own proxies, so the quorum and election ports differ between the files."))

@@ -15,7 +15,7 @@ public final class HardQuotas {
 
     /** A warning if the zkCli command sets a hard quota that this cluster ignores. */
     static Optional<String> note(String command, ClusterSpec cluster) {
-        List<String> words = new Words(command).all();
+        List<String> words = new CommandArguments(command).all();
         boolean isIgnored = words.contains("setquota")
                 && (words.contains("-N") || words.contains("-B"))
                 && !cluster.settings(Software.ZOOKEEPER).systemProperties().containsKey(PROPERTY);

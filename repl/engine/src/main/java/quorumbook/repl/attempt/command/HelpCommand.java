@@ -22,7 +22,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
     private static final String ALL = "all";
 
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         return before.isEmpty()
                 ? Stream.of(Stream.of(ALL), Stream.of(Command.values()).map(Command::word), TOPICS.stream())
                         .flatMap(words -> words)
@@ -31,11 +31,11 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
     }
 
     @Override
-    public Reply run(AttemptSession session, Words words) {
-        if (words.isEmpty() || words.first().equals(ALL)) {
+    public Reply run(AttemptSession session, CommandArguments arguments) {
+        if (arguments.isEmpty() || arguments.first().equals(ALL)) {
             return Reply.done(everything());
         }
-        String name = words.first().startsWith("/") ? words.first().substring(1) : words.first();
+        String name = arguments.first().startsWith("/") ? arguments.first().substring(1) : arguments.first();
         String topic = name.replaceFirst("\\(.*", "")
                 .replaceFirst("^kafka-.*", "kafka")
                 .replaceFirst("^zkServer.*", "zk")
@@ -45,7 +45,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
         }
         Optional<Command> command = Command.find(name);
         return command.map(each -> Reply.done(page(each)))
-                .orElseGet(() -> Reply.refused(Typos.unknown(words.first(), name)));
+                .orElseGet(() -> Reply.refused(Typos.unknown(arguments.first(), name)));
     }
 
     /** The long help of a topic or command; empty if it has none. */

@@ -38,7 +38,7 @@ public final class InputDispatcher implements InputRunner {
     private final InputReader reader;
     private final PredictionGuard predictions = new PredictionGuard();
     private int runningScripts;
-    private volatile Optional<Thread> busy = Optional.empty();
+    private volatile Optional<Thread> busyThread = Optional.empty();
 
     /** Counts interrupts. An input, and each enclosing script, was interrupted if the count has changed since it began. */
     private final AtomicInteger interrupts = new AtomicInteger();
@@ -107,7 +107,7 @@ public final class InputDispatcher implements InputRunner {
             return Turn.DONE;
         }
         AttemptSession session = commands.session();
-        busy = Optional.of(Thread.currentThread());
+        busyThread = Optional.of(Thread.currentThread());
         try {
             Turn turn = dispatchOrExplain(session, input.strip());
             if (turn == Turn.FAILED) {
@@ -115,7 +115,7 @@ public final class InputDispatcher implements InputRunner {
             }
             return turn;
         } finally {
-            busy = Optional.empty();
+            busyThread = Optional.empty();
             Thread.interrupted();
             commands.session().inputEnded();
         }
@@ -154,7 +154,7 @@ public final class InputDispatcher implements InputRunner {
     public void interrupt() {
         interrupts.incrementAndGet();
         if (!commands.session().interpreters().interrupt()) {
-            busy.ifPresent(commands.session().interpreters()::interrupt);
+            busyThread.ifPresent(commands.session().interpreters()::interrupt);
         }
     }
 
@@ -174,9 +174,9 @@ public final class InputDispatcher implements InputRunner {
                 yield command.writesFile() ? tools.writeFile(input) : shell(session, ShellLines.of(input));
             }
             case ZK_SERVER -> ZkFileLine.isOne(input) ? tools.zkFiles(input) : zkServer(session, input);
-            case ZK -> tools.zk(input) ? Turn.DONE : offeringExplanations(session, Turn.FAILED);
+            case ZK -> tools.zk(input) ? Turn.DONE : explainErrors(session, Turn.FAILED);
             case KAFKA -> kafka(session, tools, input);
-            case JAVA -> offeringExplanations(session, javaOrShell(session, input));
+            case JAVA -> explainErrors(session, javaOrShell(session, input));
         };
     }
 
@@ -186,8 +186,7 @@ public final class InputDispatcher implements InputRunner {
                 .flatMap(attempt -> attempt.lab().reasonToRefuseTool(attempt.bench(), input));
         return refusal.isPresent()
                 ? failed(Span.warning(refusal.get()))
-                : offeringExplanations(
-                        session, runClient(session, () -> notingStop(session, () -> tools.kafka(input))));
+                : explainErrors(session, runClient(session, () -> runAndRecordStop(session, () -> tools.kafka(input))));
     }
 
     private boolean guardsPredictions(AttemptSession session) {
@@ -198,10 +197,10 @@ public final class InputDispatcher implements InputRunner {
     }
 
     /** Explains the errors that the input has printed. Not in a submission, which cannot use the suggested {@code /search}. */
-    private Turn offeringExplanations(AttemptSession session, Turn turn) {
+    private Turn explainErrors(AttemptSession session, Turn turn) {
         String errors = session.interpreters().takeErrors();
         if (!errors.isBlank() && !commands.isSubmission()) {
-            ErrorOffers.show(session, errors);
+            ErrorExplanations.show(session, errors);
         }
         return turn;
     }
@@ -227,9 +226,10 @@ public final class InputDispatcher implements InputRunner {
     }
 
     private Turn command(AttemptSession session, String input) throws Exception {
-        Words words = new Words(input.substring(1));
-        Command command = Command.find(words.first())
-                .orElseThrow(() -> new IllegalArgumentException(Typos.unknown("/" + words.first(), words.first())));
+        CommandArguments commandArguments = new CommandArguments(input.substring(1));
+        Command command = Command.find(commandArguments.first())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        Typos.unknown("/" + commandArguments.first(), commandArguments.first())));
         Reply reply = run(session, command, input);
         if (!reply.page().isEmpty()) {
             session.screen().show(reply.page());
@@ -248,9 +248,9 @@ public final class InputDispatcher implements InputRunner {
         if (refusal.isPresent()) {
             throw new IllegalArgumentException(refusal.get());
         }
-        String arguments = new Words(input.substring(1)).rest();
+        String arguments = new CommandArguments(input.substring(1)).rest();
         if (command.controlsServers() && guardsPredictions(session)) {
-            Words servers = new Words(Variables.expand(session, arguments));
+            CommandArguments servers = new CommandArguments(Variables.expand(session, arguments));
             predictions.beforeActions(session, new NodeCommand(command).plannedActions(session, servers));
         }
         if (command.isSaved()) {
@@ -262,7 +262,9 @@ public final class InputDispatcher implements InputRunner {
         }
         try {
             return commands.run(
-                    command, new Words(command.expandsVariables() ? Variables.expand(session, arguments) : arguments));
+                    command,
+                    new CommandArguments(
+                            command.expandsVariables() ? Variables.expand(session, arguments) : arguments));
         } catch (InterruptedException e) {
             // The command was interrupted while it waited. It can have had an effect only if it controls servers and
             // they were ready.
@@ -298,7 +300,7 @@ public final class InputDispatcher implements InputRunner {
             }
             scripts.ended(turn);
             // The script's last input has cleared this field, but the wait for the next script must be interruptible.
-            busy = Optional.of(Thread.currentThread());
+            busyThread = Optional.of(Thread.currentThread());
             next = turn == Turn.LEAVE ? Optional.empty() : scripts.next();
         }
         return turn;
@@ -321,7 +323,7 @@ public final class InputDispatcher implements InputRunner {
             }
         }
         Optional<ShellLines.Translation> translation = ShellLines.unlessVariable(input);
-        return translation.isPresent() && !Variables.types(session).containsKey(new Words(input).first())
+        return translation.isPresent() && !Variables.types(session).containsKey(new CommandArguments(input).first())
                 ? shell(session, translation.get())
                 : runClient(session, () -> java(session, input));
     }
@@ -386,8 +388,8 @@ public final class InputDispatcher implements InputRunner {
             ScratchFacts.noteUses(session, input);
         }
         zkSessions.get(1).ifPresent(id -> session.typed().note(new Fact.InSession(id)));
-        Evaluation evaluation =
-                notingStop(session, () -> isTypedForProgram() ? JobHint.evaluate(session, input) : session.java(input));
+        Evaluation evaluation = runAndRecordStop(
+                session, () -> isTypedForProgram() ? JobHint.evaluate(session, input) : session.java(input));
         ScratchFacts.noteResults(session, evaluation);
         // Keep an input without effect if it opened the session of zk, because that transaction can decide an election.
         if (interrupts.get() == before
@@ -399,7 +401,7 @@ public final class InputDispatcher implements InputRunner {
     }
 
     /** Runs work that may never end. If it is interrupted, records how long it ran, rounded up to seconds. */
-    private <T> T notingStop(AttemptSession session, Callable<T> work) throws Exception {
+    private <T> T runAndRecordStop(AttemptSession session, Callable<T> work) throws Exception {
         int before = interrupts.get();
         long begun = System.nanoTime();
         try {

@@ -9,13 +9,13 @@ import quorumbook.repl.page.Span;
 final class JavaCommand implements CommandHandler<AttemptSession> {
 
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         return List.of("restart");
     }
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws Exception {
-        if (!words.first().equals("restart")) {
+    public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
+        if (!arguments.first().equals("restart")) {
             return Reply.refused("Type /java restart to restart the JVM that runs your Java.");
         }
         session.interpreters().restartJava();

@@ -32,7 +32,7 @@ final class LeaderWord {
             throw new ClusterException(
                     Message.of("In an exercise, use the server's name. /cluster shows which server leads."));
         }
-        Optional<Observation> seen = AwaitCommand.settled(session, Members.of(cluster), Instant.now())
+        Optional<Observation> seen = AwaitCommand.awaitSettled(session, Members.of(cluster), Instant.now())
                 .last();
         return words.stream()
                 .map(word -> switch (word) {

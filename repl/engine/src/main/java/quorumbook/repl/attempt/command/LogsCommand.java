@@ -20,14 +20,14 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
     /** {@code /logs tool} shows the last stack trace of a Kafka tool. */
     private static final String TOOL = "tool";
 
-    private static final int USUAL = 20;
-    private static final int SEARCHED = 20_000;
+    private static final int DEFAULT_LINES = 20;
+    private static final int FILTERED_LINES = 20_000;
 
     /** Enough lines to find the beginning of a long stack trace. */
-    private static final int CONTEXT = 400;
+    private static final int CONTEXT_LINES = 400;
 
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         return before.isEmpty()
                 ? Stream.concat(
                                 ApplicationControl.namesWithServers(session).stream(),
@@ -37,71 +37,73 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
     }
 
     @Override
-    public Reply run(AttemptSession session, Words typed) throws Exception {
+    public Reply run(AttemptSession session, CommandArguments typed) throws Exception {
         Pipeline line = Pipeline.parse("/logs " + typed.text(), UnaryOperator.identity());
-        Words words = WorkerOutput.withJoinedName(session, new Words(new Words(line.command()).rest()));
-        if (!words.rest().matches("[1-9]\\d{0,5}|")) {
+        CommandArguments arguments =
+                WorkerOutput.withJoinedName(session, new CommandArguments(new CommandArguments(line.command()).rest()));
+        if (!arguments.rest().matches("[1-9]\\d{0,5}|")) {
             return Reply.refused(Message.of(
-                    "'{0}' is not a number of lines; /logs {1} 100 shows the last 100.", words.rest(), words.first()));
+                    "'{0}' is not a number of lines; /logs {1} 100 shows the last 100.",
+                    arguments.rest(), arguments.first()));
         }
-        List<String> logs = choices(session, new Words(""));
+        List<String> logs = choices(session, new CommandArguments(""));
         if (!WorkerOutput.names(session).isEmpty()
-                && !logs.contains(words.first())
-                && stackTrace(session, words).isEmpty()
-                && NodeId.parse(words.first()).isEmpty()) {
+                && !logs.contains(arguments.first())
+                && stackTrace(session, arguments).isEmpty()
+                && NodeId.parse(arguments.first()).isEmpty()) {
             return Reply.refused(Message.of("Which log? There are: {0}.", logs));
         }
-        if (words.isEmpty()) {
+        if (arguments.isEmpty()) {
             return Reply.refused(Message.of(
                     "Which server? /logs {0} shows its last lines.",
                     session.attempt().cluster().spec().nodes().get(0).id()));
         }
         if (line.filters().isEmpty() && line.outputFile().isEmpty()) {
-            return NodeId.parse(words.first()).isPresent()
-                    ? ofServer(session.attempt().cluster(), words)
-                    : shown(words.first(), read(session, words, USUAL));
+            return NodeId.parse(arguments.first()).isPresent()
+                    ? ofServer(session.attempt().cluster(), arguments)
+                    : shown(arguments.first(), read(session, arguments, DEFAULT_LINES));
         }
-        session.interpreters().tools().print(line, () -> read(session, words, SEARCHED));
+        session.interpreters().tools().print(line, () -> read(session, arguments, FILTERED_LINES));
         return Reply.done(Page.empty());
     }
 
-    private static Reply ofServer(Cluster cluster, Words words) {
-        NodeId server = Nodes.named(cluster, words.first());
-        if (!words.rest().isEmpty()) {
-            int lines = Integer.parseInt(words.rest());
-            return shown(words.first(), LogExcerpt.last(cluster.serverLog(server, lines + CONTEXT), lines));
+    private static Reply ofServer(Cluster cluster, CommandArguments arguments) {
+        NodeId server = Nodes.named(cluster, arguments.first());
+        if (!arguments.rest().isEmpty()) {
+            int lines = Integer.parseInt(arguments.rest());
+            return shown(arguments.first(), LogExcerpt.last(cluster.serverLog(server, lines + CONTEXT_LINES), lines));
         }
-        List<String> log = LogExcerpt.withoutFrames(cluster.serverLog(server, CONTEXT));
+        List<String> log = LogExcerpt.withoutFrames(cluster.serverLog(server, CONTEXT_LINES));
         Page page = shown(
-                        words.first(),
+                        arguments.first(),
                         cluster.condition(server) == Condition.DIED
-                                ? LogExcerpt.fromLastErrors(log, USUAL)
-                                : LogExcerpt.last(log, USUAL))
+                                ? LogExcerpt.fromLastErrors(log, DEFAULT_LINES)
+                                : LogExcerpt.last(log, DEFAULT_LINES))
                 .page();
         return Reply.done(
-                log.size() <= USUAL
+                log.size() <= DEFAULT_LINES
                         ? page
                         : page.then(Page.of(Span.faint(
                                 Message.of("/logs {0} 100 shows more lines, with whole stack traces.", server)))));
     }
 
-    private static List<String> read(AttemptSession session, Words words, int defaultLines)
+    private static List<String> read(AttemptSession session, CommandArguments arguments, int defaultLines)
             throws InterruptedException {
-        int lines = words.rest().isEmpty() ? defaultLines : Integer.parseInt(words.rest());
+        int lines = arguments.rest().isEmpty() ? defaultLines : Integer.parseInt(arguments.rest());
         Optional<List<String>> output =
-                WorkerOutput.lines(session, words.first()).or(() -> stackTrace(session, words));
+                WorkerOutput.lines(session, arguments.first()).or(() -> stackTrace(session, arguments));
         if (output.isPresent()) {
             int size = output.get().size();
-            return output.get().subList(words.rest().isEmpty() ? 0 : Math.max(0, size - lines), size);
+            return output.get().subList(arguments.rest().isEmpty() ? 0 : Math.max(0, size - lines), size);
         }
         Cluster cluster = session.attempt().cluster();
-        return ApplicationControl.named(session, words.first())
+        return ApplicationControl.named(session, arguments.first())
                 .map(application -> application.log().last(lines))
-                .orElseGet(() -> cluster.serverLog(Nodes.named(cluster, words.first()), lines));
+                .orElseGet(() -> cluster.serverLog(Nodes.named(cluster, arguments.first()), lines));
     }
 
-    private static Optional<List<String>> stackTrace(AttemptSession session, Words words) {
-        return words.first().equals(TOOL)
+    private static Optional<List<String>> stackTrace(AttemptSession session, CommandArguments arguments) {
+        return arguments.first().equals(TOOL)
                 ? Optional.of(session.interpreters().lastStackTrace()).filter(lines -> !lines.isEmpty())
                 : Optional.empty();
     }

@@ -13,7 +13,7 @@ import quorumbook.repl.page.Span;
  * @param hasNextButton whether the learner is in the live page
  */
 public record NextSteps(boolean needsReset, boolean hasNextButton) {
-    public static final NextSteps USUAL = new NextSteps(false, false);
+    public static final NextSteps DEFAULT = new NextSteps(false, false);
 
     public static NextSteps of(AttemptSession session) {
         boolean needsReset = session.attemptNow()

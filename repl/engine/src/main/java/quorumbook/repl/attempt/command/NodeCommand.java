@@ -35,24 +35,24 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
             Command.WIPE, Verb.WIPED);
 
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         return ApplicationControl.namesWithServers(session).stream()
                 .filter(node -> !before.all().contains(node))
                 .toList();
     }
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws InterruptedException {
+    public Reply run(AttemptSession session, CommandArguments arguments) throws InterruptedException {
         Attempt attempt = session.attempt();
         Cluster cluster = attempt.cluster();
-        if (words.isEmpty()) {
+        if (arguments.isEmpty()) {
             return Reply.refused(Message.of(
                     "Name a server, as in /{0} {1}. /cluster lists the servers.",
                     command.word(), cluster.spec().nodes().get(0).id()));
         }
-        List<NodeId> nodes = nodes(session, words);
+        List<NodeId> nodes = nodes(session, arguments);
         Page.Writing page = Page.writing();
-        Optional<Application> application = words.all().stream()
+        Optional<Application> application = arguments.all().stream()
                 .flatMap(word -> ApplicationControl.named(session, word).stream())
                 .findFirst();
         if (application.isPresent()) {
@@ -69,33 +69,34 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
             }
             attempt.act(() -> List.of(apply(cluster, node))).forEach(proof -> show(proof, page));
         }
-        if (command == Command.KILL && words.all().contains(LeaderWord.LEADER)) {
+        if (command == Command.KILL && arguments.all().contains(LeaderWord.LEADER)) {
             session.screen().show(page.done());
             // Wait for the new leader. Otherwise a lesson's next example may reach a follower that is just closing its
             // connections.
-            Eventually.Sight<Observation> unused = AwaitCommand.settled(session, Members.of(cluster), Instant.now());
+            Eventually.Sight<Observation> unused =
+                    AwaitCommand.awaitSettled(session, Members.of(cluster), Instant.now());
             return Reply.done(Page.empty());
         }
         return Reply.done(page.done());
     }
 
     /** The events that the command would add to the history. */
-    List<Event.Done> plannedActions(AttemptSession session, Words words) throws InterruptedException {
+    List<Event.Done> plannedActions(AttemptSession session, CommandArguments arguments) throws InterruptedException {
         Verb verb = VERBS.get(command);
         if (verb == null) {
             return List.of();
         }
         Cluster cluster = session.attempt().cluster();
         Instant now = Instant.now();
-        return nodes(session, words).stream()
+        return nodes(session, arguments).stream()
                 .filter(node -> verb != Verb.STARTED || cluster.condition(node) != Condition.RUNNING)
                 .map(node -> new Event.Done(now, new Proof(node, verb.id(), now, List.of("planned"))))
                 .toList();
     }
 
-    private static List<NodeId> nodes(AttemptSession session, Words words) throws InterruptedException {
+    private static List<NodeId> nodes(AttemptSession session, CommandArguments arguments) throws InterruptedException {
         Cluster cluster = session.attempt().cluster();
-        return LeaderWord.replaceIn(words.all(), session).stream()
+        return LeaderWord.replaceIn(arguments.all(), session).stream()
                 .filter(word -> ApplicationControl.named(session, word).isEmpty())
                 .map(word -> Nodes.named(cluster, word))
                 .distinct()

@@ -15,19 +15,19 @@ import quorumbook.repl.page.Span;
 /** Locks in an answer before the experiment. */
 public final class PredictCommand implements CommandHandler<AttemptSession> {
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         return before.isEmpty() ? List.copyOf(session.lab().questions().keySet()) : List.of();
     }
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws Exception {
-        if (words.rest().isEmpty()) {
-            String asked = question(session.lab(), words.first());
+    public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
+        if (arguments.rest().isEmpty()) {
+            String asked = question(session.lab(), arguments.first());
             return Reply.failed(
                     session.lab().questions().containsKey(asked) ? ask(session, asked) : questions(session));
         }
-        String question = question(session.lab(), words.first());
-        String answer = session.answerInEnglish(question, words.rest());
+        String question = question(session.lab(), arguments.first());
+        String answer = session.answerInEnglish(question, arguments.rest());
         if (!session.predict(question, answer)) {
             return Reply.failed(unreadable(session, question, answer));
         }
@@ -61,7 +61,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     }
 
     /** The answer in whole English words, so that a saved attempt also runs where the language is not installed. */
-    public static String writtenOut(AttemptSession session, String nameOrNumber, String answer) {
+    public static String inFullEnglish(AttemptSession session, String nameOrNumber, String answer) {
         String question = question(session.lab(), nameOrNumber);
         String whole = answer.replaceAll("(?i)\\by\\b", "yes").replaceAll("(?i)\\bn\\b", "no");
         return !isReadable(session, question, answer) && isReadable(session, question, whole)

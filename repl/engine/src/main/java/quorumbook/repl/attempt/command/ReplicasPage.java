@@ -27,7 +27,7 @@ final class ReplicasPage {
 
     static List<String> topics(AttemptSession session) {
         return session.replicas().read(any -> false, BUDGET).stream()
-                .flatMap(look -> look.partitions().stream())
+                .flatMap(reading -> reading.partitions().stream())
                 .map(PartitionSight::topic)
                 .distinct()
                 .toList();
@@ -45,8 +45,8 @@ final class ReplicasPage {
         session.replicas().forgetReadings();
         Predicate<PartitionSight> named =
                 each -> each.topic().equals(name) || each.name().equals(name);
-        Optional<ReplicaWatch.PollResult> look = session.replicas().read(named, BUDGET);
-        List<PartitionSight> found = look.stream()
+        Optional<ReplicaWatch.PollResult> reading = session.replicas().read(named, BUDGET);
+        List<PartitionSight> found = reading.stream()
                 .flatMap(each -> each.partitions().stream())
                 .filter(named)
                 .toList();
@@ -56,7 +56,7 @@ final class ReplicasPage {
         }
         Page.Writing page = Page.writing();
         for (PartitionSight partition : found.subList(0, Math.min(found.size(), MAX_PARTITIONS))) {
-            LogGrid grid = look.orElseThrow().grids().get(partition.name());
+            LogGrid grid = reading.orElseThrow().grids().get(partition.name());
             page.gap()
                     .line(Span.strong(
                             partition.leader().isPresent()

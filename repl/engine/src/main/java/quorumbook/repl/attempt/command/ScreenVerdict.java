@@ -74,7 +74,7 @@ public final class ScreenVerdict {
         boolean shortened = false;
         for (Judged judged : report.judged()) {
             if (first.equals(Optional.of(judged))) {
-                Verdicts.claim(page.page(Verdicts.scopeOfTicks(report, judged)), report, judged);
+                Verdicts.claim(page.page(Verdicts.extendedCheckNote(report, judged)), report, judged);
                 explain(page, judged, details);
                 shortened |= details.rows().size()
                         < Verdicts.details(report, judged, FailureDetails.Size.PAGE)

@@ -19,25 +19,25 @@ public final class SearchFeedback implements SearchListener {
     private final Consumer<String> progress;
     private final Consumer<String> passedClaims;
     private final Optional<FailedCase> lastFailure;
-    private final Consumer<Optional<FailedCase>> memory;
+    private final Consumer<Optional<FailedCase>> failureStore;
     private volatile CheckProgress.LastCase lastCase = CheckProgress.LastCase.UNKNOWN;
 
     /**
      * @param output shows a page that stays above the verdict
      * @param progress shows a line until the next one replaces it
-     * @param memory stores the case that the next check of this exercise tries first
+     * @param failureStore stores the case that the next check of this exercise tries first
      */
     public SearchFeedback(
             Consumer<Page> output,
             Consumer<String> progress,
             Consumer<String> passedClaims,
             Optional<FailedCase> lastFailure,
-            Consumer<Optional<FailedCase>> memory) {
+            Consumer<Optional<FailedCase>> failureStore) {
         this.output = output;
         this.progress = progress;
         this.passedClaims = passedClaims;
         this.lastFailure = lastFailure;
-        this.memory = memory;
+        this.failureStore = failureStore;
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class SearchFeedback implements SearchListener {
 
     @Override
     public void remember(Optional<FailedCase> failure) {
-        memory.accept(failure);
+        failureStore.accept(failure);
         if (failure.isEmpty() || lastFailure.isEmpty() || lastCase == CheckProgress.LastCase.PASSES) {
             return;
         }

@@ -31,7 +31,7 @@ public record SubmissionCommands(AttemptSession session) implements CommandSet {
             Map.entry(Command.CONFIG, new ConfigCommand()),
             Map.entry(Command.JAVA, new JavaCommand()),
             Map.entry(Command.HELP, new HelpCommand()),
-            Map.entry(Command.EXIT, (any, words) -> Reply.leave(Page.of(Span.plain("Goodbye.")))));
+            Map.entry(Command.EXIT, (any, arguments) -> Reply.leave(Page.of(Span.plain("Goodbye.")))));
 
     @Override
     public Optional<String> refusal(Command command) {
@@ -46,8 +46,8 @@ public record SubmissionCommands(AttemptSession session) implements CommandSet {
     }
 
     @Override
-    public Reply run(Command command, Words words) throws Exception {
-        return Objects.requireNonNull(HANDLERS.get(command)).run(session, words);
+    public Reply run(Command command, CommandArguments arguments) throws Exception {
+        return Objects.requireNonNull(HANDLERS.get(command)).run(session, arguments);
     }
 
     @Override

@@ -18,39 +18,39 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
     private static final int CELL_WIDTH = 60;
 
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         if (before.isEmpty()) {
             return actions(session).stream().map(Project.Action::name).toList();
         }
-        boolean takesCopy = find(session, before)
+        boolean takesWorker = find(session, before)
                 // Released courses call this parameter COPY.
                 .filter(action -> Math.max(
                                 action.words().indexOf("INSTANCE"),
                                 action.words().indexOf("COPY"))
                         == before.all().size())
                 .isPresent();
-        return takesCopy ? copyNames(session) : List.of();
+        return takesWorker ? workerNames(session) : List.of();
     }
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws Exception {
+    public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
         if (actions(session).isEmpty()) {
             return Reply.refused("/system runs the program of a project, and this lesson has none. See /lessons.");
         }
         Bench bench = session.attempt().bench();
-        if (words.isEmpty()) {
-            return Reply.done(usage(actions(session)).then(copies(bench)));
+        if (arguments.isEmpty()) {
+            return Reply.done(usage(actions(session)).then(workerTable(bench)));
         }
-        Project.Action action = find(session, words)
+        Project.Action action = find(session, arguments)
                 .orElseThrow(() -> new IllegalArgumentException(Message.of(
                         "/system has no sub-command {0}. It has: {1}.",
-                        words.first(), choices(session, new Words("")))));
-        if (words.all().size() != action.words().size()) {
+                        arguments.first(), choices(session, new CommandArguments("")))));
+        if (arguments.all().size() != action.words().size()) {
             return Reply.refused(Message.of("Type /system {0}.", action.usage()));
         }
         session.screen().busy("waiting for your system");
         try {
-            String result = action.handler().run(RunningSystem.of(bench), new Words(words.rest()).all());
+            String result = action.handler().run(RunningSystem.of(bench), new CommandArguments(arguments.rest()).all());
             return Reply.done(Page.of(Span.plain(result)));
         } catch (NotRunnableException e) {
             return Reply.refused(Message.of(
@@ -60,12 +60,12 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
     }
 
     /** The table of the program's workers, which {@code /cluster} shows too. Empty if there are none. */
-    static Page copies(Bench bench) {
+    static Page workerTable(Bench bench) {
         List<List<Span>> rows = RunningSystem.status(bench).stream()
-                .map(copy -> List.of(
-                        Span.strong(copy.name()),
-                        Span.plain(OutputText.cut(Translator.current().text(copy.state()), CELL_WIDTH)),
-                        Span.plain(OutputText.cut(copy.lastReport(), CELL_WIDTH))))
+                .map(worker -> List.of(
+                        Span.strong(worker.name()),
+                        Span.plain(OutputText.cut(Translator.current().text(worker.state()), CELL_WIDTH)),
+                        Span.plain(OutputText.cut(worker.lastReport(), CELL_WIDTH))))
                 .toList();
         return rows.isEmpty()
                 ? Page.empty()
@@ -75,7 +75,7 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
                         .done();
     }
 
-    static List<String> copyNames(AttemptSession session) {
+    static List<String> workerNames(AttemptSession session) {
         return session.attemptNow().stream()
                 .flatMap(attempt -> RunningSystem.status(attempt.bench()).stream())
                 .map(RunningSystem.Status::name)
@@ -90,9 +90,9 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
         return Page.writing().table(List.of("command", "what it does"), rows).done();
     }
 
-    private static Optional<Project.Action> find(AttemptSession session, Words words) {
+    private static Optional<Project.Action> find(AttemptSession session, CommandArguments arguments) {
         return actions(session).stream()
-                .filter(action -> action.name().equals(words.first()))
+                .filter(action -> action.name().equals(arguments.first()))
                 .findFirst();
     }
 

@@ -18,7 +18,7 @@ public final class Timelines {
         try {
             return Timeline.of(
                     session.historyForDisplay(),
-                    session.latestReport().map(Timelines::breaks).orElse(List.of()));
+                    session.latestReport().map(Timelines::violations).orElse(List.of()));
         } finally {
             session.screen().idle();
         }
@@ -35,7 +35,7 @@ public final class Timelines {
                 .toList();
     }
 
-    private static List<Break> breaks(Report report) {
+    private static List<Break> violations(Report report) {
         return report.judged().stream()
                 .map(each -> new Break(Verdicts.heading(report, each), report.evidence(each)))
                 .filter(each -> !each.events().isEmpty())

@@ -13,7 +13,7 @@ final class Typos {
             "The class path is set at the start: use the option --class-path to add jars.";
 
     /** Advice for the commands that only jshell has. */
-    private static final Map<String, String> OF_JSHELL = Map.of(
+    private static final Map<String, String> JSHELL_ADVICE = Map.of(
             "imports",
             LIST,
             "methods",
@@ -35,8 +35,8 @@ final class Typos {
 
     /** @param typed the name without the slash */
     static String unknown(String shown, String typed) {
-        if (OF_JSHELL.containsKey(typed)) {
-            return OF_JSHELL.get(typed);
+        if (JSHELL_ADVICE.containsKey(typed)) {
+            return JSHELL_ADVICE.get(typed);
         }
         if (List.of("ls", "cd", "rm", "cat", "mkdir", "get", "create", "delete").contains(typed)) {
             return Message.of("There is no command '{0}'. ZooKeeper's commands begin with zk, as in zk ls /", shown);

@@ -33,7 +33,7 @@ public final class Verdicts {
     private Verdicts() {}
 
     public static Page page(Report report) {
-        return page(report, judged -> List.of(), NextSteps.USUAL);
+        return page(report, judged -> List.of(), NextSteps.DEFAULT);
     }
 
     /** @param moments the numbers of the timeline's moments at which a claim was violated */
@@ -81,7 +81,7 @@ public final class Verdicts {
         Set<FailureDetails> shown = new HashSet<>();
         for (int index = 0; index < all.size(); index++) {
             Judged judged = all.get(index);
-            page.page(scopeOfTicks(report, judged));
+            page.page(extendedCheckNote(report, judged));
             claim(page, report, judged);
             // If consecutive checks have the same reason, show it once, below the last of them.
             if (index + 1 == all.size()
@@ -98,7 +98,7 @@ public final class Verdicts {
     }
 
     /** A note before a failed extended check, which would otherwise seem to contradict the passed checks above it. Else empty. */
-    static Page scopeOfTicks(Report report, Judged next) {
+    static Page extendedCheckNote(Report report, Judged next) {
         return next.verdict() instanceof Verdict.Fail && report.extended().equals(Optional.of(next))
                 ? Page.of(Span.faint("The checks above had only the task's faults. The extended check adds more:"))
                 : Page.empty();

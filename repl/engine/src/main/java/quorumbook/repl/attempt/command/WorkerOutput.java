@@ -24,19 +24,20 @@ final class WorkerOutput {
         Stream<String> ofCheck = session.latestReport().stream()
                 .flatMap(report -> workers(report.history()))
                 .map(WorkerOutput::argument);
-        return Stream.concat(SystemCommand.copyNames(session).stream(), ofCheck)
+        return Stream.concat(SystemCommand.workerNames(session).stream(), ofCheck)
                 .distinct()
                 .toList();
     }
 
     /** If the arguments begin with a worker's name as a verdict shows it, such as {@code member 2}, joins it into one word. */
-    static Words withJoinedName(AttemptSession session, Words words) {
+    static CommandArguments withJoinedName(AttemptSession session, CommandArguments arguments) {
         return session.latestReport().stream()
                 .flatMap(report -> workers(report.history()))
-                .filter(worker -> (words.text() + " ").startsWith(worker + " "))
+                .filter(worker -> (arguments.text() + " ").startsWith(worker + " "))
                 .max(Comparator.comparingInt(String::length))
-                .map(worker -> new Words(argument(worker) + words.text().substring(worker.length())))
-                .orElse(words);
+                .map(worker ->
+                        new CommandArguments(argument(worker) + arguments.text().substring(worker.length())))
+                .orElse(arguments);
     }
 
     /** The worker's output. Empty if neither {@code /system} nor the last check has a worker with that name. */

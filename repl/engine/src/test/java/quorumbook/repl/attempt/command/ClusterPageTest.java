@@ -56,7 +56,7 @@ class ClusterPageTest {
 
     @Test
     void brokersThatDoNotAnswerAreSaidToDoSo() {
-        ClusterSight silent = new ClusterSight(
+        ClusterOverview silent = new ClusterOverview(
                 new Observation(Instant.EPOCH, List.of()),
                 Map.of(),
                 Map.of(),
@@ -70,11 +70,11 @@ class ClusterPageTest {
         assertThat(text(DRAWN, silent)).contains("The brokers did not describe their topics: not within 2 s.");
     }
 
-    private static String text(Look look, ClusterSight sight) {
+    private static String text(Look look, ClusterOverview sight) {
         return new PageWriter(look).text(ClusterPage.of(sight), 80);
     }
 
-    private static ClusterSight ensemble() {
+    private static ClusterOverview ensemble() {
         NodeId zk1 = NodeId.zk(1);
         NodeId zk2 = NodeId.zk(2);
         NodeId zk3 = NodeId.zk(3);
@@ -84,7 +84,7 @@ class ClusterPageTest {
                         new ServerSight(zk1, Condition.RUNNING, Role.FOLLOWER, Optional.of(Zxid.of(0x200000004L))),
                         new ServerSight(zk2, Condition.RUNNING, Role.LEADER, Optional.of(Zxid.of(0x200000004L))),
                         new ServerSight(zk3, Condition.STOPPED, Role.DOWN, Optional.empty())));
-        return new ClusterSight(
+        return new ClusterOverview(
                 seen,
                 Map.of(zk1, address(1), zk2, address(2), zk3, address(3)),
                 Map.of(zk1, "2", zk2, "2", zk3, "1"),
@@ -100,7 +100,7 @@ class ClusterPageTest {
                 Map.of());
     }
 
-    private static ClusterSight brokers(List<PartitionSight> partitions) {
+    private static ClusterOverview brokers(List<PartitionSight> partitions) {
         Observation seen = new Observation(
                 Instant.EPOCH,
                 List.of(
@@ -108,7 +108,7 @@ class ClusterPageTest {
                                 NodeId.controller(1), Condition.RUNNING, Role.ACTIVE_CONTROLLER, Optional.empty()),
                         new ServerSight(NodeId.kafka(1), Condition.RUNNING, Role.BROKER, Optional.empty()),
                         new ServerSight(NodeId.kafka(2), Condition.PAUSED, Role.SILENT, Optional.empty())));
-        return new ClusterSight(
+        return new ClusterOverview(
                 seen,
                 Map.of(NodeId.controller(1), address(1), NodeId.kafka(1), address(2), NodeId.kafka(2), address(3)),
                 Map.of(),

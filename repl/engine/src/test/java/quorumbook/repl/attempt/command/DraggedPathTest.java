@@ -27,7 +27,7 @@ class DraggedPathTest {
     void everyCommandReadsAPathAsTerminalsWriteIt(String dragged) {
         Path file = Path.of("/week 1/Bo's c++.jsh");
 
-        assertThat(new Words(dragged + " ").path()).isEqualTo(file);
+        assertThat(new CommandArguments(dragged + " ").path()).isEqualTo(file);
         for (String tool : List.of("kafka-console-producer < ", "kafka-delete-records --offset-json-file ")) {
             assertThat(Pipeline.parse(tool + dragged, text -> text).inputFile().map(SavedText::path))
                     .contains(file);
@@ -37,17 +37,18 @@ class DraggedPathTest {
     @ParameterizedTest
     @ValueSource(strings = {"week 1/crates.jsh", "Bo's and Al's.jsh", "week1\\crates.jsh", "100%20.jsh", "~crates"})
     void aPlainNameStaysAsItIs(String name) {
-        assertThat(new Words(name).path()).hasToString(name);
+        assertThat(new CommandArguments(name).path()).hasToString(name);
     }
 
     @Test
     void aTildeIsTheHomeFolder() {
-        assertThat(new Words("~/'week 1'/a").path()).isEqualTo(Path.of(System.getProperty("user.home"), "week 1/a"));
+        assertThat(new CommandArguments("~/'week 1'/a").path())
+                .isEqualTo(Path.of(System.getProperty("user.home"), "week 1/a"));
     }
 
     @Test
     void aWindowsPathKeepsItsBackslashes() {
-        assertThat(new Words("& 'C:\\week 1\\.a'").unquoted('\\')).isEqualTo("C:\\week 1\\.a");
+        assertThat(new CommandArguments("& 'C:\\week 1\\.a'").unquoted('\\')).isEqualTo("C:\\week 1\\.a");
         assertThat(Pipeline.parse("kafka-console-producer < C:\\week\\a", text -> text)
                         .inputFile())
                 .contains("C:\\week\\a");

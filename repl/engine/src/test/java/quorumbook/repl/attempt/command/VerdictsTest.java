@@ -24,7 +24,7 @@ class VerdictsTest {
 
     @Test
     void aFailPointsAtTheMomentsInWhichItBroke() {
-        assertThat(Verdicts.page(REPORT, judged -> List.of(14, 31), NextSteps.USUAL)
+        assertThat(Verdicts.page(REPORT, judged -> List.of(14, 31), NextSteps.DEFAULT)
                         .plainText())
                 .contains("  see       zk ls /  or  /timeline 14\n");
     }
@@ -44,7 +44,7 @@ class VerdictsTest {
         Report.Judged passed = new Report.Judged(REPORT.judged().get(0).check(), Verdict.pass(""));
         Report solved = new Report(REPORT.lab(), 1, List.of(passed), REPORT.history());
 
-        assertThat(Verdicts.closing(solved, NextSteps.USUAL).plainText()).contains("Type /next");
+        assertThat(Verdicts.closing(solved, NextSteps.DEFAULT).plainText()).contains("Type /next");
         assertThat(Verdicts.closing(solved, new NextSteps(false, true)).plainText())
                 .isEqualToIgnoringNewLines("Solved.");
     }

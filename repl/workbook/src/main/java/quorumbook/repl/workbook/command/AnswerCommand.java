@@ -5,9 +5,9 @@ import java.util.Optional;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Project;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
@@ -21,7 +21,7 @@ final class AnswerCommand implements CommandHandler<Workbook> {
     private static final String MINE = "mine";
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty()
                         && workbook.book().stageBefore(workbook.lesson().id()).isPresent()
                 ? List.of(PREVIOUS, MINE)
@@ -29,19 +29,19 @@ final class AnswerCommand implements CommandHandler<Workbook> {
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         boolean isStage = workbook.book()
                 .lab(workbook.lesson().id())
                 .flatMap(Project::containing)
                 .isPresent();
-        if (words.isEmpty() || !isStage) {
+        if (arguments.isEmpty() || !isStage) {
             return show(workbook);
         }
         LessonId before = workbook.book()
                 .stageBefore(workbook.lesson().id())
                 .orElseThrow(
                         () -> new IllegalArgumentException("This is the first stage. /edit shows its starter file."));
-        return switch (words.text()) {
+        return switch (arguments.text()) {
             case PREVIOUS -> {
                 String model = workbook.book()
                         .answer(before)

@@ -5,9 +5,9 @@ import java.util.Optional;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.SafeText;
@@ -24,17 +24,17 @@ final class AskCommand implements CommandHandler<Workbook> {
     private static final String CANCEL = "--cancel";
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? List.of(SHARE, CANCEL) : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws InterruptedException {
-        if (words.text().equals(CANCEL)) {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws InterruptedException {
+        if (arguments.text().equals(CANCEL)) {
             return JoinCommand.reply(workbook.classroom().lowerHand());
         }
-        boolean share = words.first().equals(SHARE);
-        if (!share && words.first().startsWith("--")) {
+        boolean share = arguments.first().equals(SHARE);
+        if (!share && arguments.first().startsWith("--")) {
             return Reply.refused(
                     Message.of("Type {0} to raise your hand, or /ask {1} to lower it.", Command.ASK.usage(), CANCEL));
         }
@@ -43,7 +43,7 @@ final class AskCommand implements CommandHandler<Workbook> {
                         .flatMap(typed -> typed.text().lines())
                         .toList()
                 : List.of();
-        String question = SafeText.message(share ? words.rest() : words.text());
+        String question = SafeText.message(share ? arguments.rest() : arguments.text());
         Optional<SharedProgram> program = share ? program(workbook.lesson()) : Optional.empty();
         Outcome outcome = workbook.classroom().raiseHand(new HelpRequest(question, lines, program));
         boolean hasNothingToShare = share && lines.isEmpty() && program.isEmpty();

@@ -12,10 +12,10 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CheckCommand;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Verdicts;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -30,29 +30,29 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
     private static final String DETAILS = "details";
 
     /** Accepts {@code extended}, and also {@code --extended} as on the command line. */
-    static boolean asksForExtended(Words words) {
-        return List.of(ExtendedCheck.ID, "--" + ExtendedCheck.ID).contains(words.first());
+    static boolean asksForExtended(CommandArguments arguments) {
+        return List.of(ExtendedCheck.ID, "--" + ExtendedCheck.ID).contains(arguments.first());
     }
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? List.of(DETAILS, ExtendedCheck.ID) : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         // Unknown arguments in a script are ignored. But a misspelt "extended" must not give a pass that looks like an
         // extended one.
-        if (!asksForExtended(words) && words.all().stream().anyMatch(word -> word.matches("(?i)-*ex.*"))) {
+        if (!asksForExtended(arguments) && arguments.all().stream().anyMatch(word -> word.matches("(?i)-*ex.*"))) {
             return Reply.refused(Message.of(
-                    "/check does not take \"{0}\". Type /check, /check details or /check extended.", words.text()));
+                    "/check does not take \"{0}\". Type /check, /check details or /check extended.", arguments.text()));
         }
-        if (workbook.openProgram().isEmpty() || CheckCommand.repeatsLastReport(workbook.session(), words)) {
+        if (workbook.openProgram().isEmpty() || CheckCommand.repeatsLastReport(workbook.session(), arguments)) {
             return withOffer(
                     workbook,
                     checkAndSave(
                             workbook,
-                            words,
+                            arguments,
                             report -> Page.empty(),
                             workbook.lesson().handIn()::work));
         }
@@ -65,7 +65,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         workbook.session().start();
         List<ParsedInput> actions = program.actions(false);
         if (!actions.isEmpty()) {
-            return program.run(actions, "/check " + words.text(), () -> {});
+            return program.run(actions, "/check " + arguments.text(), () -> {});
         }
         if (!program.beginCheck()) {
             return Reply.failed(Page.empty());
@@ -73,7 +73,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         // The file may be saved again during the check, and only the checked text has passed.
         Reply reply = checkAndSave(
                 workbook,
-                words,
+                arguments,
                 program::warningsBefore,
                 () -> Optional.of(workbook.lesson().handIn().submission(program.source())));
         Page page = reply.page().then(program.notesOnFailure()).then(unsaved);
@@ -106,16 +106,19 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
     }
 
     private static Reply checkAndSave(
-            Workbook workbook, Words words, Function<Report, Page> warnings, Callable<Optional<String>> checkedWork)
+            Workbook workbook,
+            CommandArguments arguments,
+            Function<Report, Page> warnings,
+            Callable<Optional<String>> checkedWork)
             throws Exception {
         OpenLesson lesson = workbook.lesson();
-        boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), words);
+        boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), arguments);
         LabChecks lab = lesson.session().exercise();
-        lesson.session().attempt().runner().requestExtendedCheck(asksForExtended(words));
-        Reply reply = CheckCommand.check(lesson.session(), words, warnings);
+        lesson.session().attempt().runner().requestExtendedCheck(asksForExtended(arguments));
+        Reply reply = CheckCommand.check(lesson.session(), arguments, warnings);
         Report report = lesson.session().latestReport().orElseThrow();
         Page page = reply.page()
-                .then(asksForExtended(words) ? Verdicts.whyNotExtended(lab, report) : Page.empty())
+                .then(asksForExtended(arguments) ? Verdicts.whyNotExtended(lab, report) : Page.empty())
                 .then(extendedAdvice(workbook, report))
                 .then(workbook.openProgram().map(LearnerProgram::editedNote).orElse(Page.empty()))
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());

@@ -6,7 +6,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
-import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.workbook.Workbook;
 
 /** Validates the arguments that a person types after a command. Scripts and hand-ins ignore extra arguments, so that old ones still run. */
@@ -50,15 +50,15 @@ final class CommandWords {
         };
     }
 
-    static boolean asksForHelp(Command command, Words words) {
+    static boolean asksForHelp(Command command, CommandArguments arguments) {
         return PASSING_ON.contains(command)
-                ? HELP.contains(words.text())
-                : words.all().stream().anyMatch(HELP::contains);
+                ? HELP.contains(arguments.text())
+                : arguments.all().stream().anyMatch(HELP::contains);
     }
 
     /** The error message for invalid arguments; empty if the command accepts them. */
-    static Optional<String> refusal(Command command, Words words, Workbook workbook) {
-        String text = String.join(" ", words.all()).replaceFirst("(^| )(//|# ).*", "");
+    static Optional<String> refusal(Command command, CommandArguments arguments, Workbook workbook) {
+        String text = String.join(" ", arguments.all()).replaceFirst("(^| )(//|# ).*", "");
         if (text.isEmpty() || text.matches(accepted(command, workbook))) {
             return Optional.empty();
         }

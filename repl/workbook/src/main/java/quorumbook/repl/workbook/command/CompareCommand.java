@@ -16,9 +16,9 @@ import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.InputReader;
@@ -40,15 +40,15 @@ final class CompareCommand implements CommandHandler<Workbook> {
     private static final int USUALLY_SHOWN = 2;
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         List<String> choices = new ArrayList<>(new GotoCommand().choices(workbook, before));
         choices.add(ALL);
         return choices;
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
-        LessonId id = words.all().stream()
+    public Reply run(Workbook workbook, CommandArguments arguments) {
+        LessonId id = arguments.all().stream()
                 .filter(word -> !word.equals(ALL))
                 .findFirst()
                 .map(name -> GotoCommand.lesson(workbook, name))
@@ -65,7 +65,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
         }
         try {
             return Reply.done(
-                    page(workbook, id, lab.get(), words.all().contains(ALL) ? Integer.MAX_VALUE : USUALLY_SHOWN));
+                    page(workbook, id, lab.get(), arguments.all().contains(ALL) ? Integer.MAX_VALUE : USUALLY_SHOWN));
         } catch (IOException | ProofException e) {
             return Reply.refused(Message.of("The solutions cannot be read ({0}).", String.valueOf(e.getMessage())));
         }

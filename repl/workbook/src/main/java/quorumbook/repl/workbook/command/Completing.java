@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.Vocabulary;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.Nodes;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.attempt.command.ZkServerScript;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ZkFileLine;
@@ -83,9 +83,9 @@ final class Completing {
                     .map(command -> new Suggestion(slash, "/" + command.word(), true, "", command.about()))
                     .toList();
         }
-        Words typed = new Words(before.substring(slash + 1, word));
+        CommandArguments typed = new CommandArguments(before.substring(slash + 1, word));
         return Command.find(typed.first())
-                .map(command -> commands.choices(command, new Words(typed.rest())))
+                .map(command -> commands.choices(command, new CommandArguments(typed.rest())))
                 .orElse(List.of())
                 .stream()
                 .filter(choice -> choice.startsWith(before.substring(word)))
@@ -109,7 +109,7 @@ final class Completing {
     }
 
     private List<Suggestion> zk(String before, int word) {
-        List<String> typed = new Words(before.substring(0, word)).all();
+        List<String> typed = new CommandArguments(before.substring(0, word)).all();
         String begun = before.substring(word);
         if (typed.size() <= 1) {
             return beginningWith(vocabulary().zkCommands().stream(), begun, word);
@@ -135,7 +135,7 @@ final class Completing {
     }
 
     private List<Suggestion> zkServer(String before, int word) {
-        List<String> typed = new Words(before.substring(0, word)).all();
+        List<String> typed = new CommandArguments(before.substring(0, word)).all();
         if (typed.isEmpty()) {
             return beginningWith(Stream.of("zkServer.sh"), before.substring(word), word);
         }
@@ -146,7 +146,7 @@ final class Completing {
     }
 
     private List<Suggestion> kafka(String before, int word) {
-        List<String> typed = new Words(before.substring(0, word)).all();
+        List<String> typed = new CommandArguments(before.substring(0, word)).all();
         String begun = before.substring(word);
         if (typed.isEmpty()) {
             return beginningWith(vocabulary().tools().stream(), begun, word);

@@ -5,9 +5,9 @@ import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
@@ -15,20 +15,20 @@ import quorumbook.repl.workbook.Workbook;
 /** Chooses between the syllabus's core path and the whole course. */
 final class CoreCommand implements CommandHandler<Workbook> {
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? List.of("off") : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
+    public Reply run(Workbook workbook, CommandArguments arguments) {
         Syllabus syllabus = workbook.book().syllabus();
         if (syllabus.core().isEmpty()) {
             return Reply.refused("This course has no core path. /lessons lists its lessons.");
         }
-        if (!words.isEmpty() && !List.of("on", "off").contains(words.first())) {
+        if (!arguments.isEmpty() && !List.of("on", "off").contains(arguments.first())) {
             return Reply.refused("Type /core to follow the core path, or /core off to take every lesson.");
         }
-        boolean follow = words.isEmpty() || words.first().equals("on");
+        boolean follow = arguments.isEmpty() || arguments.first().equals("on");
         workbook.navigator().followCorePath(follow);
         if (!follow) {
             return Reply.done(Page.of(Span.plain("/next now takes you through every lesson.")));

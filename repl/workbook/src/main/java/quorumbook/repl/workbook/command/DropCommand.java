@@ -4,9 +4,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -15,13 +15,13 @@ final class DropCommand implements CommandHandler<AttemptSession> {
     private static final Pattern NAME_OR_SIGNATURE = Pattern.compile("[^\\s(,]+(?:\\s*\\([^)]*\\)?)?");
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws InterruptedException {
-        if (words.isEmpty()) {
+    public Reply run(AttemptSession session, CommandArguments arguments) throws InterruptedException {
+        if (arguments.isEmpty()) {
             return Reply.refused("Type /drop and the name of a variable, method or class. /list shows them.");
         }
         Page.Writing page = Page.writing();
         for (String name : NAME_OR_SIGNATURE
-                .matcher(words.text())
+                .matcher(arguments.text())
                 .results()
                 .map(MatchResult::group)
                 .toList()) {

@@ -13,9 +13,9 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.CompileErrors;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.ProgramSource;
@@ -38,30 +38,30 @@ final class EditCommand implements CommandHandler<Workbook> {
     private final ScratchFiles scratch = new ScratchFiles();
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() && workbook.openProgram().isPresent() ? List.of(STARTER) : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws InterruptedException {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws InterruptedException {
         // Start the session before the editor opens, because the learner must confirm if that ends another attempt.
         workbook.session().start();
-        if (words.text().equals(STARTER)) {
+        if (arguments.text().equals(STARTER)) {
             return restoreStarter(workbook);
         }
         Optional<LearnerProgram> program = workbook.openProgram();
-        Path file = words.isEmpty()
+        Path file = arguments.isEmpty()
                 ? program.map(each -> each.file().path())
                         .orElse(workbook.programs().scratchFile(workbook.location()))
-                : OpenCommand.resolve(workbook, words);
+                : OpenCommand.resolve(workbook, arguments);
         try {
-            if (program.isPresent() && (words.isEmpty() || OpenCommand.isProgram(workbook, file))) {
+            if (program.isPresent() && (arguments.isEmpty() || OpenCommand.isProgram(workbook, file))) {
                 return editProgram(workbook, program.get());
             }
             if (SETTINGS.matcher(String.valueOf(file.getFileName())).matches()) {
                 return editSettings(workbook, file);
             }
-            return words.isEmpty() ? editScratch(workbook, file) : editFile(workbook, file);
+            return arguments.isEmpty() ? editScratch(workbook, file) : editFile(workbook, file);
         } catch (IOException e) {
             return Reply.refused(
                     e instanceof NotTextException || Files.isDirectory(file)

@@ -7,9 +7,9 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.workbook.Step;
@@ -22,25 +22,25 @@ final class GotoCommand implements CommandHandler<Workbook> {
     private static final int OFFERED = 4;
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return workbook.book().syllabus().lessons().stream()
                 .map(LessonId::toString)
                 .toList();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
-        if (words.isEmpty()) {
+    public Reply run(Workbook workbook, CommandArguments arguments) {
+        if (arguments.isEmpty()) {
             return Reply.refused("Which lesson? /lessons lists them, /goto tree opens one.");
         }
-        LessonId found = lesson(workbook, words.first());
-        OptionalInt step = words.rest().matches("\\d{1,9}")
-                ? OptionalInt.of(Integer.parseInt(words.rest()) - 1)
+        LessonId found = lesson(workbook, arguments.first());
+        OptionalInt step = arguments.rest().matches("\\d{1,9}")
+                ? OptionalInt.of(Integer.parseInt(arguments.rest()) - 1)
                 : OptionalInt.empty();
         int parts = Step.of(workbook.book().lesson(found)).size();
         if (step.isPresent() && (step.getAsInt() < 0 || step.getAsInt() >= parts)) {
             return Reply.refused(
-                    Message.of("{0} has no part {1}. Its parts are 1 to {2}.", found, words.rest(), parts));
+                    Message.of("{0} has no part {1}. Its parts are 1 to {2}.", found, arguments.rest(), parts));
         }
         Page lesson = workbook.navigator().visit(found, step);
         return Reply.done(NavigationCommands.leavePlayground(workbook).then(lesson));

@@ -8,10 +8,10 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Report;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Verdicts;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
@@ -22,7 +22,7 @@ final class HintCommand implements CommandHandler<Workbook> {
     private final Map<String, Integer> climbed = new HashMap<>();
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         Page errors = workbook.openProgram()
                 .filter(LearnerProgram::hasOwnCode)
                 .map(any -> new SavedProgram(workbook).errors())

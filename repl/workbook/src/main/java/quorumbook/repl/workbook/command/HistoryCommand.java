@@ -5,9 +5,9 @@ import java.util.List;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -15,21 +15,21 @@ import quorumbook.repl.page.Span;
 final class HistoryCommand implements CommandHandler<AttemptSession> {
 
     @Override
-    public Reply run(AttemptSession session, Words words) throws Exception {
+    public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
         List<Typed> typed = session.typed().all();
         if (typed.isEmpty()) {
             return Reply.done(Page.of(Span.faint("Nothing typed in this attempt yet.")));
         }
         List<List<Span>> rows = new ArrayList<>();
         for (int line = 1; line <= typed.size(); line++) {
-            if (words.isEmpty() || words.first().equals(Integer.toString(line))) {
+            if (arguments.isEmpty() || arguments.first().equals(Integer.toString(line))) {
                 rows.add(List.of(
                         Span.faint(Integer.toString(line)),
                         Span.code(typed.get(line - 1).text())));
             }
         }
         return rows.isEmpty()
-                ? Reply.refused(Message.of("There is no line {0}; the last is {1}.", words.first(), typed.size()))
+                ? Reply.refused(Message.of("There is no line {0}; the last is {1}.", arguments.first(), typed.size()))
                 : Reply.done(Page.writing().table(List.of(), rows).done());
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
-import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -20,15 +20,16 @@ final class JobOrServer {
      *
      * @param forServers the line as {@link Shorthand} has expanded it
      */
-    static Optional<String> choose(Command command, Words words, String forServers, AttemptSession session) {
+    static Optional<String> choose(
+            Command command, CommandArguments arguments, String forServers, AttemptSession session) {
         boolean mayEndJob = (command == Command.KILL || command == Command.STOP)
                 && session.screen().isAttended();
-        List<String> numbers = new Words(words.text().replaceAll("[%,，、]", " ")).all();
+        List<String> numbers = new CommandArguments(arguments.text().replaceAll("[%,，、]", " ")).all();
         if (!mayEndJob || numbers.stream().noneMatch(number -> isJob(number, session))) {
             return Optional.of(forServers);
         }
         String forJobs = numbers.stream().map(number -> "/jobs stop " + number).collect(Collectors.joining("\n"));
-        boolean mayBeServers = !words.text().contains("%")
+        boolean mayBeServers = !arguments.text().contains("%")
                 && numbers.stream()
                         .allMatch(number -> Shorthand.server(session, number).isPresent());
         if (!mayBeServers) {

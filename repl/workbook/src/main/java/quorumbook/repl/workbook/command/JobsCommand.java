@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.page.Page;
@@ -15,22 +15,23 @@ import quorumbook.repl.page.Span;
 /** Lists or stops the jobs, and the threads that the learner's Java has left running. */
 final class JobsCommand implements CommandHandler<AttemptSession> {
     @Override
-    public List<String> choices(AttemptSession session, Words before) {
+    public List<String> choices(AttemptSession session, CommandArguments before) {
         return before.isEmpty() ? List.of("stop") : List.of();
     }
 
     @Override
-    public Reply run(AttemptSession session, Words words) {
+    public Reply run(AttemptSession session, CommandArguments arguments) {
         BackgroundJobs jobs = session.interpreters().tools().jobs();
-        if (!words.text().matches("(?:stop(?:\\s+\\d{1,9})?)?")) {
+        if (!arguments.text().matches("(?:stop(?:\\s+\\d{1,9})?)?")) {
             return Reply.refused("Type /jobs to list the jobs, /jobs stop 1 to end one, or /jobs stop to end all.");
         }
-        if (!words.rest().isEmpty()) {
-            return jobs.stop(Integer.parseInt(words.rest()))
+        if (!arguments.rest().isEmpty()) {
+            return jobs.stop(Integer.parseInt(arguments.rest()))
                     ? Reply.done(Page.empty())
-                    : Reply.refused(Message.of("Job {0} is not running. /jobs lists those that are.", words.rest()));
+                    : Reply.refused(
+                            Message.of("Job {0} is not running. /jobs lists those that are.", arguments.rest()));
         }
-        if (words.isEmpty()) {
+        if (arguments.isEmpty()) {
             jobs.showHiddenLines();
         }
         Optional<LearnerJava> java = session.interpreters().javaWithThreads();
@@ -41,7 +42,7 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
                                     "No job is running. To start one, put & after a call of an exercise's program, after /open FILE, or after a kafka-console-consumer line.")));
         }
         Page.Writing page = Page.writing();
-        if (words.isEmpty()) {
+        if (arguments.isEmpty()) {
             jobs.running().forEach((number, command) -> page.line(Span.code("[" + number + "] " + command)));
             java.ifPresent(any -> page.line(Span.plain("Threads of your Java still run. /jobs stop ends them.")));
         } else {

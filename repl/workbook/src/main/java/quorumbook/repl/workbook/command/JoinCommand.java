@@ -2,10 +2,10 @@ package quorumbook.repl.workbook.command;
 
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.HelpCommand;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.SafeText;
@@ -17,21 +17,21 @@ import quorumbook.repl.workbook.Workbook;
 final class JoinCommand implements CommandHandler<Workbook> {
 
     @Override
-    public Reply run(Workbook workbook, Words typed) throws InterruptedException {
+    public Reply run(Workbook workbook, CommandArguments typed) throws InterruptedException {
         // Learners may paste the teacher's whole projected line, so remove a repeated "/join" and the placeholder for
         // the name.
-        Words words = new Words(
+        CommandArguments arguments = new CommandArguments(
                 typed.text().replaceFirst("^\\s*/join\\s+", "").replaceFirst("\\s(?:YOUR )?NAME(?=\\s+\\S)", ""));
-        if (words.isEmpty()) {
+        if (arguments.isEmpty()) {
             return Reply.done(
                     whatIsShared().then(Page.of(Span.plain(workbook.classroom().status()))));
         }
-        Invitation invitation = Invitation.parse(words.first());
-        if (words.rest().isEmpty()) {
+        Invitation invitation = Invitation.parse(arguments.first());
+        if (arguments.rest().isEmpty()) {
             return Reply.refused(Message.of(
                     "Add your name after the invitation, as your teacher knows it: {0}", Command.JOIN.usage()));
         }
-        String name = SafeText.name(words.rest().replaceAll("^[\"“](.*)[\"”]$", "$1"));
+        String name = SafeText.name(arguments.rest().replaceAll("^[\"“](.*)[\"”]$", "$1"));
         if (name.equals("NAME") || name.equals("YOUR NAME")) {
             return Reply.refused(Message.of("Type your own name in place of {0}.", name));
         }

@@ -2,9 +2,9 @@ package quorumbook.repl.workbook.command;
 
 import java.util.List;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.LanguageSetting;
 import quorumbook.repl.i18n.TranslationException;
@@ -16,15 +16,15 @@ import quorumbook.repl.workbook.Workbook;
 /** Lists the languages, or switches to one. The current attempt is not affected. */
 final class LanguageCommand implements CommandHandler<Workbook> {
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? workbook.book().languages().tags() : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
+    public Reply run(Workbook workbook, CommandArguments arguments) {
         List<String> tags = workbook.book().languages().tags();
         Page.Writing page = Page.writing();
-        if (words.isEmpty()) {
+        if (arguments.isEmpty()) {
             page.table(
                     List.of(),
                     tags.stream()
@@ -33,9 +33,9 @@ final class LanguageCommand implements CommandHandler<Workbook> {
             return Reply.done(page.line(current()).done());
         }
         String name = tags.stream()
-                .filter(tag -> Translator.ownName(tag).equalsIgnoreCase(words.text()))
+                .filter(tag -> Translator.ownName(tag).equalsIgnoreCase(arguments.text()))
                 .findFirst()
-                .orElse(words.text());
+                .orElse(arguments.text());
         try {
             workbook.book().languages().load(name).select();
         } catch (TranslationException e) {

@@ -5,9 +5,9 @@ import java.util.List;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.Difficulty;
 import quorumbook.lessons.Syllabus;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Marks;
@@ -17,7 +17,7 @@ import quorumbook.repl.workbook.Workbook;
 final class LessonsCommand implements CommandHandler<Workbook> {
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? trackNames(workbook) : List.of();
     }
 
@@ -29,14 +29,14 @@ final class LessonsCommand implements CommandHandler<Workbook> {
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         List<Syllabus.Track> tracks = workbook.book().syllabus().tracks().stream()
-                .filter(track -> words.isEmpty() || track.name().equalsIgnoreCase(words.first()))
+                .filter(track -> arguments.isEmpty() || track.name().equalsIgnoreCase(arguments.first()))
                 .toList();
         if (tracks.isEmpty()) {
             return Reply.refused(Message.of(
                     "There is no track '{0}'. The tracks are {1}.",
-                    words.first(), String.join(", ", trackNames(workbook))));
+                    arguments.first(), String.join(", ", trackNames(workbook))));
         }
         // One table for all chapters, so that their columns line up.
         List<List<Span>> rows = new ArrayList<>();

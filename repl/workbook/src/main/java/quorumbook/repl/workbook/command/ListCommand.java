@@ -1,9 +1,9 @@
 package quorumbook.repl.workbook.command;
 
 import java.util.List;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
@@ -13,7 +13,7 @@ import quorumbook.repl.workbook.Workbook;
 final class ListCommand implements CommandHandler<Workbook> {
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         workbook.definitions(); // Restores the definitions of an earlier start.
         List<String> snippets = workbook.session().interpreters().snippets();
         if (snippets.isEmpty()) {

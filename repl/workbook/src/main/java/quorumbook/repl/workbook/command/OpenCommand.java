@@ -11,10 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.JobStarted;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.CompactSource;
@@ -31,15 +31,15 @@ final class OpenCommand implements CommandHandler<Workbook> {
     private static final Pattern WITH_ARGUMENTS = Pattern.compile("(.+?\\.(?:java|jsh)[\"']?)\\s+(.+)");
 
     @Override
-    public Reply run(Workbook workbook, Words typed) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments typed) throws Exception {
         Optional<String> job = Pipeline.inBackground(typed.text());
-        Words words = job.map(Words::new).orElse(typed);
-        if (words.isEmpty()) {
+        CommandArguments commandArguments = job.map(CommandArguments::new).orElse(typed);
+        if (commandArguments.isEmpty()) {
             return Reply.refused("Which file? /open my-answer.jsh");
         }
-        Matcher split = WITH_ARGUMENTS.matcher(words.text());
-        boolean hasArguments = split.matches() && !new File(words.text()).exists();
-        Path file = resolve(workbook, hasArguments ? new Words(split.group(1)) : words);
+        Matcher split = WITH_ARGUMENTS.matcher(commandArguments.text());
+        boolean hasArguments = split.matches() && !new File(commandArguments.text()).exists();
+        Path file = resolve(workbook, hasArguments ? new CommandArguments(split.group(1)) : commandArguments);
         try {
             if (job.isPresent()) {
                 return startJob(
@@ -94,10 +94,10 @@ final class OpenCommand implements CommandHandler<Workbook> {
     }
 
     /** Resolves the file that the arguments name. The program's file and its copies can be named without their folder. */
-    static Path resolve(Workbook workbook, Words words) {
+    static Path resolve(Workbook workbook, CommandArguments commandArguments) {
         return workbook.openProgram()
-                .map(program -> program.file().resolve(words.path()))
-                .orElseGet(words::path);
+                .map(program -> program.file().resolve(commandArguments.path()))
+                .orElseGet(commandArguments::path);
     }
 
     /** Whether the path names the open exercise's own file. */

@@ -6,9 +6,9 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.SideBySide;
 import quorumbook.labs.cluster.StandardPort;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
@@ -28,7 +28,7 @@ final class PlayCommand implements CommandHandler<Workbook> {
             """;
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         List<String> choices = new ArrayList<>(before.isEmpty() ? PlayOptions.KINDS : List.of());
         choices.addAll(List.of(PlayOptions.SERVERS, PlayOptions.BROKERS));
         choices.removeAll(before.all());
@@ -36,9 +36,9 @@ final class PlayCommand implements CommandHandler<Workbook> {
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws InterruptedException {
-        if (workbook.playground().isEmpty() || !words.isEmpty()) {
-            workbook.startPlayground(PlayOptions.parse(words).cluster());
+    public Reply run(Workbook workbook, CommandArguments arguments) throws InterruptedException {
+        if (workbook.playground().isEmpty() || !arguments.isEmpty()) {
+            workbook.startPlayground(PlayOptions.parse(arguments).cluster());
         }
         Cluster cluster = workbook.session().attempt().cluster();
         Page.Writing page = Page.writing()

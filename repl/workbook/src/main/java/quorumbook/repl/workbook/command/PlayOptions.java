@@ -8,8 +8,8 @@ import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.SideBySide;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.HardQuotas;
-import quorumbook.repl.attempt.command.Words;
 
 /** The arguments of {@code quorumbook play} and {@code /play}, as typed. */
 public record PlayOptions(Optional<String> kind, Optional<String> servers, Optional<String> brokers) {
@@ -21,11 +21,12 @@ public record PlayOptions(Optional<String> kind, Optional<String> servers, Optio
     public static final int MOST = 5;
 
     /** @throws IllegalArgumentException for a word that {@code /play} does not take */
-    static PlayOptions parse(Words words) {
+    static PlayOptions parse(CommandArguments arguments) {
         Optional<String> kind = Optional.empty();
         Optional<String> servers = Optional.empty();
         Optional<String> brokers = Optional.empty();
-        Iterator<String> rest = new Words(words.text().replace('=', ' ')).all().iterator();
+        Iterator<String> rest =
+                new CommandArguments(arguments.text().replace('=', ' ')).all().iterator();
         while (rest.hasNext()) {
             String word = rest.next();
             if (word.equals(SERVERS)) {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Marks;
@@ -18,7 +18,7 @@ import quorumbook.repl.workbook.Workbook;
 final class ProgressCommand implements CommandHandler<Workbook> {
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         List<List<Span>> rows = new ArrayList<>();
         int solved = 0;
         boolean followsCorePath = workbook.navigator().followsCorePath();

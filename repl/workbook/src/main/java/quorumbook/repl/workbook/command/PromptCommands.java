@@ -7,12 +7,12 @@ import java.util.Objects;
 import java.util.Optional;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.CommandSet;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.SubmissionCommands;
 import quorumbook.repl.attempt.command.SystemCommand;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
@@ -34,12 +34,12 @@ final class PromptCommands implements CommandSet, AutoCloseable {
 
     private void registerHandlers() {
         SubmissionCommands.HANDLERS.forEach((command, handler) -> handlers.put(command, new OnSession(handler)));
-        handlers.put(Command.NEXT, (any, words) -> NavigationCommands.next(workbook));
-        handlers.put(Command.BACK, (any, words) -> NavigationCommands.back(workbook));
-        handlers.put(Command.SKIP, (any, words) -> NavigationCommands.skip(workbook));
-        handlers.put(Command.RESET, (any, words) -> NavigationCommands.reset(workbook));
-        handlers.put(Command.RETRY, (any, words) -> NavigationCommands.retry(workbook));
-        handlers.put(Command.EXIT, (any, words) -> NavigationCommands.exit(workbook));
+        handlers.put(Command.NEXT, (any, arguments) -> NavigationCommands.next(workbook));
+        handlers.put(Command.BACK, (any, arguments) -> NavigationCommands.back(workbook));
+        handlers.put(Command.SKIP, (any, arguments) -> NavigationCommands.skip(workbook));
+        handlers.put(Command.RESET, (any, arguments) -> NavigationCommands.reset(workbook));
+        handlers.put(Command.RETRY, (any, arguments) -> NavigationCommands.retry(workbook));
+        handlers.put(Command.EXIT, (any, arguments) -> NavigationCommands.exit(workbook));
         handlers.put(Command.HELP, new ShortHelpCommand());
         handlers.put(Command.LESSONS, new LessonsCommand());
         handlers.put(Command.CORE, new CoreCommand());
@@ -60,7 +60,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.ASK, new AskCommand());
         handlers.put(
                 Command.FEEDBACK,
-                (any, words) -> JoinCommand.reply(workbook.classroom().feedback()));
+                (any, arguments) -> JoinCommand.reply(workbook.classroom().feedback()));
         handlers.put(Command.LEAVE, new LeaveCommand());
         handlers.put(Command.LANGUAGE, new LanguageCommand());
         handlers.put(Command.HISTORY, new OnSession(new HistoryCommand()));
@@ -84,12 +84,12 @@ final class PromptCommands implements CommandSet, AutoCloseable {
 
     private record OnSession(CommandHandler<AttemptSession> handler) implements CommandHandler<Workbook> {
         @Override
-        public Reply run(Workbook workbook, Words words) throws Exception {
-            return handler.run(workbook.session(), words);
+        public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
+            return handler.run(workbook.session(), arguments);
         }
 
         @Override
-        public List<String> choices(Workbook workbook, Words before) {
+        public List<String> choices(Workbook workbook, CommandArguments before) {
             return handler.choices(workbook.session(), before);
         }
     }
@@ -107,19 +107,19 @@ final class PromptCommands implements CommandSet, AutoCloseable {
     }
 
     @Override
-    public Reply run(Command command, Words words) throws Exception {
-        boolean startsProgram = command == Command.SYSTEM && words.first().equals("start");
+    public Reply run(Command command, CommandArguments arguments) throws Exception {
+        boolean startsProgram = command == Command.SYSTEM && arguments.first().equals("start");
         if ((startsProgram || command == Command.LIST || command == Command.VARS)
                 && !SavedProgram.loadIfWritten(workbook)
                 && startsProgram) {
             return Reply.failed(Page.empty());
         }
         if (!command.controlsServers()) {
-            return handler(command).run(workbook, words);
+            return handler(command).run(workbook, arguments);
         }
         workbook.playground().ifPresent(Playground::freePorts);
         try {
-            return handler(command).run(workbook, words);
+            return handler(command).run(workbook, arguments);
         } finally {
             workbook.playground().ifPresent(Playground::occupyPorts);
             advice.serversChanged();
@@ -131,7 +131,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         return new SavedProgram(workbook).startJob(call);
     }
 
-    List<String> choices(Command command, Words before) {
+    List<String> choices(Command command, CommandArguments before) {
         return handler(command).choices(workbook, before);
     }
 

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.HelpCommand;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.attempt.command.PredictCommand;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Conversation.Turn;
@@ -99,7 +99,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
                 .filter(question ->
                         answer.matches("[\\p{L}\\d$][\\p{L}\\d$= .,，、-]*") && Language.of(answer) == Language.JAVA)
                 .filter(question -> PredictCommand.isReadable(
-                        session, question, PredictCommand.writtenOut(session, question, answer)))
+                        session, question, PredictCommand.inFullEnglish(session, question, answer)))
                 .filter(question -> !isDeclared(answer))
                 .map(question -> "/predict " + question + " " + answer);
     }
@@ -108,7 +108,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         return offered()
                 .filter(offer ->
                         Conversation.needsMore(offer) && workbook.screen().isAttended())
-                .map(offer -> new Words(offer).rest());
+                .map(offer -> new CommandArguments(offer).rest());
     }
 
     @Override
@@ -154,20 +154,20 @@ public final class PromptConversation implements Conversation, AutoCloseable {
             return dispatcher.submit(input);
         }
         Command command = named.get();
-        Words line = new Words(input.replaceFirst("/\\s*", "/"));
-        Words words = new Words(line.rest());
-        if (CommandWords.asksForHelp(command, words)) {
+        CommandArguments line = new CommandArguments(input.replaceFirst("/\\s*", "/"));
+        CommandArguments arguments = new CommandArguments(line.rest());
+        if (CommandWords.asksForHelp(command, arguments)) {
             return dispatcher.submit("/help " + command.word());
         }
         Optional<String> refusal = workbook.screen().isAttended()
-                ? commands.refusal(command).or(() -> CommandWords.refusal(command, words, workbook))
+                ? commands.refusal(command).or(() -> CommandWords.refusal(command, arguments, workbook))
                 : Optional.empty();
         if (refusal.isPresent()) {
             workbook.screen().show(Page.of(Span.bad(refusal.get())));
             return Turn.FAILED;
         }
         String writtenOut = Shorthand.writtenOut(command, line, workbook.session());
-        Optional<String> meant = JobOrServer.choose(command, words, writtenOut, workbook.session());
+        Optional<String> meant = JobOrServer.choose(command, arguments, writtenOut, workbook.session());
         if (meant.isEmpty()) {
             workbook.screen().show(Page.of(Span.plain("Nothing was stopped.")));
             return Turn.FAILED;

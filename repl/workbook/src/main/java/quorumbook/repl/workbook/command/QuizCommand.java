@@ -3,22 +3,23 @@ package quorumbook.repl.workbook.command;
 import java.util.List;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.workbook.Quizzes;
 import quorumbook.repl.workbook.Workbook;
 
 /** Asks the questions of one lesson. */
 final class QuizCommand implements CommandHandler<Workbook> {
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return new GotoCommand().choices(workbook, before);
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
-        LessonId lesson = words.isEmpty() ? workbook.lesson().id() : GotoCommand.lesson(workbook, words.first());
+    public Reply run(Workbook workbook, CommandArguments arguments) {
+        LessonId lesson =
+                arguments.isEmpty() ? workbook.lesson().id() : GotoCommand.lesson(workbook, arguments.first());
         String name = workbook.book().syllabus().shortName(lesson);
         List<Quizzes.Item> items = workbook.quizzes().of(lesson);
         if (items.isEmpty()) {

@@ -8,9 +8,9 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
@@ -24,12 +24,12 @@ final class RestoreCommand implements CommandHandler<Workbook> {
     private static final String VERBOSE = "--verbose";
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? List.of(VERBOSE) : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws InterruptedException {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws InterruptedException {
         Optional<String> earlier = workbook.lesson().earlierInputs();
         if (earlier.isEmpty()) {
             return Reply.refused("This lesson has no earlier attempt to restore. /history shows the current one.");
@@ -39,7 +39,7 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         List<String> inputs = workbook.lesson()
                 .restorable(new InputReader(session.interpreters()::isUnfinished).split(earlier.get()));
         workbook.lesson().restored(inputs);
-        boolean isQuiet = session.screen().isAttended() && !words.first().equals(VERBOSE);
+        boolean isQuiet = session.screen().isAttended() && !arguments.first().equals(VERBOSE);
         return Reply.runAll(new Replay(workbook, EndMarks.read(earlier.get(), inputs), isQuiet));
     }
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Quizzes;
@@ -17,8 +17,8 @@ final class ReviewCommand implements CommandHandler<Workbook> {
     private static final int ROUND_SIZE = 10;
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
-        if (!words.isEmpty()) {
+    public Reply run(Workbook workbook, CommandArguments arguments) {
+        if (!arguments.isEmpty()) {
             return Reply.refused("/review takes no arguments. /quiz LESSON asks the questions of one lesson.");
         }
         Quizzes quizzes = workbook.quizzes();

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
@@ -15,11 +15,11 @@ import quorumbook.repl.workbook.Workbook;
 final class SaveCommand implements CommandHandler<Workbook> {
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
-        if (words.isEmpty()) {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
+        if (arguments.isEmpty()) {
             return Reply.refused("Name a file, as in /save my-answer.jsh");
         }
-        Path file = words.path();
+        Path file = arguments.path();
         try {
             Submission.write(file, workbook.lesson().submission());
         } catch (IOException e) {

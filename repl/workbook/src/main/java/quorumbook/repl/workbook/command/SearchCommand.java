@@ -4,9 +4,9 @@ import java.util.List;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Translator;
@@ -27,17 +27,17 @@ final class SearchCommand implements CommandHandler<Workbook> {
     private static final int EXPLANATION_SIZE = 2;
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
-        if (words.isEmpty()) {
+    public Reply run(Workbook workbook, CommandArguments arguments) {
+        if (arguments.isEmpty()) {
             return Reply.refused("Name what to look for, as in /search session timeout");
         }
         LessonSearch.Results results =
-                new LessonSearch(SearchIndex.of(workbook.book(), Translator.current())).find(words.text());
+                new LessonSearch(SearchIndex.of(workbook.book(), Translator.current())).find(arguments.text());
         List<LessonSearch.Hit> hits = results.hits();
         List<Glossary.Entry> entries = results.entries();
         if (hits.isEmpty() && entries.isEmpty() && !results.isUnknownError()) {
             return Reply.done(Page.of(
-                    Span.plain(Message.of("No lesson contains '{0}'. Try fewer or shorter words.", words.text()))));
+                    Span.plain(Message.of("No lesson contains '{0}'. Try fewer or shorter words.", arguments.text()))));
         }
         Syllabus syllabus = workbook.book().syllabus();
         Page.Writing page = Page.writing();

@@ -7,10 +7,10 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Project;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.HelpCommand;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 
@@ -42,14 +42,14 @@ final class ShortHelpCommand implements CommandHandler<Workbook> {
     private final HelpCommand help = new HelpCommand();
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return help.choices(workbook.session(), before);
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
-        if (!words.isEmpty()) {
-            return help.run(workbook.session(), words);
+    public Reply run(Workbook workbook, CommandArguments arguments) {
+        if (!arguments.isEmpty()) {
+            return help.run(workbook.session(), arguments);
         }
         return Reply.done(HelpCommand.overview(workbook.playground().isPresent() ? PLAYGROUND : of(workbook.lesson())));
     }

@@ -7,8 +7,8 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.PredictCommand;
-import quorumbook.repl.attempt.command.Words;
 
 /**
  * Expands an abbreviated line such as {@code /start 4, 5} before it is run and saved. The handlers must not accept these forms themselves:
@@ -17,13 +17,13 @@ import quorumbook.repl.attempt.command.Words;
 final class Shorthand {
     private Shorthand() {}
 
-    static String writtenOut(Command command, Words line, AttemptSession session) {
-        Words words = new Words(line.rest());
-        if (words.isEmpty() || !session.hasLab()) {
+    static String writtenOut(Command command, CommandArguments line, AttemptSession session) {
+        CommandArguments arguments = new CommandArguments(line.rest());
+        if (arguments.isEmpty() || !session.hasLab()) {
             return line.text();
         }
         if (command.controlsServers()) {
-            return new Words(words.text().replaceAll("[,，、]", " "))
+            return new CommandArguments(arguments.text().replaceAll("[,，、]", " "))
                     .all().stream()
                             .map(word -> server(session, word).orElse(word))
                             .collect(Collectors.joining(" ", line.first() + " ", ""));
@@ -31,11 +31,15 @@ final class Shorthand {
         // With a program, /logs 1 may mean its first instance.
         if (command == Command.CONFIG
                 || (command == Command.LOGS && session.lab().programs() == 0)) {
-            return String.join(" ", line.first(), server(session, words.first()).orElse(words.first()), words.rest());
-        }
-        if (command == Command.PREDICT && !words.rest().isEmpty()) {
             return String.join(
-                    " ", line.first(), words.first(), PredictCommand.writtenOut(session, words.first(), words.rest()));
+                    " ", line.first(), server(session, arguments.first()).orElse(arguments.first()), arguments.rest());
+        }
+        if (command == Command.PREDICT && !arguments.rest().isEmpty()) {
+            return String.join(
+                    " ",
+                    line.first(),
+                    arguments.first(),
+                    PredictCommand.inFullEnglish(session, arguments.first(), arguments.rest()));
         }
         return line.text();
     }

@@ -7,7 +7,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.attempt.command.Sights;
+import quorumbook.repl.attempt.command.ServerStateText;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Status;
 
@@ -31,7 +31,7 @@ final class StatusLine {
     }
 
     private static Span span(ServerSight sight) {
-        return new Span(Sights.role(sight).tone(), Texts.of("{0} {1}", sight.node(), word(sight)));
+        return new Span(ServerStateText.role(sight).tone(), Texts.of("{0} {1}", sight.node(), word(sight)));
     }
 
     /** Short, so that five servers fit in 80 columns. */
@@ -39,7 +39,7 @@ final class StatusLine {
         return switch (sight.role()) {
             case ACTIVE_CONTROLLER -> sight.node().kind() == NodeId.Kind.CONTROLLER ? Texts.of("active") : "controller";
             case CONTROLLER -> Texts.of("standby");
-            default -> Sights.word(sight.role());
+            default -> ServerStateText.word(sight.role());
         };
     }
 }

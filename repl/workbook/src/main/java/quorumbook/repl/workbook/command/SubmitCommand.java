@@ -18,9 +18,9 @@ import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.file.SavedText;
@@ -36,13 +36,14 @@ final class SubmitCommand implements CommandHandler<Workbook> {
     static final String REPLACE = "--replace";
 
     @Override
-    public Reply run(Workbook workbook, Words arguments) throws Exception {
-        Words words = new Words(arguments.text().replaceAll("(^|\\s)" + REPLACE + "(?=\\s|$)", ""));
-        boolean toClass = words.all().contains(TO_CLASS);
-        if (toClass && words.all().size() > 1) {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
+        CommandArguments commandArguments =
+                new CommandArguments(arguments.text().replaceAll("(^|\\s)" + REPLACE + "(?=\\s|$)", ""));
+        boolean toClass = commandArguments.all().contains(TO_CLASS);
+        if (toClass && commandArguments.all().size() > 1) {
             return Reply.refused("Type /submit --class for your class, or /submit FOLDER for a folder, but not both.");
         }
-        Path folder = words.isEmpty() ? FOLDER : words.path();
+        Path folder = commandArguments.isEmpty() ? FOLDER : commandArguments.path();
         LessonId open = workbook.lesson().id();
         Predicate<LessonId> hasOwnFile = id -> !toClass && !id.equals(open) && Files.exists(program(folder, id));
         List<LessonId> exercises = workbook.book().exercises().stream()
@@ -54,7 +55,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                 exercises,
                 arguments.all().contains(REPLACE),
                 (id, work) -> toClass ? inClass(workbook.classroom(), id, work) : inFile(file(folder, id), work));
-        Page warnings = plan.warnings(("/submit " + words.text()).strip())
+        Page warnings = plan.warnings(("/submit " + commandArguments.text()).strip())
                 .then(toClass && plan.hasUnchangedWork() ? DueDates.offlineNote(workbook) : Page.empty())
                 .then(ownFileNotes(workbook, folder, hasOwnFile));
         if (plan.submissions().isEmpty()) {

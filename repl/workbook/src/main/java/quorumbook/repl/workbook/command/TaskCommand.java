@@ -3,12 +3,12 @@ package quorumbook.repl.workbook.command;
 import java.util.List;
 import quorumbook.labs.Lab;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.NextSteps;
 import quorumbook.repl.attempt.command.PredictCommand;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.ScreenVerdict;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.LinesToTry;
@@ -21,20 +21,20 @@ final class TaskCommand implements CommandHandler<Workbook> {
     private static final String DETAILS = "details";
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? List.of(DETAILS) : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) {
+    public Reply run(Workbook workbook, CommandArguments arguments) {
         AttemptSession session = workbook.session();
         Lab exercise = session.exercise();
-        if (words.text().equals(DETAILS)) {
+        if (arguments.text().equals(DETAILS)) {
             return Reply.done(Reading.details(workbook.lesson().content())
                     .map(details -> Page.writing().markdown(details).done())
                     .orElseGet(() -> Page.of(Span.plain("This check has no further details. /task shows the task."))));
         }
-        if (!words.isEmpty()) {
+        if (!arguments.isEmpty()) {
             return Reply.refused("Type /task to see the task, or /task details to see how it is checked.");
         }
         Page.Writing page = Page.writing().page(workbook.lesson().reading().task());

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Timelines;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.HtmlPage;
@@ -24,14 +24,14 @@ final class TimelineCommand implements CommandHandler<Workbook> {
     private static final String HTML = "--html";
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? List.of(ALL, HTML) : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
-        boolean toFile = words.first().equals(HTML);
-        if (toFile && words.rest().isEmpty()) {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
+        boolean toFile = arguments.first().equals(HTML);
+        if (toFile && arguments.rest().isEmpty()) {
             return Reply.refused("Name a file, as in /timeline --html attempt.html");
         }
         Timeline timeline = Timelines.of(workbook.session());
@@ -39,12 +39,14 @@ final class TimelineCommand implements CommandHandler<Workbook> {
             return Reply.done(Page.of(Span.faint("Nothing has happened in this attempt yet.")));
         }
         if (toFile) {
-            return write(HtmlPage.of(timeline, workbook.location().toString()), new Words(words.rest()).path());
+            return write(
+                    HtmlPage.of(timeline, workbook.location().toString()),
+                    new CommandArguments(arguments.rest()).path());
         }
-        if (words.first().equals(ALL)) {
+        if (arguments.first().equals(ALL)) {
             return Reply.done(LanePage.of(timeline));
         }
-        return words.isEmpty() ? Reply.done(SummaryPage.of(timeline)) : around(timeline, words.first());
+        return arguments.isEmpty() ? Reply.done(SummaryPage.of(timeline)) : around(timeline, arguments.first());
     }
 
     private static Reply around(Timeline timeline, String word) {

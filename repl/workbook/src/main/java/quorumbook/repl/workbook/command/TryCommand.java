@@ -7,9 +7,9 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.workbook.Workbook;
 
@@ -20,7 +20,7 @@ final class TryCommand implements CommandHandler<Workbook> {
     private record Start(Attempt attempt, int typedLines) {}
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         AttemptSession session = workbook.session();
         session.exercise(); // Throws with advice for the learner if the lesson has no exercise.
         int count = workbook.lesson()
@@ -32,7 +32,7 @@ final class TryCommand implements CommandHandler<Workbook> {
             return Reply.refused("This exercise has no lines to try a program. /check tests your solution.");
         }
         List<Integer> steps = IntStream.range(0, count)
-                .filter(step -> words.isEmpty() || words.text().equals(Integer.toString(step + 1)))
+                .filter(step -> arguments.isEmpty() || arguments.text().equals(Integer.toString(step + 1)))
                 .boxed()
                 .toList();
         if (steps.isEmpty()) {

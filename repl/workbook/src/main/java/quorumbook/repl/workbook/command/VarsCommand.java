@@ -3,9 +3,9 @@ package quorumbook.repl.workbook.command;
 import java.util.ArrayList;
 import java.util.List;
 import quorumbook.labs.history.Given;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
@@ -14,7 +14,7 @@ import quorumbook.repl.workbook.Workbook;
 final class VarsCommand implements CommandHandler<Workbook> {
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         workbook.definitions(); // Restores the definitions of an earlier start.
         Page.Writing page = Page.writing();
         List<List<Span>> given = rows(workbook.session().given());

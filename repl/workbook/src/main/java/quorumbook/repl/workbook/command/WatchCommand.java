@@ -12,9 +12,9 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.CompileErrors;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.input.InputReader;
@@ -32,22 +32,23 @@ final class WatchCommand implements CommandHandler<Workbook> {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
     @Override
-    public Reply run(Workbook workbook, Words all) throws Exception {
+    public Reply run(Workbook workbook, CommandArguments all) throws Exception {
         boolean extended = CheckAndSaveCommand.asksForExtended(all) && !Files.isRegularFile(all.path());
-        Words words = extended ? new Words(all.rest()) : all;
+        CommandArguments arguments = extended ? new CommandArguments(all.rest()) : all;
         Optional<LearnerProgram> program = workbook.openProgram();
-        if (words.isEmpty() && program.isEmpty()) {
+        if (arguments.isEmpty() && program.isEmpty()) {
             return Reply.refused("Which file? /watch my-answer.jsh");
         }
         workbook.session().exercise(); // Throws with advice for the learner if the lesson has no exercise.
-        Path file = words.isEmpty() ? program.orElseThrow().file().path() : OpenCommand.resolve(workbook, words);
+        Path file =
+                arguments.isEmpty() ? program.orElseThrow().file().path() : OpenCommand.resolve(workbook, arguments);
         if (Files.isDirectory(file)) {
             return Reply.refused(Message.of("{0} is a folder. /watch takes one file.", file));
         }
         Saved saved = new Saved(
                 workbook,
                 file,
-                words.isEmpty() || OpenCommand.isProgram(workbook, file),
+                arguments.isEmpty() || OpenCommand.isProgram(workbook, file),
                 extended ? "/check extended" : "/check");
         try {
             if (saved.isProgram) {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
@@ -53,16 +53,16 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
     }
 
     @Override
-    public List<String> choices(Workbook workbook, Words before) {
+    public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty() ? List.of(NO_OPEN, PORT, STOP) : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws InterruptedException {
-        if (words.text().equals(STOP)) {
+    public Reply run(Workbook workbook, CommandArguments arguments) throws InterruptedException {
+        if (arguments.text().equals(STOP)) {
             return stop();
         }
-        List<String> options = new ArrayList<>(List.of(words.text().split("[\\s=]+", -1)));
+        List<String> options = new ArrayList<>(List.of(arguments.text().split("[\\s=]+", -1)));
         options.remove("");
         boolean mayOpen = !options.remove(NO_OPEN);
         boolean hasPort = options.size() == 2 && options.get(0).equals(PORT);

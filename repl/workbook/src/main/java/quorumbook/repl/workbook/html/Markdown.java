@@ -25,7 +25,7 @@ import org.commonmark.renderer.html.HtmlWriter;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
-import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.look.Ink;
@@ -167,7 +167,7 @@ public final class Markdown {
         boolean isKnown = switch (Language.of(text)) {
             case COMMAND ->
                 Command.in(text)
-                        .filter(command -> new Words(text).first().equals("/" + command.word()))
+                        .filter(command -> new CommandArguments(text).first().equals("/" + command.word()))
                         .isPresent();
             case ZK, KAFKA, ZK_SERVER -> true;
             case SHELL, JAVA -> false;

@@ -12,7 +12,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
-import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.Journal;
@@ -61,9 +61,10 @@ class CommandWordsTest extends AtThePrompt {
             for (Command command : Command.values()) {
                 assertThat(dialogue.submitAll("/" + command.word() + " --help")).isEqualTo(Turn.DONE);
                 assertThat(attended.text()).contains(command.about());
-                assertThat(commands.choices(command, new Words("")))
-                        .allSatisfy(word -> assertThat(CommandWords.refusal(command, new Words(word), workbook))
-                                .isEmpty());
+                assertThat(commands.choices(command, new CommandArguments("")))
+                        .allSatisfy(
+                                word -> assertThat(CommandWords.refusal(command, new CommandArguments(word), workbook))
+                                        .isEmpty());
             }
         }
         assertThat(workbook.session()).isSameAs(before);
@@ -89,7 +90,8 @@ class CommandWordsTest extends AtThePrompt {
             """)
     void shortFormsAreWrittenOut(String lesson, String typed, String saved) {
         open(lesson, screen);
-        assertThat(Shorthand.writtenOut(Command.in(typed).orElseThrow(), new Words(typed), workbook.session()))
+        assertThat(Shorthand.writtenOut(
+                        Command.in(typed).orElseThrow(), new CommandArguments(typed), workbook.session()))
                 .isEqualTo(saved);
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
-import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
@@ -104,10 +104,12 @@ class LookingUpTest extends AtThePrompt {
         Map<String, List<String>> listed = new HashMap<>();
         for (LessonId id : workbook.book().syllabus().lessons()) {
             workbook.navigator().open(id);
-            Page help = new ShortHelpCommand().run(workbook, new Words("")).page();
+            Page help = new ShortHelpCommand()
+                    .run(workbook, new CommandArguments(""))
+                    .page();
             List<Row> rows = new PageWriter(Look.plain()).rows(help, 80);
             List<String> commands = rows.stream()
-                    .map(row -> new Words(row.text()).first())
+                    .map(row -> new CommandArguments(row.text()).first())
                     .filter(word -> word.startsWith("/") && !word.equals("/help"))
                     .toList();
             assertThat(rows).hasSizeLessThan(22);

@@ -9,13 +9,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.SideBySide;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.HardQuotas;
-import quorumbook.repl.attempt.command.Words;
 
 class PlayOptionsTest {
     @Test
     void optionsComeInAnyOrderAndWithOrWithoutAnEqualsSign() {
-        assertThat(PlayOptions.parse(new Words("--brokers=2 both --servers 5")).cluster())
+        assertThat(PlayOptions.parse(new CommandArguments("--brokers=2 both --servers 5"))
+                        .cluster())
                 .isEqualTo(new SideBySide(Ensemble.of(5).with(HardQuotas.ENFORCED), KRaft.combined(2)));
     }
 
@@ -27,7 +28,7 @@ class PlayOptionsTest {
             """)
     void anythingElseIsRefused(String words, String message) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> PlayOptions.parse(new Words(words)).cluster())
+                .isThrownBy(() -> PlayOptions.parse(new CommandArguments(words)).cluster())
                 .withMessageContaining(message);
     }
 }

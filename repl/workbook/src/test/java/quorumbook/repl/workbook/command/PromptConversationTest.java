@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.InputDispatcher;
-import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
@@ -143,7 +143,7 @@ class PromptConversationTest extends AtThePrompt {
     })
     void tabKnowsWhatCommandsAndToolsTake(String line, String offered) {
         assertThat(dialogue.complete(line, line.length()).stream().map(Suggestion::text))
-                .containsExactlyElementsOf(new Words(offered).all());
+                .containsExactlyElementsOf(new CommandArguments(offered).all());
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.page.Conversation.Turn;
 
@@ -241,9 +241,10 @@ class SubmitCommandTest extends AtThePrompt {
 
     @Test
     void aTildeIsTheHomeFolder() {
-        assertThat(new Words("~/a b.jsh").path()).isEqualTo(Path.of(System.getProperty("user.home"), "a b.jsh"));
-        assertThat(new Words("~").path()).isEqualTo(Path.of(System.getProperty("user.home")));
-        assertThat(new Words("a~/b").path()).isEqualTo(Path.of("a~/b"));
+        assertThat(new CommandArguments("~/a b.jsh").path())
+                .isEqualTo(Path.of(System.getProperty("user.home"), "a b.jsh"));
+        assertThat(new CommandArguments("~").path()).isEqualTo(Path.of(System.getProperty("user.home")));
+        assertThat(new CommandArguments("a~/b").path()).isEqualTo(Path.of("a~/b"));
     }
 
     @Test

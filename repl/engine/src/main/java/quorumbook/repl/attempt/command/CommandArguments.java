@@ -12,11 +12,11 @@ import quorumbook.repl.input.ShellWords;
  *
  * @param text everything after the command's name, without leading and trailing whitespace
  */
-public record Words(String text) {
+public record CommandArguments(String text) {
     /** Matches shell quoting or escaping. An apostrophe inside a name, or a backslash before a letter, is part of the name. */
     private static final Pattern SHELL_SYNTAX = Pattern.compile("(?:^|/)([\"']).+\\1|\\\\\\W");
 
-    public Words {
+    public CommandArguments {
         text = text.strip();
     }
 

@@ -6,12 +6,12 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Span;
 
 /** Formats a server's role or condition as a word, for the status line and {@code /cluster}. */
-public final class Sights {
-    private Sights() {}
+public final class ServerStateText {
+    private ServerStateText() {}
 
-    public static Span role(ServerSight sight) {
-        String role = word(sight.role());
-        switch (sight.role()) {
+    public static Span role(ServerSight server) {
+        String role = word(server.role());
+        switch (server.role()) {
             case LEADER:
             case ACTIVE_CONTROLLER:
                 return Span.strong(role);

@@ -18,13 +18,14 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** After an error of a tool or of Java, shows any resource shortage that caused it, and the glossary's explanation of the error. */
-final class ErrorOffers {
-    private ErrorOffers() {}
+final class ErrorExplanations {
+    private ErrorExplanations() {}
 
     static void show(AttemptSession session, String errors) {
         // A client prints the same warning for a broker that is down as for a wrong address.
-        boolean isAnyDown =
-                session.observation().filter(ErrorOffers::isAnyDownOrStarting).isPresent();
+        boolean isAnyDown = session.observation()
+                .filter(ErrorExplanations::isAnyDownOrStarting)
+                .isPresent();
         shortageBehind(session, errors)
                 .ifPresent(shortage -> session.screen().show(Page.of(Span.warning(shortage.message()))));
         Glossary.errorsIn(errors).stream()

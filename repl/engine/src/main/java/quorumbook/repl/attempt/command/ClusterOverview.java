@@ -35,28 +35,28 @@ import quorumbook.labs.text.Texts;
  * The data that {@code /cluster} shows, read at one moment.
  *
  * @param epochs the epoch that is stored on each ZooKeeper server's disk
- * @param onChildren the total number of child watches of all sessions
- * @param learners the ids of the learner's sessions
- * @param ours the session id of the workbook's own client, if it has one
- * @param trouble an error message if the topics could not be read
+ * @param childWatchCount the total number of child watches of all sessions
+ * @param learnerSessions the ids of the learner's sessions
+ * @param workbookSession the session id of the workbook's own client, if it has one
+ * @param topicError an error message if the topics could not be read
  * @param nodes the node for each Kafka {@code node.id}
  */
-record ClusterSight(
+record ClusterOverview(
         Observation observation,
         Map<NodeId, Endpoint> addresses,
         Map<NodeId, String> epochs,
         List<SessionSight> sessions,
-        long onChildren,
-        Set<Long> learners,
-        OptionalLong ours,
+        long childWatchCount,
+        Set<Long> learnerSessions,
+        OptionalLong workbookSession,
         List<PartitionSight> partitions,
-        Optional<String> trouble,
+        Optional<String> topicError,
         Map<Integer, NodeId> nodes) {
-    private static final Duration PATIENCE = Duration.ofMillis(700);
-    private static final Duration KAFKAS_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration ZOOKEEPER_TIMEOUT = Duration.ofMillis(700);
+    private static final Duration KAFKA_TIMEOUT = Duration.ofSeconds(2);
 
     /** Queries each server once. */
-    static ClusterSight of(Attempt attempt, Observation observation) throws InterruptedException {
+    static ClusterOverview of(Attempt attempt, Observation observation) throws InterruptedException {
         Cluster cluster = attempt.cluster();
         Map<NodeId, Endpoint> addresses = new TreeMap<>();
         Map<NodeId, String> epochs = CurrentEpochs.on(cluster);
@@ -69,26 +69,26 @@ record ClusterSight(
         }
         Map<NodeId, Endpoint> servers = new HashMap<>(addresses);
         servers.keySet().retainAll(answering(observation, NodeId.Kind.ZK));
-        Set<Long> learners = attempt.history().all(Event.SessionOpened.class).stream()
+        Set<Long> learnerSessions = attempt.history().all(Event.SessionOpened.class).stream()
                 .map(Event.SessionOpened::session)
                 .collect(Collectors.toSet());
-        Map<NodeId, String> watchers = FourLetterWords.ask("wchp", servers, PATIENCE);
+        Map<NodeId, String> watchers = FourLetterWords.ask("wchp", servers, ZOOKEEPER_TIMEOUT);
         Topics topics = topics(attempt, observation, addresses, nodes);
-        return new ClusterSight(
+        return new ClusterOverview(
                 observation,
                 addresses,
                 epochs,
-                SessionSight.all(servers, watchers, PATIENCE),
-                Watches.onChildren(servers, watchers, PATIENCE),
-                learners,
+                SessionSight.all(servers, watchers, ZOOKEEPER_TIMEOUT),
+                Watches.onChildren(servers, watchers, ZOOKEEPER_TIMEOUT),
+                learnerSessions,
                 attempt.bench().session(),
                 topics.partitions(),
-                topics.trouble(),
+                topics.topicError(),
                 nodes);
     }
 
     /** The partitions of all topics, or an error message if they could not be read. */
-    private record Topics(List<PartitionSight> partitions, Optional<String> trouble) {}
+    private record Topics(List<PartitionSight> partitions, Optional<String> topicError) {}
 
     private static Topics topics(
             Attempt attempt, Observation observation, Map<NodeId, Endpoint> addresses, Map<Integer, NodeId> nodes)
@@ -107,12 +107,12 @@ record ClusterSight(
         boolean anyPaused = observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED);
         try {
             List<PartitionSight> partitions = anyPaused
-                    ? PartitionLook.withoutRecords(brokers, KAFKAS_PATIENCE)
-                    : PartitionLook.all(attempt.bench().admin(), brokers, KAFKAS_PATIENCE);
+                    ? PartitionLook.withoutRecords(brokers, KAFKA_TIMEOUT)
+                    : PartitionLook.all(attempt.bench().admin(), brokers, KAFKA_TIMEOUT);
             return new Topics(partitions, Optional.empty());
         } catch (ExecutionException | TimeoutException | IOException e) {
             String why = e instanceof TimeoutException
-                    ? Texts.of("not within {0} s", KAFKAS_PATIENCE.toSeconds())
+                    ? Texts.of("not within {0} s", KAFKA_TIMEOUT.toSeconds())
                     : String.valueOf(Objects.requireNonNullElse(e.getCause(), e));
             return new Topics(List.of(), Optional.of(Texts.of("The brokers did not describe their topics: {0}.", why)));
         }
@@ -120,8 +120,8 @@ record ClusterSight(
 
     private static Set<NodeId> answering(Observation observation, NodeId.Kind kind) {
         return observation.servers().stream()
-                .filter(sight -> sight.node().kind() == kind && sight.condition() != Condition.PAUSED)
-                .filter(sight -> sight.role() != Role.DOWN && sight.role() != Role.SILENT)
+                .filter(server -> server.node().kind() == kind && server.condition() != Condition.PAUSED)
+                .filter(server -> server.role() != Role.DOWN && server.role() != Role.SILENT)
                 .map(ServerSight::node)
                 .collect(Collectors.toSet());
     }
