@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.catalogue.Catalogue;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.proof.Expectation;
@@ -26,7 +26,7 @@ final class Answers {
     static final Path CORE_SOURCES = HOME.resolve("labs/core/src/main/java");
     static final Path EXERCISE_SOURCES = HOME.resolve("labs/exercises/src/main/java");
     static final boolean SAMPLE = Boolean.getBoolean("sample");
-    static final Book BOOK = Book.in(HOME);
+    static final CourseContent BOOK = CourseContent.in(HOME);
     static final Recordings RECORDINGS = Recordings.of(Optional.empty());
 
     // Many tests need all answers or all recordings, and reading them takes longer than judging them.

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
@@ -20,7 +20,7 @@ import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Lessons without an exercise have no answers, so no proof runs what they show. */
 class LessonsToReadIT {
-    private static final Book BOOK = Book.in(Answers.HOME);
+    private static final CourseContent BOOK = CourseContent.in(Answers.HOME);
 
     @TempDir
     Path folder;

@@ -8,7 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
 import quorumbook.lessons.Lesson;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Screen;
 
 /**
@@ -122,7 +122,7 @@ enum Rule {
                     .resideInAPackage("quorumbook.repl.attempt..")
                     .should()
                     .dependOnClassesThat()
-                    .belongToAnyOf(Book.class, Lesson.class),
+                    .belongToAnyOf(CourseContent.class, Lesson.class),
             "quorumbook.repl.attempt.broken"),
 
     THE_GRADE_WORKFLOW_KNOWS_NO_WORKBOOK_OR_SCREEN(

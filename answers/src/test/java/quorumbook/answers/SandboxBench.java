@@ -3,7 +3,7 @@ package quorumbook.answers;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Limits;
@@ -19,7 +19,7 @@ record SandboxBench(Program program, SubmissionRunner runner) implements AutoClo
                 own,
                 new SubmissionRunner(
                         own,
-                        Book.in(Answers.HOME),
+                        CourseContent.in(Answers.HOME),
                         (station, screen) -> Interpreters.sandboxed(own, screen),
                         Limits.usual()));
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.workbook.GraderLevel;
@@ -41,13 +41,13 @@ class SandboxParityIT {
         if (missing.isPresent()) {
             return Stream.of(Runtimes.cannotRun(Runtimes.CONTAINERS, missing.get()));
         }
-        Book book = Book.in(Answers.HOME);
+        CourseContent content = CourseContent.in(Answers.HOME);
         try (SandboxBench sandbox = SandboxBench.begin();
-                SubmissionRunner own = SubmissionRunner.trusting(sandbox.program(), book)) {
+                SubmissionRunner own = SubmissionRunner.trusting(sandbox.program(), content)) {
             String answer = Files.readString(Answers.HOME.resolve("answers/zookeeper/tree/answer-by-code.jsh"));
             Runs ordinary = run(programs("ordinary-programs.jsh") + answer, own, sandbox);
             Runs restricted = run(programs("restricted-programs.jsh"), own, sandbox);
-            return Stream.concat(workInBoth(ordinary), areWarnedOfAndNamed(restricted, book));
+            return Stream.concat(workInBoth(ordinary), areWarnedOfAndNamed(restricted, content));
         }
     }
 
@@ -67,9 +67,9 @@ class SandboxParityIT {
         })));
     }
 
-    private static Stream<DynamicTest> areWarnedOfAndNamed(Runs runs, Book book) {
+    private static Stream<DynamicTest> areWarnedOfAndNamed(Runs runs, CourseContent content) {
         String shownByCheck = runs.checked().transcript()
-                + GraderLevel.warning(book, TREE, runs.submission()).translatedText();
+                + GraderLevel.warning(content, TREE, runs.submission()).translatedText();
         return RESTRICTIONS.stream()
                 .map(limit -> dynamicTest(limit.toString(), () -> {
                     assertThat(shownByCheck).contains(limit.toString());

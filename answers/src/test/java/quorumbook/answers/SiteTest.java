@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.site.Site;
@@ -42,7 +42,7 @@ class SiteTest {
     }
 
     private static Map<String, String> siteOf(Path home) throws IOException {
-        return SiteRenderer.render(Site.of(Book.in(home), Places.ofThisUser(), Optional.empty()), home);
+        return SiteRenderer.render(Site.of(CourseContent.in(home), Places.ofThisUser(), Optional.empty()), home);
     }
 
     /** An answer may repeat the lesson's own examples, and a question shows the lines around a mistake. */

@@ -20,12 +20,12 @@ import quorumbook.labs.kit.Project;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 
 /** Lesson, lab and answers of an exercise lie at equal paths and speak of the same things. */
 class WorkbookIsWholeTest {
-    private static final Book BOOK = Book.in(Answers.HOME);
+    private static final CourseContent BOOK = CourseContent.in(Answers.HOME);
     private static final String CATALOGUE = "labs/exercises/src/main/java/quorumbook/labs/catalogue/Catalogue.java";
 
     static List<Lab> labs() {

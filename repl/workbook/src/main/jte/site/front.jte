@@ -11,7 +11,7 @@
 `, content = @`
 <main id="content" class="front">
     <section class="hero">
-        <h1>${site.book().course().isPresent() ? site.name() : Texts.of("Learn ZooKeeper and Kafka on real clusters")}</h1>
+        <h1>${site.content().customFolder().isPresent() ? site.name() : Texts.of("Learn ZooKeeper and Kafka on real clusters")}</h1>
         <p>${Texts.of("Read a short lesson, and type commands and Java at one prompt. Quorumbook then kills servers and drops replies while your code runs, and shows the steps that break it.")}</p>
         <p class="actions">
             <a class="button primary" href="#start">${Texts.of("Run it yourself")}</a>

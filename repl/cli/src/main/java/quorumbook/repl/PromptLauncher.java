@@ -25,7 +25,7 @@ import quorumbook.repl.cli.terminal.PageOnlyScreen;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.cli.terminal.ScriptedRun;
 import quorumbook.repl.cli.terminal.StandardInput;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.LanguageSetting;
 import quorumbook.repl.i18n.Languages;
@@ -61,27 +61,27 @@ final class PromptLauncher {
         inBackground(terminalDetection);
         try {
             Places defaultPlaces = Places.ofThisUser();
-            Book book = Book.of(defaultPlaces, start.course());
-            Places places = book.course().isPresent()
-                    ? defaultPlaces.forCourse(book.course().get().name())
+            CourseContent content = CourseContent.of(defaultPlaces, start.course());
+            Places places = content.customFolder().isPresent()
+                    ? defaultPlaces.forCourse(content.customFolder().get().name())
                     : defaultPlaces;
-            book.lesson(book.syllabus().first()); // Loads the lesson while the terminal is being detected.
+            content.lesson(content.syllabus().first()); // Loads the lesson while the terminal is being detected.
             StandardInput input = new StandardInput(System.in);
             boolean hasOnlyPage = start.opensPage()
                     && awaitTerminal(terminalDetection).isEmpty()
                     && (StandardInput.isTerminal() || input.isEmpty());
             selectLanguage(
-                    book.languages(),
+                    content.languages(),
                     start,
                     new LanguageSetting(defaultPlaces.data()),
                     () -> hasOnlyPage || awaitTerminal(terminalDetection).isPresent());
             Program program = Program.begin(places, choice);
             Optional<InteractiveScreen> terminal = awaitTerminal(terminalDetection);
             if (terminal.isPresent()) {
-                return interactive(program, book, terminal.get(), start);
+                return interactive(program, content, terminal.get(), start);
             }
 
-            return hasOnlyPage ? pageOnly(program, book, start) : script(program, book, start, input);
+            return hasOnlyPage ? pageOnly(program, content, start) : script(program, content, start, input);
         } catch (RuntimeException e) {
             awaitTerminal(terminalDetection).ifPresent(InteractiveScreen::close);
             throw e;
@@ -117,13 +117,14 @@ final class PromptLauncher {
         }
     }
 
-    private static int interactive(Program startedProgram, Book book, InteractiveScreen terminal, Prompt.Start start) {
+    private static int interactive(
+            Program startedProgram, CourseContent content, InteractiveScreen terminal, Prompt.Start start) {
         Optional<ClusterSpec> playground = start.playground();
         Places places = startedProgram.places();
         LogSetup.reportUncaughtTo(message -> terminal.happened(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
                 Program program = startedProgram;
-                Workbook workbook = withJournal(program, book, screen);
+                Workbook workbook = withJournal(program, content, screen);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             program.reportTo(workbook.screen());
             prepare(workbook, start);
@@ -145,10 +146,10 @@ final class PromptLauncher {
     }
 
     /** Runs the workbook with only its web page. Unlike a script, this mode has a learner, so it stores their progress. */
-    private static int pageOnly(Program startedProgram, Book book, Prompt.Start start) {
+    private static int pageOnly(Program startedProgram, CourseContent content, Prompt.Start start) {
         PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
         try (Program program = startedProgram;
-                Workbook workbook = withJournal(program, book, screen);
+                Workbook workbook = withJournal(program, content, screen);
                 PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
             program.reportTo(workbook.screen());
             prepare(workbook, start);
@@ -167,9 +168,14 @@ final class PromptLauncher {
         }
     }
 
-    private static Workbook withJournal(Program program, Book book, Screen screen) {
+    private static Workbook withJournal(Program program, CourseContent content, Screen screen) {
         return new Workbook(
-                program, book, screen, Optional.of(Journal.at(program.places().journal())), SEEDS, () -> {
+                program,
+                content,
+                screen,
+                Optional.of(Journal.at(program.places().journal())),
+                SEEDS,
+                () -> {
                     removeLeftovers(program, screen);
                     return program.clusters();
                 });
@@ -205,17 +211,17 @@ final class PromptLauncher {
         }
     }
 
-    private static int script(Program startedProgram, Book book, Prompt.Start start, StandardInput input) {
+    private static int script(Program startedProgram, CourseContent content, Prompt.Start start, StandardInput input) {
         Optional<ClusterSpec> playground = start.playground();
         PlainScreen screen = PlainScreen.ofStandardStreams();
         try (Program program = startedProgram;
-                Workbook workbook = Workbook.inMemory(program, book, screen, SEEDS);
+                Workbook workbook = Workbook.inMemory(program, content, screen, SEEDS);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             playground.ifPresent(workbook::startPlayground);
             program.sweep(screen);
 
             if (playground.isEmpty()) {
-                workbook.navigator().open(book.syllabus().first());
+                workbook.navigator().open(content.syllabus().first());
             } else if (conversation.submit(SHOW_PLAYGROUND) == Turn.FAILED) {
                 return Main.INFRASTRUCTURE_FAILURE;
             }

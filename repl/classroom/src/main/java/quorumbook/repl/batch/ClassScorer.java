@@ -78,7 +78,7 @@ final class ClassScorer {
                 unmarked.results().stream().map(Scored::result).toList()));
         findingsOfGrader.addAll(newerJava(unmarked));
         step.next("comparing the programs");
-        review = new SubmissionReview(unmarked, new StoredAttempts(store, request.book()), rubric, group.handIns());
+        review = new SubmissionReview(unmarked, new StoredAttempts(store, request.content()), rubric, group.handIns());
         unmarked.entries().forEach(entry -> rows.put(entry.key(), entry.map(review::withNotes)));
         group.uncounted().forEach(each -> addUncounted(each, verdicts));
         exercises = exercises(List.of());
@@ -211,7 +211,7 @@ final class ClassScorer {
         listed.addAll(marked);
         List<String> downloaded = group.downloaded();
         Set<String> shown = Assigned.among(results, listed);
-        List<String> assigned = Stream.concat(request.book().exerciseIds().stream(), shown.stream())
+        List<String> assigned = Stream.concat(request.content().exerciseIds().stream(), shown.stream())
                 .filter(shown::contains)
                 .distinct()
                 .toList();

@@ -8,23 +8,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.proof.ProofException;
 
 /** The code of an exercise that comes from the course and not from a learner: starter, examples and published answers. */
-record CourseCode(Book book, LessonId exercise) {
+record CourseCode(CourseContent content, LessonId exercise) {
     /**
      * Returns the starter, the model answer of the previous stage, and the lesson's examples. An example of another lesson is included if a
      * submission contains it, since {@code /submit} includes the helpers that a program uses.
      */
     Stream<String> base(Collection<String> submissions) {
         Stream<String> start = Stream.of(
-                        book.starter(book.firstStage(exercise)),
-                        book.stageBefore(exercise).flatMap(book::answer))
+                        content.starter(content.firstStage(exercise)),
+                        content.stageBefore(exercise).flatMap(content::answer))
                 .flatMap(Optional::stream);
-        Stream<String> borrowed = book.syllabus().lessons().stream()
+        Stream<String> borrowed = content.syllabus().lessons().stream()
                 .flatMap(this::examples)
                 .filter(example -> submissions.stream().anyMatch(text -> text.contains(example)));
         return Stream.of(start, examples(exercise), borrowed)
@@ -33,14 +33,14 @@ record CourseCode(Book book, LessonId exercise) {
     }
 
     private Stream<String> examples(LessonId lesson) {
-        return book.javaExamples(lesson).stream().map(run -> run.source().strip());
+        return content.javaExamples(lesson).stream().map(run -> run.source().strip());
     }
 
     /** The right answers that are installed, the model answer first. The built-in ones are public even if the course hides them. */
     List<Answer> answers() {
-        AnswerFolder folder = new AnswerFolder(book.answers(exercise), book);
+        AnswerFolder folder = new AnswerFolder(content.answers(exercise), content);
         try {
-            return book
+            return content
                     .lab(exercise)
                     .filter(lab -> Files.isDirectory(folder.folder(lab)))
                     .map(folder::answers)

@@ -52,8 +52,8 @@ public record GradeClass(
     /** @throws IllegalArgumentException for a mistake in the teacher's files. Nothing is written. */
     static GradeClass read(GradeRequest request, GradeInput input, Imports imports, List<Import> added)
             throws IOException {
-        ClassWork work =
-                new ClassWork(new Scopes(imports, request.term(), request.book().exerciseIds()), request.roster());
+        ClassWork work = new ClassWork(
+                new Scopes(imports, request.term(), request.content().exerciseIds()), request.roster());
         People people = people(request, input, work);
         List<String> problems = new ArrayList<>();
         Deadlines deadlines = Deadlines.of(request.term(), people, problems::add);
@@ -119,7 +119,7 @@ public record GradeClass(
     }
 
     static Overrides readOverrides(GradeRequest request, People people) {
-        return Overrides.in(request.out(), people, request.book().exerciseIds(), request.rubric());
+        return Overrides.in(request.out(), people, request.content().exerciseIds(), request.rubric());
     }
 
     GradeClass with(Overrides others) {
@@ -179,7 +179,7 @@ public record GradeClass(
 
     /** The texts that need a verdict. */
     List<HandIn> toJudge() {
-        Set<String> course = Set.copyOf(request.book().exerciseIds());
+        Set<String> course = Set.copyOf(request.content().exerciseIds());
         return Stream.concat(handIns.candidates(), uncounted().stream())
                 .filter(each -> course.contains(each.exercise()) && isMember(each.learner()))
                 .toList();

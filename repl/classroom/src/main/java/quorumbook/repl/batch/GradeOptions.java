@@ -3,13 +3,13 @@ package quorumbook.repl.batch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.term.Term;
 
 /** The options of {@code grade}, which {@code --web} reads again when a file that they name has changed. */
 public interface GradeOptions {
     /** @throws IllegalArgumentException for a mistake in a file */
-    GradeRequest request(Book book);
+    GradeRequest request(CourseContent content);
 
     /** The term's file, the rubric, the roster and the worksheets, where the options name them. */
     List<Path> files(Term term);

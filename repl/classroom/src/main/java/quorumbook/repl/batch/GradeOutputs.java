@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
@@ -89,7 +89,7 @@ public final class GradeOutputs {
     GradeOutputs(Path out, StoredAttempts attempts) {
         this.out = out;
         this.attempts = attempts;
-        pages = new ReportPages(out, attempts::stored, knownMistakes(attempts.book()), failures);
+        pages = new ReportPages(out, attempts::stored, knownMistakes(attempts.content()), failures);
     }
 
     Written write(Supplier<ClassScores> currentScores, GradeListener.Step step) {
@@ -179,7 +179,7 @@ public final class GradeOutputs {
             return Optional.empty();
         }
         List<String> warnings = new ArrayList<>();
-        try (Translator.Scope ignored = attempts.book().translator().selectForThread()) {
+        try (Translator.Scope ignored = attempts.content().translator().selectForThread()) {
             return new FeedbackZips(scores, info(scores), attempts).write(out, warnings::add);
         } finally {
             feedbackWarnings = warnings;
@@ -189,7 +189,7 @@ public final class GradeOutputs {
     private synchronized void writePages(Supplier<ClassScores> currentScores, Progress progress) {
         ClassScores scores = currentScores.get();
         Path folder = out.resolve(ReportPages.LEARNERS);
-        try (Translator.Scope ignored = attempts.book().translator().selectForThread()) {
+        try (Translator.Scope ignored = attempts.content().translator().selectForThread()) {
             List<Path> files = pages.write(scores.shown(), info(scores), progress);
             failures.attempt(folder, () -> Leftovers.remove(folder, files.subList(1, files.size())));
         }
@@ -262,10 +262,11 @@ public final class GradeOutputs {
                 .toList();
     }
 
-    private static Optional<KnownMistakes> knownMistakes(Book book) {
+    private static Optional<KnownMistakes> knownMistakes(CourseContent courseContent) {
         Path answers = Places.ofThisUser().home().resolve("answers");
-        Optional<KnownMistakes> own =
-                book.course().flatMap(course -> knownMistakes(course.root().resolve("answers")));
+        Optional<KnownMistakes> own = courseContent
+                .customFolder()
+                .flatMap(course -> knownMistakes(course.root().resolve("answers")));
         return knownMistakes(answers)
                 .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
                 .or(() -> own);

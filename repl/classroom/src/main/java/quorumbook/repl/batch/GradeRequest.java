@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
@@ -30,7 +30,7 @@ import quorumbook.repl.grading.term.Term;
  * @param acceptsChanges whether the teacher accepts that marks, extensions or options of the last run are missing
  */
 public record GradeRequest(
-        Book book,
+        CourseContent content,
         List<Path> submissions,
         List<Path> worksheets,
         List<Integer> withdrawn,
@@ -117,6 +117,6 @@ public record GradeRequest(
     }
 
     List<String> wanted() {
-        return named.isEmpty() ? book.exerciseIds() : named;
+        return named.isEmpty() ? content.exerciseIds() : named;
     }
 }

@@ -152,7 +152,9 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
     /** Finds the texts that a new override refers to: those that the earlier pages showed, or the current ones if there were none. */
     private BiFunction<Person, String, List<String>> textsSeenByTeacher() {
         Scopes scopes = new Scopes(
-                Imports.in(request().out()), request().term(), request().book().exerciseIds());
+                Imports.in(request().out()),
+                request().term(),
+                request().content().exerciseIds());
         HandIns stored = new HandIns(
                 new ClassWork(scopes, request().roster()).handIns(),
                 group.handIns().deadlines());
@@ -175,7 +177,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
                         scorer(verdicts, optionRemarks, store, step).score(group.overrides())));
         ClassScores scores = request().acceptsChanges() ? watch.accept(compared) : compared;
         GradeOutputs outputs = new GradeOutputs(
-                request().out(), new StoredAttempts(store, request().book()).withRefusalsOf(group.work()));
+                request().out(), new StoredAttempts(store, request().content()).withRefusalsOf(group.work()));
         GradeOutputs.Written written = listener.during("writing the pages", step -> outputs.write(() -> scores, step));
         watch.save();
         return new Finished(judged, verdicts, scores, outputs, written, watch);

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.FileName;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
@@ -29,15 +29,15 @@ public final class JplagFolders {
 
     static Path write(Path out, ClassGrades grades, StoredAttempts attempts) throws IOException {
         Path root = out.resolve(NAME);
-        Book book = attempts.book();
+        CourseContent content = attempts.content();
         List<Path> written = new ArrayList<>();
         for (LessonId exercise :
-                book.exercises().stream().filter(book::asksForProgram).toList()) {
+                content.exercises().stream().filter(content::asksForProgram).toList()) {
             Map<String, String> programs = new TreeMap<>();
             attempts.submissions(grades, exercise).forEach((result, text) -> programs.put(result.learner(), text));
             if (!programs.isEmpty()) {
                 written.addAll(
-                        writeExercise(root.resolve(exercise.toString()), new CourseCode(book, exercise), programs));
+                        writeExercise(root.resolve(exercise.toString()), new CourseCode(content, exercise), programs));
             }
         }
         written.add(AtomicFiles.write(root.resolve("names.txt"), nameTable(names(grades))));

@@ -56,7 +56,7 @@ final class LiveScores {
     }
 
     private Rules readRules(FilesVersion version) throws IOException {
-        GradeRun again = run.reread(options.request(run.request().book()));
+        GradeRun again = run.reread(options.request(run.request().content()));
         List<String> ofOptions = options.check(again);
         new WorkPlan(again.group(), store).requireJudged(run.request());
         again.save(store);
@@ -90,7 +90,7 @@ final class LiveScores {
                         run.request().out(),
                         store,
                         scores.group().people(),
-                        run.request().book().exerciseIds())
+                        run.request().content().exerciseIds())
                 .apply(changes, version);
         watch.savedInPage(changes, scores);
         return changes;

@@ -61,7 +61,7 @@ public final class MarkingServer implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // The task reports its own failures.
     public MarkingServer(GradeRun run, GradeOptions options, GradeRun.Finished finished, Store store)
             throws IOException {
-        translator = run.request().book().translator();
+        translator = run.request().content().translator();
         out = run.request().out();
         live = new LiveScores(run, options, finished, store);
         marking = new Marking(live);

@@ -19,7 +19,7 @@ final class MissingFileNotes {
         if (!areAllFromThisSubmission || results.stream().noneMatch(MissingFileNotes::hasNoText)) {
             return results;
         }
-        Sentence arrived = arrived(Intakes.fileNames(request.submissions().get(0), Intakes.knownIn(request.book())));
+        Sentence arrived = arrived(Intakes.fileNames(request.submissions().get(0), Intakes.knownIn(request.content())));
         return results.stream()
                 .map(each -> hasNoText(each)
                         ? each.with(each.adjustment().with(expected(each)).with(arrived))

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -35,7 +35,7 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
             return Optional.of(SubmissionMark.NOT_COMPILED);
         }
         Points points = rubric.score(result);
-        if (attempts.book().asksForProgram(exercise) && isBelow(HALF, points) && failsForOneReason(result)) {
+        if (attempts.content().asksForProgram(exercise) && isBelow(HALF, points) && failsForOneReason(result)) {
             return Optional.of(SubmissionMark.ONE_CAUSE);
         }
         return isBelow(THIRD, points) ? Optional.of(SubmissionMark.FEW_POINTS) : Optional.empty();
@@ -72,11 +72,11 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
 
     /** Whether the learner wrote something. The starter, the lesson's examples and predictions do not count. */
     private boolean isRealAttempt(String text) {
-        Book book = attempts.book();
-        if (book.asksForProgram(exercise)) {
+        CourseContent content = attempts.content();
+        if (content.asksForProgram(exercise)) {
             return programs.ownTokens(text) >= MIN_OWN_TOKENS;
         }
-        Set<String> examples = book.lesson(exercise).runs().stream()
+        Set<String> examples = content.lesson(exercise).runs().stream()
                 .flatMap(run -> run.source().lines())
                 .map(String::strip)
                 .collect(Collectors.toSet());
@@ -86,7 +86,8 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
     }
 
     private boolean hasAllMethods(String text) {
-        List<String> methods = RequiredMethods.of(attempts.book().lab(exercise).orElseThrow());
+        List<String> methods =
+                RequiredMethods.of(attempts.content().lab(exercise).orElseThrow());
         return !methods.isEmpty() && new JavaWords(text).names().toList().containsAll(methods);
     }
 

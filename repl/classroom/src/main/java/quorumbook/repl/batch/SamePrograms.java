@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.input.JavaScanner;
 
 /** Finds submissions to one exercise that are the same as each other, or as a published answer. It works on tokens, so they need not compile. */
@@ -53,12 +53,12 @@ final class SamePrograms {
 
     private SamePrograms() {}
 
-    public static SamePrograms of(Book book, LessonId exercise, Collection<String> submissions) {
+    public static SamePrograms of(CourseContent courseContent, LessonId exercise, Collection<String> submissions) {
         SamePrograms programs = new SamePrograms();
-        CourseCode code = new CourseCode(book, exercise);
+        CourseCode code = new CourseCode(courseContent, exercise);
         Stream.concat(
                         code.base(submissions),
-                        book.lesson(exercise).blocks().stream().flatMap(block -> block.texts().stream()))
+                        courseContent.lesson(exercise).blocks().stream().flatMap(block -> block.texts().stream()))
                 .forEach(programs::provide);
         code.answers()
                 .forEach(answer ->

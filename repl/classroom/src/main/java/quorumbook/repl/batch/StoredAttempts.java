@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.engine.program.TrialLine;
@@ -34,15 +34,15 @@ import quorumbook.repl.grading.store.Store;
  *
  * @param refusals maps each reason for refusing a file to the equal string that has a message template, and so can be translated
  */
-public record StoredAttempts(Store store, Book book, Map<String, String> refusals) {
-    public StoredAttempts(Store store, Book book) {
-        this(store, book, Map.of());
+public record StoredAttempts(Store store, CourseContent content, Map<String, String> refusals) {
+    public StoredAttempts(Store store, CourseContent content) {
+        this(store, content, Map.of());
     }
 
     StoredAttempts withRefusalsOf(ClassWork work) {
         return new StoredAttempts(
                 store,
-                book,
+                content,
                 work.handIns().stream()
                         .flatMap(each -> each.problem().stream())
                         .map(Problem::reason)
@@ -74,13 +74,13 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
         return new Stored(
                 history,
                 receipt.submission(),
-                history.filter(any -> !book.translator().isEnglish())
-                        .map(each -> Results.translatable(book, LessonId.of(result.exercise()), each))
+                history.filter(any -> !content.translator().isEnglish())
+                        .map(each -> Results.translatable(content, LessonId.of(result.exercise()), each))
                         .orElse(Map.of()),
                 note -> translatableNote(note, result, receipt),
                 history.filter(any -> result.verdict() != Outcome.PASS)
-                        .flatMap(
-                                each -> book.lab(LessonId.of(result.exercise())).map(lab -> Report.of(lab, each))));
+                        .flatMap(each ->
+                                content.lab(LessonId.of(result.exercise())).map(lab -> Report.of(lab, each))));
     }
 
     /** The text that counts for each learner who has handed in that exercise. */
@@ -99,9 +99,9 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
 
     private String translatableNote(String note, AttemptResult result, Receipt receipt) {
         String submission = receipt.submission().orElse("");
-        return book
+        return content
                 .lab(LessonId.of(result.exercise()))
-                .filter(any -> !book.translator().isEnglish())
+                .filter(any -> !content.translator().isEnglish())
                 .stream()
                 .flatMap(lab -> Stream.of(
                                 ProgramWarnings.notes(submission, lab).stream(),
@@ -116,7 +116,7 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
     /** The result's checks, made translatable where judging the stored history again still gives the same texts. */
     List<CheckResult> translatableChecks(AttemptResult result) {
         Map<CheckResult, CheckResult> translatable = history(result)
-                .map(history -> Results.translatable(book, LessonId.of(result.exercise()), history))
+                .map(history -> Results.translatable(content, LessonId.of(result.exercise()), history))
                 .orElse(Map.of());
         return result.checks().stream()
                 .map(check -> Stored.withTemplates(check, translatable))

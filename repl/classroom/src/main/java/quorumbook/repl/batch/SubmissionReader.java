@@ -47,7 +47,7 @@ final class SubmissionReader {
     SubmissionReader(GradeRequest request, Imports imports) throws IOException {
         this.request = request;
         term = request.term();
-        scopes = new Scopes(imports, term, request.book().exerciseIds());
+        scopes = new Scopes(imports, term, request.content().exerciseIds());
         keys = new TreeSet<>(Store.learners(request.out()));
         learners = Learners.in(request.out());
     }
@@ -213,10 +213,10 @@ final class SubmissionReader {
 
     /** Reads the submissions to these exercises, or to all exercises if the list is empty. */
     private Intakes open(List<Path> paths, List<String> exercises, Earlier earlier) {
-        List<String> wanted = request.book().exerciseIds().stream()
+        List<String> wanted = request.content().exerciseIds().stream()
                 .filter(id -> exercises.isEmpty() || exercises.contains(id))
                 .toList();
-        List<String> known = Intakes.knownIn(request.book());
+        List<String> known = Intakes.knownIn(request.content());
         return request.oneEach()
                 ? Intakes.ofOneEach(paths, wanted, known, earlier)
                 : Intakes.of(paths, wanted, known, earlier);

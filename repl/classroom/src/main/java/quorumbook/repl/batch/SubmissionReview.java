@@ -17,7 +17,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.grading.gradebook.ClassGrades;
@@ -45,18 +45,18 @@ final class SubmissionReview {
 
     SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric, HandIns handIns) throws IOException {
         this.handIns = handIns;
-        for (LessonId exercise : attempts.book().exercises()) {
+        for (LessonId exercise : attempts.content().exercises()) {
             Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
             if (!texts.isEmpty()) {
                 // The members of a group in Moodle share one attempt, and with it its notes.
                 Map<AttemptResult, String> ofAttempts = new LinkedHashMap<>(texts);
                 Set<String> seen = new HashSet<>();
                 ofAttempts.keySet().removeIf(each -> !seen.add(each.attempt()));
-                ofAttempts.forEach((result, text) -> compareWithPrompt(result, text, attempts.book()));
+                ofAttempts.forEach((result, text) -> compareWithPrompt(result, text, attempts.content()));
                 findIncomplete(exercise, ofAttempts, attempts);
                 findSharedDraws(exercise, texts.keySet());
-                findLeftOutCode(attempts.book().lab(exercise).orElseThrow(), texts);
-                SamePrograms programs = SamePrograms.of(attempts.book(), exercise, texts.values());
+                findLeftOutCode(attempts.content().lab(exercise).orElseThrow(), texts);
+                SamePrograms programs = SamePrograms.of(attempts.content(), exercise, texts.values());
                 findCopies(exercise, texts, programs);
                 PointsReview points = new PointsReview(exercise, attempts, rubric, programs);
                 texts.forEach((result, text) -> points.of(result, text).ifPresent(mark -> mark(result, mark)));
@@ -66,8 +66,8 @@ final class SubmissionReview {
         }
     }
 
-    private void compareWithPrompt(AttemptResult result, String text, Book book) {
-        Stream.of(VerdictReview.ofDisagreement(result, text), VerdictReview.ofMissingDraw(result, text, book))
+    private void compareWithPrompt(AttemptResult result, String text, CourseContent content) {
+        Stream.of(VerdictReview.ofDisagreement(result, text), VerdictReview.ofMissingDraw(result, text, content))
                 .flatMap(Optional::stream)
                 .forEach(review -> {
                     mark(result, review.mark());
@@ -107,7 +107,7 @@ final class SubmissionReview {
     private void findIncomplete(LessonId exercise, Map<AttemptResult, String> texts, StoredAttempts attempts) {
         List<String> learners = new ArrayList<>();
         texts.forEach((result, text) -> {
-            List<Sentence> missing = BareProgram.of(attempts.book(), exercise, text)
+            List<Sentence> missing = BareProgram.of(attempts.content(), exercise, text)
                     .filter(any -> result.verdict() == Outcome.FAIL)
                     .flatMap(bare -> attempts.history(result).map(history -> bare.missing(result, history)))
                     .orElse(List.of());

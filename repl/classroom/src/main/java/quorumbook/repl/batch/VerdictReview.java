@@ -7,7 +7,7 @@ import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.BareProgram;
@@ -39,15 +39,15 @@ record VerdictReview(String exercise, SubmissionMark mark, String remark, Senten
     }
 
     /** Reports a file that lacks its seed. Skips work that passes with other values, and a bare program, which has a note of its own. */
-    static Optional<VerdictReview> ofMissingDraw(AttemptResult result, String text, Book book) {
+    static Optional<VerdictReview> ofMissingDraw(AttemptResult result, String text, CourseContent content) {
         LessonId exercise = LessonId.of(result.exercise());
-        Lab lab = book.lab(exercise).orElseThrow();
+        Lab lab = content.lab(exercise).orElseThrow();
         boolean needsDraw = lab.isForOneDraw()
                 && (lab instanceof Drill || !lab.given(0).values().isEmpty());
         if (!needsDraw
                 || !result.failsOrdinaryCheck()
                 || Submission.answeredSeed(lab, text).isPresent()
-                || BareProgram.of(book, exercise, text).isPresent()) {
+                || BareProgram.of(content, exercise, text).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(new VerdictReview(

@@ -56,7 +56,7 @@ record WorkPlan(GradeClass group, Store store) {
     private Paper task(HandIn handIn, String text, long seed) {
         GradeRequest request = group.request();
         LessonId exercise = LessonId.of(handIn.exercise());
-        long drawn = Submission.answeredSeed(request.book().lab(exercise).orElseThrow(), text)
+        long drawn = Submission.answeredSeed(request.content().lab(exercise).orElseThrow(), text)
                 .orElse(Paper.seed(seed, handIn.receiptKey(), handIn.exercise()));
         return new Paper(handIn.receiptKey(), exercise, text, handIn.submitted(), drawn)
                 .withExtended(request.rubric().asksForExtended(handIn.exercise()));

@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.format.Case;
 import quorumbook.repl.grading.format.Format;
@@ -295,9 +295,9 @@ class GradeOutputsTest {
     private static Graded write(
             Path out, Store store, List<AttemptResult> run, Optional<Roster> roster, GradeRequest.Formats formats)
             throws IOException {
-        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+        CourseContent content = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
         GradeRequest request = new GradeRequest(
-                book,
+                content,
                 List.of(),
                 List.of(),
                 List.of(),
@@ -314,7 +314,7 @@ class GradeOutputsTest {
         // Stored results become imports as those of an earlier release do.
         store.settle(run);
         Files.deleteIfExists(out.resolve("imports.json"));
-        StoreLedger ledger = new StoreLedger(store, book, "none", Duration.ofMinutes(5));
+        StoreLedger ledger = new StoreLedger(store, content, "none", Duration.ofMinutes(5));
         try {
             GradeRun.Finished finished = GradeRun.read(request, new TermGradingTest.SilentListener())
                     .grade(new TermGradingTest.FakeJudge(ledger), List.of())

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.classroom.LocalClass;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.roster.Roster;
@@ -57,11 +57,11 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     }
 
     @Override
-    public GradeRequest request(Book book) {
+    public GradeRequest request(CourseContent content) {
         Optional<Roster> students = Optional.of(roster).filter(Files::exists).map(Roster::read);
         boolean isWorksheet = students.filter(Roster::isMoodleWorksheet).isPresent();
         return new GradeRequest(
-                book,
+                content,
                 given,
                 isWorksheet ? List.of(roster) : List.of(),
                 withdrawn,

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import quorumbook.repl.cli.bench.BenchmarkSuite;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.Program;
@@ -58,7 +58,7 @@ final class BenchCli implements Callable<Integer> {
         Screen screen = PlainScreen.ofStandardStreams();
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
-            BenchmarkSuite suite = BenchmarkSuite.of(program, Book.in(folders.home()), runtime.choice());
+            BenchmarkSuite suite = BenchmarkSuite.of(program, CourseContent.in(folders.home()), runtime.choice());
             suite.unknownFigureMessage(only).ifPresent(sentence -> {
                 throw Usage.wrong(spec, sentence);
             });

@@ -26,7 +26,7 @@ import quorumbook.repl.attempt.command.SearchFeedback;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.cli.terminal.StandardInput;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Disagreement;
@@ -104,20 +104,20 @@ final class CheckCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Book book = Quorumbook.loadCourse(spec);
-        try (Translator.Scope ignored = book.translator().selectForThread()) {
-            return check(book);
+        CourseContent content = Quorumbook.loadCourse(spec);
+        try (Translator.Scope ignored = content.translator().selectForThread()) {
+            return check(content);
         }
     }
 
-    private int check(Book book) throws Exception {
+    private int check(CourseContent content) throws Exception {
         Places folders = Places.ofThisUser();
         Screen screen = PlainScreen.ofStandardStreams();
         Optional<LessonId> named = Optional.empty();
-        if (file.isEmpty() && namesFile(book)) {
+        if (file.isEmpty() && namesFile(content)) {
             file = Optional.of(Usage.checked(spec, () -> SavedText.path(exercise)));
         } else {
-            named = Optional.of(Exercises.named(exercise, book, spec));
+            named = Optional.of(Exercises.named(exercise, content, spec));
         }
         classPath.apply(spec);
         if (file.isEmpty() && StandardInput.isTerminal()) {
@@ -129,33 +129,38 @@ final class CheckCli implements Callable<Integer> {
                                     "No file was named. Type the solution here, then Ctrl-D (on Windows, Ctrl-Z).")));
         }
         SubmissionText submission = submission();
-        LessonId id = named.orElseGet(() -> Exercises.answeredBy(file.orElseThrow(), submission.text(), book, spec));
+        LessonId id = named.orElseGet(() -> Exercises.answeredBy(file.orElseThrow(), submission.text(), content, spec));
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
             program.chosen().backend().disableBackgroundPulls();
-            book.lab(id)
+            content.lab(id)
                     .ifPresent(
                             lab -> program.chosen().backend().pullRequired(lab.cluster(), lab.demands(), screen::busy));
             screen.idle();
             return runAndJudge(
-                    program, book, id, SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()), screen);
+                    program,
+                    content,
+                    id,
+                    SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()),
+                    screen);
         }
     }
 
-    private boolean namesFile(Book book) {
-        return book.syllabus().find(exercise).isEmpty() && (exercise.contains(".") || new File(exercise).isFile());
+    private boolean namesFile(CourseContent content) {
+        return content.syllabus().find(exercise).isEmpty() && (exercise.contains(".") || new File(exercise).isFile());
     }
 
-    private int runAndJudge(Program program, Book book, LessonId id, String submission, Screen screen)
+    private int runAndJudge(Program program, CourseContent content, LessonId id, String submission, Screen screen)
             throws InterruptedException {
-        long attemptSeed = seed.orElseGet(() ->
-                Submission.answeredSeed(book.lab(id).orElseThrow(), submission).orElseGet(System::nanoTime));
-        try (SubmissionRunner runner = SubmissionRunner.trusting(program, book)) {
+        long attemptSeed =
+                seed.orElseGet(() -> Submission.answeredSeed(content.lab(id).orElseThrow(), submission)
+                        .orElseGet(System::nanoTime));
+        try (SubmissionRunner runner = SubmissionRunner.trusting(program, content)) {
             screen.busy(Message.of(
-                    "starting {0}", book.lab(id).orElseThrow().cluster().describe()));
+                    "starting {0}", content.lab(id).orElseThrow().cluster().describe()));
             file.ifPresent(runner::nameFile);
-            runner.translateTranscript(book.translator());
+            runner.translateTranscript(content.translator());
             if (isTestOfIde()) {
                 FailedCaseCache cache =
                         new FailedCaseCache(file.flatMap(IdeProject::around).orElseThrow(), id);
@@ -172,18 +177,18 @@ final class CheckCli implements Callable<Integer> {
             screen.stream(Screen.Stream.ERR, examined.transcript());
             examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", limit)));
 
-            examined.warnings(submission, book.lab(id).orElseThrow())
+            examined.warnings(submission, content.lab(id).orElseThrow())
                     .forEach(note -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", note)));
-            screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
+            screen.show(Measurements.of(content.lab(id).orElseThrow(), examined.report()));
             screen.show(Verdicts.result(examined.report()));
             Stream.concat(
                             Disagreement.of(submission, examined.report()).map(Disagreement::note).stream(),
                             Disagreement.firstFailure(submission, examined).stream())
                     .forEach(note -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", note)));
             if (extended) {
-                screen.show(Verdicts.whyNotExtended(book.lab(id).orElseThrow(), examined.report()));
+                screen.show(Verdicts.whyNotExtended(content.lab(id).orElseThrow(), examined.report()));
             }
-            GraderLevel.warning(book, id, submission)
+            GraderLevel.warning(content, id, submission)
                     .translatedText()
                     .lines()
                     .forEach(line -> screen.stream(Screen.Stream.ERR, line + "\n"));
@@ -191,7 +196,7 @@ final class CheckCli implements Callable<Integer> {
             screen.show(Page.of(Span.faint(Message.of("seed {0}", attemptSeed))));
             writeFiles(examined.report(), submission, screen);
             if (examined.report().isSolved() && isTestOfIde()) {
-                recordPass(book, id, attemptSeed, submission, screen);
+                recordPass(content, id, attemptSeed, submission, screen);
             }
             return examined.report().outcome().exitCode();
         }
@@ -225,14 +230,14 @@ final class CheckCli implements Callable<Integer> {
         return results.isPresent() && file.flatMap(IdeProject::around).isPresent();
     }
 
-    private static void recordPass(Book book, LessonId id, long seed, String source, Screen screen) {
+    private static void recordPass(CourseContent content, LessonId id, long seed, String source, Screen screen) {
         Places defaultPlaces = Places.ofThisUser();
-        Path journal = book.course()
+        Path journal = content.customFolder()
                 .map(course -> defaultPlaces.forCourse(course.name()))
                 .orElse(defaultPlaces)
                 .journal();
         try {
-            IdePasses.record(Journal.at(journal), book.lab(id).orElseThrow(), seed, source);
+            IdePasses.record(Journal.at(journal), content.lab(id).orElseThrow(), seed, source);
         } catch (IOException e) {
             screen.stream(
                     Screen.Stream.ERR,

@@ -20,7 +20,7 @@ import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.classroom.server.ClassroomServer;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
@@ -83,9 +83,9 @@ final class ClassroomCli implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Quorumbook.selectLanguage(spec);
         ListenOptions options = ListenArguments.parse(listen, port, advertise, spec);
-        Book book = Quorumbook.loadCourse(spec);
-        Curriculum curriculum = Curriculum.of(book);
-        TermFiles files = Usage.checked(spec, () -> new TermFiles(roster, term, book));
+        CourseContent content = Quorumbook.loadCourse(spec);
+        Curriculum curriculum = Curriculum.of(content);
+        TermFiles files = Usage.checked(spec, () -> new TermFiles(roster, term, content));
         Screen screen = PlainScreen.ofStandardStreams();
         // Print on a separate thread, so that a paused terminal does not block a hand-in.
         ExecutorService printer = Executors.newSingleThreadExecutor();

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.config.Versions;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.runtime.Program;
@@ -14,12 +14,12 @@ final class Engines {
     private Engines() {}
 
     /** {@code sandbox} is the name of the sandbox that confines the learner's code. */
-    static Supplier<Engine> of(Program program, String sandbox, Book book) {
+    static Supplier<Engine> of(Program program, String sandbox, CourseContent content) {
         Versions built = Versions.built();
         // The supplier reads the backend's name each time, because the name changes if containers fail and processes
         // take over.
         Backend backend = program.chosen().backend();
-        Optional<String> course = book.course().map(CourseFolder::digest);
+        Optional<String> course = content.customFolder().map(CourseFolder::digest);
         return () -> new Engine(
                 Version.own(),
                 built.zookeeper(),

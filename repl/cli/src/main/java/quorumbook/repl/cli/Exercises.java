@@ -10,7 +10,7 @@ import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.intake.Intakes;
 
 /** Resolves the names of exercises that were given on the command line. */
@@ -18,43 +18,43 @@ final class Exercises {
     private Exercises() {}
 
     /** Returns the exercises with these names, or all if there are no names, in the order of the syllabus. */
-    static List<LessonId> named(List<String> names, Book book, CommandSpec spec) {
+    static List<LessonId> named(List<String> names, CourseContent content, CommandSpec spec) {
         List<LessonId> wanted =
-                names.stream().map(name -> named(name, book, spec)).toList();
-        return book.exercises().stream()
+                names.stream().map(name -> named(name, content, spec)).toList();
+        return content.exercises().stream()
                 .filter(each -> wanted.isEmpty() || wanted.contains(each))
                 .toList();
     }
 
     /** Returns the exercise with that name. Otherwise throws a usage error that suggests the most similar name. */
-    static LessonId named(String name, Book book, CommandSpec spec) {
-        book.course().stream()
+    static LessonId named(String name, CourseContent content, CommandSpec spec) {
+        content.customFolder().stream()
                 .flatMap(course -> course.labs().stream())
                 .map(lab -> LessonId.of(lab.id().toString()))
                 .filter(own -> (own.toString().equals(name) || own.name().equals(name))
-                        && book.syllabus().find(name).isEmpty())
+                        && content.syllabus().find(name).isEmpty())
                 .findFirst()
                 .ifPresent(own -> {
                     throw Usage.wrong(
                             spec, own + " is not in the course's syllabus.yaml. Add it to the lessons of a track.");
                 });
-        LessonId id = book.syllabus().find(name).orElseThrow(() -> Usage.wrong(spec, unknown(name, book)));
-        if (book.lab(id).isEmpty()) {
+        LessonId id = content.syllabus().find(name).orElseThrow(() -> Usage.wrong(spec, unknown(name, content)));
+        if (content.lab(id).isEmpty()) {
             throw Usage.wrong(spec, Message.of("{0} is a lesson to read; there is nothing to check.", id));
         }
         return id;
     }
 
-    private static String unknown(String name, Book book) {
-        List<String> near = Nearest.of(name, ids(book));
+    private static String unknown(String name, CourseContent content) {
+        List<String> near = Nearest.of(name, ids(content));
         return near.isEmpty() || name.isEmpty()
                 ? Message.of("There is no exercise '{0}'. {1} lab lists them.", name, Platform.LAUNCHER)
                 : Message.of("There is no exercise '{0}'. Did you mean {1}?", name, near.get(0));
     }
 
     /** Returns the exercise that the file's header names, or else the one that its file name means to {@code grade}. */
-    static LessonId answeredBy(Path file, String text, Book book, CommandSpec spec) {
-        List<String> ids = ids(book);
+    static LessonId answeredBy(Path file, String text, CourseContent content, CommandSpec spec) {
+        List<String> ids = ids(content);
         return Submission.exercise(text, ids)
                 .or(() -> Intakes.exerciseNamedBy(file, ids))
                 .map(LessonId::of)
@@ -65,8 +65,8 @@ final class Exercises {
                                 file, Platform.LAUNCHER)));
     }
 
-    private static List<String> ids(Book book) {
-        return book.exercises().stream().map(LessonId::toString).toList();
+    private static List<String> ids(CourseContent content) {
+        return content.exercises().stream().map(LessonId::toString).toList();
     }
 
     /** The candidates for shell completion. Picocli creates an instance at every start, so exercises are loaded only on iteration. */

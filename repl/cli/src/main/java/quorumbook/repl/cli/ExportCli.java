@@ -24,7 +24,7 @@ import quorumbook.labs.cluster.Installation;
 import quorumbook.labs.cluster.Software;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.export.AutograderZip;
@@ -72,15 +72,15 @@ final class ExportCli implements Callable<Integer> {
                         spec,
                         "There is nothing to export for '" + system + "'; there are " + String.join(", ", Kit.names())
                                 + "."));
-        Book book = Quorumbook.loadCourse(spec);
-        Graded work = Usage.checked(spec, () -> graded.read(book, spec));
+        CourseContent content = Quorumbook.loadCourse(spec);
+        Graded work = Usage.checked(spec, () -> graded.read(content, spec));
         if (graded.isGiven() && !kit.hasConfiguration()) {
             throw Usage.wrong(spec, "export ci has no configuration. Give these options to quorumbook-ci.sh instead.");
         }
         try {
             boolean isZip = target.toString().toLowerCase(Locale.ROOT).endsWith(".zip");
             PlainScreen.ofStandardStreams()
-                    .show(isZip ? writeZip(kit, book, work) : writeFolder(kit, book, work, target));
+                    .show(isZip ? writeZip(kit, content, work) : writeFolder(kit, content, work, target));
         } catch (IOException e) {
             throw Usage.wrong(
                     spec, "Cannot write to " + target + " (" + e + "). Name a place that can be made or written to.");
@@ -88,7 +88,7 @@ final class ExportCli implements Callable<Integer> {
         return 0;
     }
 
-    private Page writeZip(Kit kit, Book book, Graded work) throws IOException {
+    private Page writeZip(Kit kit, CourseContent content, Graded work) throws IOException {
         if (kit != Kit.GRADESCOPE) {
             throw Usage.wrong(spec, "Only Gradescope takes a zip. Name a folder for " + system + ".");
         }
@@ -98,11 +98,11 @@ final class ExportCli implements Callable<Integer> {
         }
         requireAbsent(Stream.of(target).filter(Files::exists).toList());
         Set<Software> servers = work.exercises().stream()
-                .flatMap(id -> book.lab(LessonId.of(id)).orElseThrow().cluster().software().stream())
+                .flatMap(id -> content.lab(LessonId.of(id)).orElseThrow().cluster().software().stream())
                 .collect(Collectors.toSet());
         Path scratch = Files.createTempDirectory("quorumbook-export");
         try {
-            writeFolder(kit, book, work, scratch.resolve("source"));
+            writeFolder(kit, content, work, scratch.resolve("source"));
             new AutograderZip(Installation.current(), servers)
                     .write(scratch.resolve("source"), scratch.resolve("autograder.zip"));
             Files.createDirectories(target.toAbsolutePath().getParent());
@@ -119,12 +119,12 @@ final class ExportCli implements Callable<Integer> {
                     Span.warning(
                             "Gradescope may refuse a file of more than 100 MB. If it does, export to a folder, and follow its README."));
         }
-        return page.page(settings(book, work, work.rubric())).done();
+        return page.page(settings(content, work, work.rubric())).done();
     }
 
     /** What the teacher has to set on Gradescope. */
-    private static Page settings(Book book, Graded work, Optional<Path> rubricFile) {
-        Rubric rubric = RubricOption.read(rubricFile, book);
+    private static Page settings(CourseContent content, Graded work, Optional<Path> rubricFile) {
+        Rubric rubric = RubricOption.read(rubricFile, content);
         BigDecimal total = work.exercises().stream().map(rubric::max).reduce(BigDecimal.ZERO, BigDecimal::add);
         Page.Writing page = Page.writing()
                 .line(Span.plain("It grades " + String.join(", ", work.exercises()) + ". Set these on Gradescope:"))
@@ -139,8 +139,8 @@ final class ExportCli implements Callable<Integer> {
         return page.done();
     }
 
-    private Page writeFolder(Kit kit, Book book, Graded work, Path folder) throws IOException {
-        Optional<CourseFolder> course = book.course();
+    private Page writeFolder(Kit kit, CourseContent content, Graded work, Path folder) throws IOException {
+        Optional<CourseFolder> course = content.customFolder();
         Optional<Path> copy = course.flatMap(any -> kit.courseFolder()).map(folder::resolve);
         requireAbsent(Stream.concat(kit.presentIn(folder, work).stream(), copy.filter(Files::exists).stream())
                 .toList());
@@ -161,7 +161,7 @@ final class ExportCli implements Callable<Integer> {
         if (kit == Kit.GRADESCOPE && graded.namesExercises()) {
             // The teacher may have written a rubric into the folder.
             page.page(settings(
-                    book, work, Optional.of(folder.resolve("rubric.yaml")).filter(Files::exists)));
+                    content, work, Optional.of(folder.resolve("rubric.yaml")).filter(Files::exists)));
         } else if (work.assignment().isPresent()) {
             page.line(Span.warning("This autograder applies no late rule. Only that of Gradescope does."));
         }

@@ -28,7 +28,7 @@ import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.batch.StoredAttempts;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.cli.terminal.ProgressScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.queue.GraderVersion;
@@ -167,8 +167,8 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         GradeProgress progress = new GradeProgress(screen);
         try {
             GradeRun run = progress.during("reading the submissions", step -> {
-                Book book = Quorumbook.loadCourse(spec);
-                return GradeRun.read(Usage.checked(spec, () -> request(book)), progress);
+                CourseContent content = Quorumbook.loadCourse(spec);
+                return GradeRun.read(Usage.checked(spec, () -> request(content)), progress);
             });
             List<String> optionRemarks = check(run);
 
@@ -224,11 +224,11 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     }
 
     @Override
-    public GradeRequest request(Book book) {
+    public GradeRequest request(CourseContent content) {
         GradeRequest.Formats chosen = formats.chosen(spec);
-        Term term = termOption.read(book, file("--term", termOption.file()));
+        Term term = termOption.read(content, file("--term", termOption.file()));
         List<String> names = termOption.exercises(term, exercises);
-        List<LessonId> named = names.isEmpty() ? List.of() : Exercises.named(names, book, spec);
+        List<LessonId> named = names.isEmpty() ? List.of() : Exercises.named(names, content, spec);
         List<String> ids = named.stream().map(LessonId::toString).toList();
         worksheets = formats.worksheets(oneEach ? List.of() : submissions);
         Optional<Roster> roster = file("--roster", formats.rosterFile().filter(each -> !worksheets.contains(each)))
@@ -237,9 +237,9 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         Optional<Path> rubricFile =
                 term.rubric().filter(any -> rubric.file().isEmpty()).or(() -> file("--rubric", rubric.file()));
         rubricFile.ifPresent(each -> usedFiles.put("--rubric", each));
-        Rubric points = RubricOption.read(rubricFile, book);
+        Rubric points = RubricOption.read(rubricFile, content);
         return new GradeRequest(
-                book,
+                content,
                 submissions.stream().filter(each -> !worksheets.contains(each)).toList(),
                 worksheets,
                 withdrawn,
@@ -296,7 +296,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             if (finished.isEmpty()) {
                 return STOPPED;
             }
-            StoredAttempts attempts = new StoredAttempts(store, run.request().book());
+            StoredAttempts attempts = new StoredAttempts(store, run.request().content());
             int code = finish(run, finished.get(), attempts, screen);
             if (web) {
                 new GradeMarking(run, this, attempts, screen).serve(finished.get());
@@ -308,13 +308,13 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private Optional<GradeRun.Finished> judge(
             GradeRun run, List<String> remarks, Optional<QueueOption.Target> target, Store store, ProgressScreen screen)
             throws IOException, InterruptedException {
-        Book book = run.request().book();
+        CourseContent content = run.request().content();
         try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
             StoreLedger ledger =
-                    new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
+                    new StoreLedger(store, content, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
-                    each, program, GraderVersion.of(Version.own(), book), out, Quorumbook.course(spec), screen));
+                    each, program, GraderVersion.of(Version.own(), content), out, Quorumbook.course(spec), screen));
             return run.grade(new GradeJudging(program, ledger, sandbox, jobs, workers, out, screen), remarks);
         }
     }

@@ -42,7 +42,7 @@ record GradeJudging(
             screen.show(Page.of(
                     Span.warning("--trust, --sandbox and --jobs do not apply to workers. Each worker takes its own.")));
         }
-        return new Results(ledger.book(), Engines.of(program, sandbox.word(), ledger.book()), Clock.systemUTC());
+        return new Results(ledger.content(), Engines.of(program, sandbox.word(), ledger.content()), Clock.systemUTC());
     }
 
     @Override
@@ -59,7 +59,7 @@ record GradeJudging(
 
     private Optional<Judged> judgeHere(List<Paper> tasks, Results results) throws IOException, InterruptedException {
         sandbox.require(program, screen);
-        program.pullImages(tasks.stream().flatMap(paper -> ledger.book().lab(paper.exercise()).stream()), screen);
+        program.pullImages(tasks.stream().flatMap(paper -> ledger.content().lab(paper.exercise()).stream()), screen);
         if (tasks.size() >= MIN_TASKS_FOR_ARCHIVES) {
             program.chosen().backend().warmUp(program.run());
         }
@@ -69,12 +69,12 @@ record GradeJudging(
         Grading grading = new Grading(
                 ledger,
                 results,
-                () -> sandbox.runner(program, ledger.book(), limits, parallelJobs),
+                () -> sandbox.runner(program, ledger.content(), limits, parallelJobs),
                 RetryingGrader.timeoutFor(limits.whole()),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading), "quorumbook-stopping"));
         List<AttemptResult> all =
-                grading.grade(tasks, parallelJobs.all(), WorkList.Shapes.of(ledger.book(), parallelJobs));
+                grading.grade(tasks, parallelJobs.all(), WorkList.Shapes.of(ledger.content(), parallelJobs));
         return grading.wasStopped()
                 ? Optional.empty()
                 : Optional.of(new Judged(all, grading.spent(), grading.standstill()));

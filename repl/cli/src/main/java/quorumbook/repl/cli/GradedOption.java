@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.export.Graded;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
@@ -42,23 +42,23 @@ final class GradedOption {
     }
 
     /** @throws IllegalArgumentException for a mistake in the options or in their files */
-    Graded read(Book book, CommandSpec spec) {
+    Graded read(CourseContent content, CommandSpec spec) {
         if (termFile.isPresent() != name.isPresent()) {
             throw new IllegalArgumentException(
                     "An autograder grades one assignment. Give both --term FILE and --assignment NAME.");
         }
-        Term term = termFile.map(file -> Term.read(file, book.exerciseIds())).orElse(Term.NONE);
+        Term term = termFile.map(file -> Term.read(file, content.exerciseIds())).orElse(Term.NONE);
         Optional<Assignment> assignment = name.map(each -> TermOption.named(each, term, termFile.orElseThrow()));
         Optional<Path> rubricFile = rubric.file().or(term::rubric);
         // Read the rubric only to validate it. A mistake must be reported here, and not in each student's run.
-        RubricOption.read(rubricFile, book);
+        RubricOption.read(rubricFile, content);
         List<String> names = Stream.concat(
                         exercises.stream(), assignment.stream().flatMap(each -> each.exercises().stream()))
                 .toList();
-        boolean keepsExamples = names.isEmpty() && book.course().isEmpty();
+        boolean keepsExamples = names.isEmpty() && content.customFolder().isEmpty();
         List<String> ids = keepsExamples
                 ? List.of()
-                : Exercises.named(names, book, spec).stream()
+                : Exercises.named(names, content, spec).stream()
                         .map(LessonId::toString)
                         .toList();
         return new Graded(ids, rubricFile, assignment);

@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.ide.IdeProject;
@@ -32,21 +32,23 @@ final class IdeCli implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Book book = Quorumbook.loadCourse(spec);
+        CourseContent content = Quorumbook.loadCourse(spec);
         IdeProject project = new IdeProject(folder);
         if (project.belongsToAnother()) {
             throw Usage.wrong(
                     spec,
-                    book.translator().text(Message.of("{0} holds another Maven project. Name a new folder.", folder)));
+                    content.translator()
+                            .text(Message.of("{0} holds another Maven project. Name a new folder.", folder)));
         }
-        try (Translator.Scope ignored = book.translator().selectForThread()) {
-            IdeProject.Written written = project.write(book, Places.ofThisUser().home());
+        try (Translator.Scope ignored = content.translator().selectForThread()) {
+            IdeProject.Written written =
+                    project.write(content, Places.ofThisUser().home());
             PlainScreen.ofStandardStreams().show(summary(written));
             return 0;
         } catch (IOException e) {
             throw Usage.wrong(
                     spec,
-                    book.translator()
+                    content.translator()
                             .text(Message.of(
                                     "Cannot write {0} ({1}). Name another folder.",
                                     folder, Submission.describeFailure(e))));

@@ -16,7 +16,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.ide.DebugLab;
@@ -55,22 +55,22 @@ final class LabCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Book book = Quorumbook.loadCourse(spec);
-        try (Translator.Scope ignored = book.translator().selectForThread()) {
-            return run(book);
+        CourseContent content = Quorumbook.loadCourse(spec);
+        try (Translator.Scope ignored = content.translator().selectForThread()) {
+            return run(content);
         }
     }
 
-    private int run(Book book) throws Exception {
+    private int run(CourseContent content) throws Exception {
         PlainScreen screen = PlainScreen.ofStandardStreams();
         Optional<IdeProject> project = ide.map(this::project);
         if (exercise.isEmpty()) {
-            screen.show(list(book));
+            screen.show(list(content));
             return 0;
         }
         Places folders = Places.ofThisUser();
 
-        Lab lab = book.lab(Exercises.named(exercise.get(), book, spec)).orElseThrow();
+        Lab lab = content.lab(Exercises.named(exercise.get(), content, spec)).orElseThrow();
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
             Clusters.Live live = program.clusters()
@@ -113,10 +113,10 @@ final class LabCli implements Callable<Integer> {
         return page.done();
     }
 
-    private static Page list(Book book) {
+    private static Page list(CourseContent content) {
         Page.Writing page = Page.writing();
-        List<List<Span>> rows = book.exercises().stream()
-                .map(id -> book.lab(id).orElseThrow())
+        List<List<Span>> rows = content.exercises().stream()
+                .map(id -> content.lab(id).orElseThrow())
                 .map(lab -> List.of(
                         Span.code(lab.id().toString()), Span.plain(lab.cluster().describe())))
                 .toList();

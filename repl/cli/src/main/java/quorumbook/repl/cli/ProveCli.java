@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.ProgressScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.course.UnmatchedHeadlines;
 import quorumbook.repl.course.UnsupportedImports;
@@ -110,25 +110,23 @@ final class ProveCli implements Callable<Integer> {
     public Integer call() {
         requireFittingOptions();
         Places places = Places.ofThisUser();
-        Book book = Quorumbook.loadCourse(spec);
-        Recordings recordings = Recordings.of(book.course());
+        CourseContent content = Quorumbook.loadCourse(spec);
+        Recordings recordings = Recordings.of(content.customFolder());
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
-        book.course().stream()
+        content.customFolder().stream()
                 .flatMap(course ->
                         Stream.of(UnsupportedImports.warnings(course), UnmatchedHeadlines.warnings(course.sources())))
                 .flatMap(List::stream)
                 .forEach(warning -> screen.show(Page.of(Span.warning(warning))));
-        List<Answer> answers =
-                selected(
-                                book.course()
-                                        .map(CourseFolder::root)
-                                        .orElse(places.home())
-                                        .resolve("answers"),
-                                book)
-                        .stream()
-                        .filter(answer ->
-                                !staleOnly || recordings.replay(answer).status() == ProofResult.Status.STALE)
-                        .toList();
+        List<Answer> answers = selected(
+                        content.customFolder()
+                                .map(CourseFolder::root)
+                                .orElse(places.home())
+                                .resolve("answers"),
+                        content)
+                .stream()
+                .filter(answer -> !staleOnly || recordings.replay(answer).status() == ProofResult.Status.STALE)
+                .toList();
         if (answers.isEmpty()) {
             screen.show(Page.of(
                     Span.plain(staleOnly ? "All recordings are current." : "The course has no exercises of its own.")));
@@ -138,21 +136,21 @@ final class ProveCli implements Callable<Integer> {
         Consumer<ProofResult> show = result -> screen.show(output.add(result));
         if (replay) {
             answers.forEach(answer -> show.accept(replayed(answer, recordings)));
-        } else if (!runLive(answers, book, recordings, screen, show)) {
+        } else if (!runLive(answers, content, recordings, screen, show)) {
             return STOPPED;
         }
         screen.show(output.summary());
-        List<String> disagreements = replay ? questionProblems(answers, book) : List.of();
+        List<String> disagreements = replay ? questionProblems(answers, content) : List.of();
         disagreements.forEach(problem ->
                 screen.show(Page.writing().verbatim(Tone.BAD, problem).done()));
         return disagreements.isEmpty() ? output.exitCode() : 1;
     }
 
-    private static List<String> questionProblems(List<Answer> answers, Book book) {
+    private static List<String> questionProblems(List<Answer> answers, CourseContent content) {
         return answers.stream()
                 .map(Answer::exercise)
                 .distinct()
-                .flatMap(id -> QuestionProof.problems(book.lesson(id), RecordedAnswers.of(book, id)).stream())
+                .flatMap(id -> QuestionProof.problems(content.lesson(id), RecordedAnswers.of(content, id)).stream())
                 .toList();
     }
 
@@ -175,16 +173,16 @@ final class ProveCli implements Callable<Integer> {
         }
     }
 
-    private List<Answer> selected(Path root, Book book) {
+    private List<Answer> selected(Path root, CourseContent content) {
         if (!Files.isDirectory(root)) {
             throw Usage.wrong(spec, "This copy has no answers to prove: there is no folder " + root + ".");
         }
         List<Answer> all = new ArrayList<>();
         try {
-            Exercises.named(exercises, book, spec).stream()
-                    .filter(id -> isSelected(id, book))
-                    .forEach(id -> all.addAll(new AnswerFolder(book.answers(id), book)
-                            .answers(book.lab(id).orElseThrow())));
+            Exercises.named(exercises, content, spec).stream()
+                    .filter(id -> isSelected(id, content))
+                    .forEach(id -> all.addAll(new AnswerFolder(content.answers(id), content)
+                            .answers(content.lab(id).orElseThrow())));
         } catch (ProofException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));
         }
@@ -202,9 +200,9 @@ final class ProveCli implements Callable<Integer> {
     }
 
     /** The built-in exercises that a custom course lists are tested already, so they run only if they are named. */
-    private boolean isSelected(LessonId id, Book book) {
+    private boolean isSelected(LessonId id, CourseContent content) {
         return !exercises.isEmpty()
-                || book.course().map(own -> own.lab(id).isPresent()).orElse(true);
+                || content.customFolder().map(own -> own.lab(id).isPresent()).orElse(true);
     }
 
     private ProofResult replayed(Answer answer, Recordings recordings) {
@@ -217,13 +215,17 @@ final class ProveCli implements Callable<Integer> {
 
     /** Returns false if it was stopped. */
     private boolean runLive(
-            List<Answer> answers, Book book, Recordings recordings, ProgressScreen screen, Consumer<ProofResult> show) {
+            List<Answer> answers,
+            CourseContent content,
+            Recordings recordings,
+            ProgressScreen screen,
+            Consumer<ProofResult> show) {
         try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             program.sweep(screen);
             program.pullImages(answers.stream().map(Answer::lab), screen);
             screen.busy("running answers, with servers as "
                     + program.chosen().backend().name());
-            new LiveProof(program, book, jobs.orElseGet(Jobs::here), walks.orElse(0))
+            new LiveProof(program, content, jobs.orElseGet(Jobs::here), walks.orElse(0))
                     .run(
                             answers,
                             live -> show.accept(

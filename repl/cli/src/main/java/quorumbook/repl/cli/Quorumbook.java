@@ -15,7 +15,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseException;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
@@ -126,11 +126,11 @@ public final class Quorumbook implements Callable<Integer> {
     }
 
     /** Loads the course that the command line selects, in the requested language. */
-    static Book loadCourse(CommandLine.Model.CommandSpec spec) {
-        Book book = Book.of(Places.ofThisUser(), course(spec));
+    static CourseContent loadCourse(CommandLine.Model.CommandSpec spec) {
+        CourseContent content = CourseContent.of(Places.ofThisUser(), course(spec));
         return LanguageSetting.requested(language(spec), System.getenv())
-                .map(book::withLanguage)
-                .orElse(book);
+                .map(content::withLanguage)
+                .orElse(content);
     }
 
     /** Selects the language for reporting a failure that occurs before any command runs. Mistakes in the arguments are ignored. */

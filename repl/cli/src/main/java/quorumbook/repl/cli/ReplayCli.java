@@ -20,7 +20,7 @@ import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.run.Limits;
@@ -82,8 +82,8 @@ final class ReplayCli implements Callable<Integer> {
     }
 
     private int compare(Receipt stored, Screen screen) throws Exception {
-        Book book = Quorumbook.loadCourse(spec);
-        Optional<Lab> lab = book.lab(LessonId.of(stored.result().exercise()));
+        CourseContent content = Quorumbook.loadCourse(spec);
+        Optional<Lab> lab = content.lab(LessonId.of(stored.result().exercise()));
         Optional<String> course = stored.result().engine().course();
         if (lab.isEmpty()) {
             throw Usage.wrong(
@@ -93,7 +93,7 @@ final class ReplayCli implements Callable<Integer> {
                                     ? ". It was graded with a course; name that with --course DIR."
                                     : "."));
         }
-        Optional<Report> report = run ? runAgain(stored, book, screen) : judgeStoredHistory(stored, lab.get());
+        Optional<Report> report = run ? runAgain(stored, content, screen) : judgeStoredHistory(stored, lab.get());
         if (report.isEmpty()) {
             String why = stored.result().trouble().orElse("the attempt came to no check");
             screen.show(Page.of(
@@ -112,7 +112,8 @@ final class ReplayCli implements Callable<Integer> {
                 + stored.result().seed() + ", judged first by "
                 + stored.result().engine().version() + " at "
                 + stored.result().gradedAt().truncatedTo(ChronoUnit.SECONDS)));
-        if (book.course().isPresent() && !course.equals(book.course().map(CourseFolder::digest))) {
+        if (content.customFolder().isPresent()
+                && !course.equals(content.customFolder().map(CourseFolder::digest))) {
             page.line(Span.warning("The course has changed since then."));
         }
         changes.forEach(change -> page.line(Span.bad(change)));
@@ -129,7 +130,8 @@ final class ReplayCli implements Callable<Integer> {
                         lab, Receipt.readHistory(stored.history().get())));
     }
 
-    private Optional<Report> runAgain(Receipt stored, Book book, Screen screen) throws InterruptedException {
+    private Optional<Report> runAgain(Receipt stored, CourseContent content, Screen screen)
+            throws InterruptedException {
         if (stored.submission().isEmpty()) {
             return Optional.empty();
         }
@@ -137,17 +139,18 @@ final class ReplayCli implements Callable<Integer> {
         LessonId exercise = LessonId.of(stored.result().exercise());
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
-            program.pullImages(book.lab(exercise).stream(), screen);
+            program.pullImages(content.lab(exercise).stream(), screen);
             sandbox.require(program, screen);
-            return Optional.of(runAgain(stored, exercise, program, book, screen));
+            return Optional.of(runAgain(stored, exercise, program, content, screen));
         }
     }
 
-    private Report runAgain(Receipt stored, LessonId exercise, Program program, Book book, Screen screen)
+    private Report runAgain(Receipt stored, LessonId exercise, Program program, CourseContent content, Screen screen)
             throws InterruptedException {
         try (SubmissionRunner runner =
-                new SubmissionRunner(program, book, sandbox.interpreters(program), Limits.of(stored))) {
-            screen.busy("starting " + book.lab(exercise).orElseThrow().cluster().describe());
+                new SubmissionRunner(program, content, sandbox.interpreters(program), Limits.of(stored))) {
+            screen.busy(
+                    "starting " + content.lab(exercise).orElseThrow().cluster().describe());
             Paper paper = Paper.of(
                             "",
                             exercise,

@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.batch.GradeRun;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 
@@ -24,8 +24,8 @@ final class RubricOption {
         return given;
     }
 
-    static Rubric read(Optional<Path> file, Book book) {
-        CourseChecks checks = CourseChecks.of(book);
+    static Rubric read(Optional<Path> file, CourseContent content) {
+        CourseChecks checks = CourseChecks.of(content);
         return file.map(checks::rubric).orElseGet(() -> Rubric.plain(checks.exercises()));
     }
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.repl.attempt.Interpreters;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
@@ -95,8 +95,8 @@ final class SandboxOption {
     }
 
     /** Creates a runner with its own servers, for one of the parallel jobs. */
-    Runner runner(Program program, Book book, Limits limits, Jobs jobs) {
-        return new SubmissionRunner(program, book, interpreters(program), limits)
+    Runner runner(Program program, CourseContent content, Limits limits, Jobs jobs) {
+        return new SubmissionRunner(program, content, interpreters(program), limits)
                 .withSparesFor(jobs)
                 .givingPoints(true);
     }

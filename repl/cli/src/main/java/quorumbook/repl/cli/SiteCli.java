@@ -19,7 +19,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.site.Site;
@@ -76,12 +76,12 @@ final class SiteCli implements Callable<Integer> {
             throw Usage.wrong(spec, "--repository takes an address such as https://example.org/team/quorumbook.");
         }
         Places places = Places.ofThisUser();
-        Book book = Book.of(places, Quorumbook.course(spec));
-        return folder.isPresent() ? write(folder.get(), book, places) : record(selected(book), book, places);
+        CourseContent content = CourseContent.of(places, Quorumbook.course(spec));
+        return folder.isPresent() ? write(folder.get(), content, places) : record(selected(content), content, places);
     }
 
-    private int write(Path root, Book book, Places places) throws IOException {
-        Map<String, String> files = SiteRenderer.render(Site.of(book, places, repository), places.home());
+    private int write(Path root, CourseContent content, Places places) throws IOException {
+        Map<String, String> files = SiteRenderer.render(Site.of(content, places, repository), places.home());
         try {
             new SiteFolder(root).write(files);
         } catch (FileAlreadyExistsException e) {
@@ -93,7 +93,8 @@ final class SiteCli implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("The site is at "
                 + root.resolve("index.html").toAbsolutePath().normalize().toUri());
-        List<LessonId> lacking = needingRecording(book).stream().map(Lesson::id).toList();
+        List<LessonId> lacking =
+                needingRecording(content).stream().map(Lesson::id).toList();
         if (!lacking.isEmpty()) {
             out.println("These lessons have examples without output: " + lacking + ". `site --record` records it.");
         }
@@ -101,38 +102,38 @@ final class SiteCli implements Callable<Integer> {
     }
 
     /** For a custom course, leaves out the built-in lessons that it lists, because a course must not change their files. */
-    private static List<Lesson> ownLessons(Book book) {
-        return book.syllabus().lessons().stream()
-                .map(book::lesson)
-                .filter(lesson -> book.course()
+    private static List<Lesson> ownLessons(CourseContent content) {
+        return content.syllabus().lessons().stream()
+                .map(content::lesson)
+                .filter(lesson -> content.customFolder()
                         .map(course -> lesson.source().startsWith(course.root()))
                         .orElse(true))
                 .toList();
     }
 
-    private static List<Lesson> needingRecording(Book book) {
-        return ownLessons(book).stream()
+    private static List<Lesson> needingRecording(CourseContent content) {
+        return ownLessons(content).stream()
                 .filter(lesson -> new LessonData(lesson).needsRecording())
                 .toList();
     }
 
-    private List<Lesson> selected(Book book) {
+    private List<Lesson> selected(CourseContent content) {
         if (recorded.isEmpty()) {
-            return needingRecording(book);
+            return needingRecording(content);
         }
         return recorded.stream()
-                .flatMap(name -> named(name, book).stream())
+                .flatMap(name -> named(name, content).stream())
                 .distinct()
                 .toList();
     }
 
-    private List<Lesson> named(String name, Book book) {
-        boolean isTrack =
-                book.syllabus().tracks().stream().anyMatch(track -> track.name().equals(name));
-        List<Lesson> lessons = ownLessons(book).stream()
+    private List<Lesson> named(String name, CourseContent content) {
+        boolean isTrack = content.syllabus().tracks().stream()
+                .anyMatch(track -> track.name().equals(name));
+        List<Lesson> lessons = ownLessons(content).stream()
                 .filter(lesson -> isTrack
                         ? lesson.id().track().equals(name)
-                        : book.syllabus().find(name).equals(Optional.of(lesson.id())))
+                        : content.syllabus().find(name).equals(Optional.of(lesson.id())))
                 .toList();
         if (lessons.isEmpty()) {
             throw Usage.wrong(
@@ -142,7 +143,7 @@ final class SiteCli implements Callable<Integer> {
         return lessons;
     }
 
-    private int record(List<Lesson> lessons, Book book, Places places) {
+    private int record(List<Lesson> lessons, CourseContent content, Places places) {
         PrintWriter out = spec.commandLine().getOut();
         if (lessons.isEmpty()) {
             out.println("All examples have their output.");
@@ -150,16 +151,16 @@ final class SiteCli implements Callable<Integer> {
         }
         Thread recording = Thread.currentThread();
         try (Program program = Program.begin(places, runtime.choice());
-                ExampleRecorder recorder = new ExampleRecorder(program, book);
+                ExampleRecorder recorder = new ExampleRecorder(program, content);
                 OnSignal ignored = new OnSignal(() -> {
                     recorder.stop();
                     recording.interrupt();
                 })) {
             program.sweep(PlainScreen.ofStandardStreams());
             program.pullImages(
-                    lessons.stream().flatMap(lesson -> book.servers(lesson.id()).stream()),
+                    lessons.stream().flatMap(lesson -> content.servers(lesson.id()).stream()),
                     PlainScreen.ofStandardStreams());
-            return recordEach(byCluster(lessons, book), recorder, out);
+            return recordEach(byCluster(lessons, content), recorder, out);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return STOPPED;
@@ -183,9 +184,9 @@ final class SiteCli implements Callable<Integer> {
     }
 
     /** Lessons with equal clusters follow each other, so that they can reuse the servers. */
-    private static List<Lesson> byCluster(List<Lesson> lessons, Book book) {
+    private static List<Lesson> byCluster(List<Lesson> lessons, CourseContent content) {
         List<?> clusters = lessons.stream()
-                .map(lesson -> book.servers(lesson.id()).map(lab -> lab.cluster()))
+                .map(lesson -> content.servers(lesson.id()).map(lab -> lab.cluster()))
                 .toList();
         return lessons.stream()
                 .sorted(Comparator.comparingInt(lesson -> clusters.indexOf(clusters.get(lessons.indexOf(lesson)))))

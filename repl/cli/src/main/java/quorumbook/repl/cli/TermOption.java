@@ -14,7 +14,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.machine.Platform;
 import quorumbook.repl.batch.GradeClass;
 import quorumbook.repl.batch.GradeRequest;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
@@ -57,7 +57,7 @@ final class TermOption {
     }
 
     /** @param used the given file, or the one that the grades folder remembers */
-    Term read(Book book, Optional<Path> used) {
+    Term read(CourseContent content, Optional<Path> used) {
         this.used = used;
         if (used.isEmpty() && !names.isEmpty()) {
             throw new IllegalArgumentException("--assignment needs --term FILE, which lists the assignments.");
@@ -65,7 +65,7 @@ final class TermOption {
         if (release && names.isEmpty()) {
             throw new IllegalArgumentException("Say what --release is for: add --term FILE --assignment NAME.");
         }
-        return used.map(each -> Term.read(each, book.exerciseIds())).orElse(Term.NONE);
+        return used.map(each -> Term.read(each, content.exerciseIds())).orElse(Term.NONE);
     }
 
     /** The exercises to grade: those given with {@code --exercise}, and those of the chosen assignments. Empty means the whole course. */

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.translation.CatalogueUpdate;
 import quorumbook.repl.course.translation.CatalogueUpdate.Kind;
 import quorumbook.repl.course.translation.Extractor;
@@ -40,10 +40,10 @@ final class TranslateCli implements Callable<Integer> {
                     spec, "Cannot translate into '%s'. Name a language such as zh or pt-BR.".formatted(language));
         }
         Places places = Places.ofThisUser();
-        Book book = Book.of(places, Quorumbook.course(spec));
-        List<Path> roots = book.languages().roots();
+        CourseContent content = CourseContent.of(places, Quorumbook.course(spec));
+        List<Path> roots = content.languages().roots();
         Path folder = roots.get(roots.size() - 1).resolve(Languages.FOLDER).resolve(language);
-        CatalogueUpdate update = new CatalogueUpdate(folder, Extractor.extract(book, places.home()));
+        CatalogueUpdate update = new CatalogueUpdate(folder, Extractor.extract(content, places.home()));
         PrintWriter out = spec.commandLine().getOut();
         if (!checkOnly) {
             try {

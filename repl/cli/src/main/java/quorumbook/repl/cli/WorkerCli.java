@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.machine.HostName;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.Job;
@@ -81,7 +81,7 @@ final class WorkerCli implements Callable<Integer> {
         String sandboxWord = sandbox.word();
         Screen screen = PlainScreen.ofStandardStreams();
         QueueConnection connection = config.connection(queue, screen);
-        Book book = Quorumbook.loadCourse(spec);
+        CourseContent content = Quorumbook.loadCourse(spec);
         try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             program.sweep(screen);
             sandbox.require(program, screen);
@@ -90,10 +90,10 @@ final class WorkerCli implements Callable<Integer> {
             WorkerSetup setup = new WorkerSetup(
                     HostName.get() + "-" + ProcessHandle.current().pid(),
                     slots.all(),
-                    GraderVersion.of(Version.own(), book),
-                    book,
-                    new Results(book, Engines.of(program, sandboxWord, book), Clock.systemUTC()),
-                    limit -> sandbox.runner(program, book, Limits.usual().withWhole(limit), slots));
+                    GraderVersion.of(Version.own(), content),
+                    content,
+                    new Results(content, Engines.of(program, sandboxWord, content), Clock.systemUTC()),
+                    limit -> sandbox.runner(program, content, Limits.usual().withWhole(limit), slots));
             screen.show(Page.of(Span.plain("Worker %s judges %d at a time, with servers as %s."
                     .formatted(
                             setup.name(),

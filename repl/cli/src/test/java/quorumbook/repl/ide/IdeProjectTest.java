@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Handed;
@@ -34,7 +34,7 @@ import quorumbook.repl.input.SolutionFiles;
 @Tag("slow")
 class IdeProjectTest {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
-    private static final Book BOOK = Book.in(HOME);
+    private static final CourseContent BOOK = CourseContent.in(HOME);
     private static final List<String> EXERCISES = BOOK.syllabus().lessons().stream()
             .filter(id -> BOOK.starter(BOOK.firstStage(id)).isPresent())
             .map(LessonId::toString)

@@ -21,7 +21,7 @@ import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.PlainScreen;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -89,7 +89,7 @@ class SecondReleaseDataTest {
         try (Program program = Program.begin(places(), RuntimeChoice.PROCESSES);
                 Workbook workbook = new Workbook(
                         program,
-                        Book.in(HOME),
+                        CourseContent.in(HOME),
                         screen,
                         Optional.of(Journal.at(copy("data").resolve("progress.journal"))),
                         () -> 1,
@@ -108,14 +108,14 @@ class SecondReleaseDataTest {
 
     @Test
     void theCourseCompilesAndItsRecordingsGiveTheApprovedPages() throws IOException {
-        Book book = Book.of(places(), Optional.of(copy("course")));
+        CourseContent content = CourseContent.of(places(), Optional.of(copy("course")));
         // The servers of that release: a newer version rightly makes a recording stale.
         Recordings recordings = new Recordings(new Versions("3.9.6", "4.3.1", "3.9.2"), Platform.LAUNCHER + " prove");
 
         assertThat(Stream.of("shop/opening", "shop/tickets")
                         .map(LessonId::of)
-                        .flatMap(id -> new AnswerFolder(book.answers(id), book)
-                                .answers(book.lab(id).orElseThrow()).stream())
+                        .flatMap(id -> new AnswerFolder(content.answers(id), content)
+                                .answers(content.lab(id).orElseThrow()).stream())
                         .map(recordings::replay))
                 .hasSize(6)
                 .allSatisfy(result ->

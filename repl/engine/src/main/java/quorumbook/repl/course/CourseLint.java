@@ -39,8 +39,8 @@ final class CourseLint {
     /** @throws CourseException with all errors */
     static void check(CourseFolder course, Path builtIn) {
         CourseLint lint = new CourseLint(course);
-        Syllabus ours = Syllabus.in(builtIn);
-        course.labs().forEach(lab -> lint.exercise(lab, ours));
+        Syllabus builtInSyllabus = Syllabus.in(builtIn);
+        course.labs().forEach(lab -> lint.exercise(lab, builtInSyllabus));
         course.labs().forEach(lint::stages);
         course.syllabus().lessons().forEach(id -> lint.lesson(id, builtIn));
         if (!lint.errors.isEmpty()) {

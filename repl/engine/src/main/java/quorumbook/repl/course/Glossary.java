@@ -25,7 +25,7 @@ import quorumbook.repl.i18n.Translator;
 public final class Glossary {
     private static final String KAFKA_LOG_FIELD =
             "\\b(?:(?:client|group|groupInstance|transactional|broker|node|cluster)Id|isolationLevel|securityProtocol)\\W";
-    private static final String JDK_NAMESAKE = "java\\.util\\.[\\w.]+";
+    private static final String JDK_CLASS_NAME = "java\\.util\\.[\\w.]+";
     private static final String ZOOKEEPER_RECONNECTS = "except it is a SessionExpiredException";
 
     /** The text of an INFO line, in which a healthy server names many settings. It ends at a following exception or warning. */
@@ -34,7 +34,7 @@ public final class Glossary {
 
     /** The parts of a log line that contain a term, but are not about it. */
     public static final Pattern FALSE_TERMS =
-            Pattern.compile(String.join("|", KAFKA_LOG_FIELD, JDK_NAMESAKE, ZOOKEEPER_RECONNECTS, INFO_TEXT));
+            Pattern.compile(String.join("|", KAFKA_LOG_FIELD, JDK_CLASS_NAME, ZOOKEEPER_RECONNECTS, INFO_TEXT));
 
     /** Matches the variable text between two fixed parts of a message. */
     private static final String GAP = ".{0,200}?";
@@ -141,9 +141,9 @@ public final class Glossary {
                 words(query).filter(word -> !word.matches("[A-Za-z][a-z]*")).map(Glossary::withoutPackage);
         return Stream.of(
                         named(Stream.of(wholeName)),
-                        quoted(query, Entry::messages),
+                        byMessage(query, Entry::messages),
                         named(names),
-                        quoted(query, Entry::symptoms))
+                        byMessage(query, Entry::symptoms))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
@@ -156,18 +156,18 @@ public final class Glossary {
     }
 
     /** The entries whose messages occur in the text. The last match comes first, because logs and stack traces end with the cause. */
-    private static List<Entry> quoted(String text, Function<Entry, List<String>> messages) {
-        String letters = lettersAndDigits(text);
+    private static List<Entry> byMessage(String text, Function<Entry, List<String>> messages) {
+        String normalized = lettersAndDigits(text);
         return ENTRIES.stream()
-                .filter(entry -> lastEnd(messages.apply(entry), letters) > 0)
-                .sorted(Comparator.comparingInt(entry -> -lastEnd(messages.apply(entry), letters)))
+                .filter(entry -> lastEnd(messages.apply(entry), normalized) > 0)
+                .sorted(Comparator.comparingInt(entry -> -lastEnd(messages.apply(entry), normalized)))
                 .toList();
     }
 
-    private static int lastEnd(List<String> messages, String letters) {
+    private static int lastEnd(List<String> messages, String normalized) {
         return messages.stream()
                 .map(message -> COMPILED.computeIfAbsent(message, Pattern::compile))
-                .flatMap(message -> message.matcher(letters).results())
+                .flatMap(message -> message.matcher(normalized).results())
                 .mapToInt(MatchResult::end)
                 .max()
                 .orElse(0);
@@ -198,7 +198,7 @@ public final class Glossary {
                 .toList();
         Stream<Entry> byName = named(names.stream()).stream()
                 .filter(entry -> entry.errorAmong(names).isPresent());
-        return Stream.concat(quoted(output, Entry::messages).stream(), byName)
+        return Stream.concat(byMessage(output, Entry::messages).stream(), byName)
                 .distinct()
                 .map(entry -> new Explanation(
                         entry.errorAmong(names).orElse(entry.terms().get(0)), entry))

@@ -19,11 +19,11 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.SavedText;
 
 /** Reads the answers of exercises: right ones from {@code TRACK/NAME/*.jsh}, wrong ones from {@code wrong/} below it. */
-public record AnswerFolder(Path root, Book book) {
+public record AnswerFolder(Path root, CourseContent content) {
     /** The empty submission, which every exercise is proved with. It has a recording but no file. */
     public static final String NOTHING_DONE = "nothing-done";
 
@@ -92,7 +92,8 @@ public record AnswerFolder(Path root, Book book) {
                 .replace(
                         Answer.STARTER,
                         Answer.STARTER + "\n"
-                                + book.starter(LessonId.of(lab.id().toString())).orElse(""));
+                                + content.starter(LessonId.of(lab.id().toString()))
+                                        .orElse(""));
         if (lab instanceof Drill drill && Submission.answeredSeed(lab, written).isEmpty()) {
             throw new ProofException("%s: an answer to a drill needs the line '%s CAUSE', where CAUSE is one of %s."
                     .formatted(
@@ -101,7 +102,7 @@ public record AnswerFolder(Path root, Book book) {
                             String.join(", ", drill.causes().ids())));
         }
         long seed = Submission.answeredSeed(lab, written).orElse(usualSeed);
-        Lesson lesson = book.lesson(LessonId.of(lab.id().toString()));
+        Lesson lesson = content.lesson(LessonId.of(lab.id().toString()));
         String text = withLessonLines(written, lesson.filledWith(lab.given(seed).values()));
         String portable = seed + "\n" + withLessonLines(written, lesson);
         return new Answer(lab, name(file), file.resolveSibling(""), text, portable, seed, expectation);

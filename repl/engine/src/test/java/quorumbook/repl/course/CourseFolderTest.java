@@ -37,12 +37,13 @@ class CourseFolderTest {
         CourseTemplate.write(course());
     }
 
-    private Book open() {
-        return Book.of(new Places(HOME, folder.resolve("data"), folder.resolve("state")), Optional.of(course()));
+    private CourseContent open() {
+        return CourseContent.of(
+                new Places(HOME, folder.resolve("data"), folder.resolve("state")), Optional.of(course()));
     }
 
     private String digest() {
-        return open().course().orElseThrow().digest();
+        return open().customFolder().orElseThrow().digest();
     }
 
     private void replace(String file, String before, String after) throws IOException {
@@ -68,17 +69,17 @@ class CourseFolderTest {
 
     @Test
     void joinsItsOwnLessonsWithBuiltInOnes() {
-        Book book = open();
+        CourseContent content = open();
 
-        assertThat(book.syllabus().lessons()).extracting(book::title).startsWith("Welcome", "Open the shop");
-        assertThat(book.syllabus().lessons())
-                .filteredOn(id -> book.lab(id).isPresent())
+        assertThat(content.syllabus().lessons()).extracting(content::title).startsWith("Welcome", "Open the shop");
+        assertThat(content.syllabus().lessons())
+                .filteredOn(id -> content.lab(id).isPresent())
                 .extracting(LessonId::toString)
                 .containsExactly("shop/opening", "zookeeper/node-kinds", "shop/tickets");
-        assertThat(book.lesson(LessonId.of("shop/welcome")).cluster()).contains(new Lesson.Servers(false, 1));
-        assertThat(book.starter(LessonId.of("shop/tickets")).orElseThrow()).contains("takeTicket");
-        assertThat(book.answer(LessonId.of("shop/opening"))).isPresent();
-        assertThat(book.answer(LessonId.of("zookeeper/node-kinds"))).isPresent();
+        assertThat(content.lesson(LessonId.of("shop/welcome")).cluster()).contains(new Lesson.Servers(false, 1));
+        assertThat(content.starter(LessonId.of("shop/tickets")).orElseThrow()).contains("takeTicket");
+        assertThat(content.answer(LessonId.of("shop/opening"))).isPresent();
+        assertThat(content.answer(LessonId.of("zookeeper/node-kinds"))).isPresent();
     }
 
     @Test
@@ -97,7 +98,8 @@ class CourseFolderTest {
                 }
                 """);
 
-        assertThat(UnmatchedHeadlines.warnings(open().course().orElseThrow().sources()))
+        assertThat(UnmatchedHeadlines.warnings(
+                        open().customFolder().orElseThrow().sources()))
                 .isEmpty();
         assertThat(UnmatchedHeadlines.warnings(List.of(source)))
                 .satisfiesExactly(
@@ -108,11 +110,12 @@ class CourseFolderTest {
 
     @Test
     void anImportFromOutsideTheKitWorksWithAWarning() throws IOException {
-        assertThat(UnsupportedImports.warnings(open().course().orElseThrow())).isEmpty();
+        assertThat(UnsupportedImports.warnings(open().customFolder().orElseThrow()))
+                .isEmpty();
 
         replace(OPENING, "import java.util.List;", "import java.util.List;\nimport quorumbook.repl.course.Book;");
 
-        assertThat(UnsupportedImports.warnings(open().course().orElseThrow()))
+        assertThat(UnsupportedImports.warnings(open().customFolder().orElseThrow()))
                 .singleElement()
                 .asString()
                 .contains("Opening.java:", "quorumbook.repl.course.Book");
@@ -143,10 +146,10 @@ class CourseFolderTest {
     void aModelAnswerDoesNotIncludeItself() throws IOException {
         String text = Answer.MODEL_ANSWER + "\nzk set $shop open\n";
         Files.writeString(course().resolve("answers/shop/opening/answer.jsh"), text);
-        Book book = open();
+        CourseContent content = open();
 
-        assertThat(new AnswerFolder(course().resolve("answers"), book)
-                        .answers(book.lab(LessonId.of("shop/opening")).orElseThrow()))
+        assertThat(new AnswerFolder(course().resolve("answers"), content)
+                        .answers(content.lab(LessonId.of("shop/opening")).orElseThrow()))
                 .filteredOn(Answer::isRight)
                 .extracting(Answer::text)
                 .containsExactly(text);
@@ -189,7 +192,7 @@ class CourseFolderTest {
         Files.writeString(
                 Files.createDirectories(course().resolve("submissions/ana")).resolve("Broken.java"), "no Java");
 
-        assertThat(open().course().orElseThrow().sources()).hasSize(2);
+        assertThat(open().customFolder().orElseThrow().sources()).hasSize(2);
         assertThat(CourseFolder.overlaps(course(), course().resolve("submissions")))
                 .isFalse();
         assertThat(CourseFolder.overlaps(course(), course().resolve("shop"))).isTrue();

@@ -18,12 +18,12 @@ import quorumbook.repl.testing.Checkout;
 class GlossaryTest {
     @Test
     void everyEntryIsFoundByEachTermAndHasALessonAndATranslation() {
-        Book book = Book.in(Checkout.HOME).withLanguage("zh");
+        CourseContent content = CourseContent.in(Checkout.HOME).withLanguage("zh");
 
         assertThat(Glossary.entries()).hasSizeGreaterThan(30).allSatisfy(entry -> {
-            assertThat(book.syllabus().lessons()).containsAll(entry.lessons());
+            assertThat(content.syllabus().lessons()).containsAll(entry.lessons());
             assertThat(entry.lessons()).isNotEmpty();
-            assertThat(entry.text(book.translator())).isNotEqualTo(entry.english());
+            assertThat(entry.text(content.translator())).isNotEqualTo(entry.english());
             assertThat(entry.terms())
                     .allSatisfy(term -> assertThat(Glossary.search(term)).containsExactly(entry));
         });
@@ -60,7 +60,7 @@ class GlossaryTest {
 
     @Test
     void aCauseIsTheFirstSentenceInEachLanguage() {
-        Translator chinese = Book.in(Checkout.HOME).withLanguage("zh").translator();
+        Translator chinese = CourseContent.in(Checkout.HOME).withLanguage("zh").translator();
         Glossary.Entry entry = Glossary.search("group.id").get(0);
 
         assertThat(entry.cause(Translator.ENGLISH))

@@ -15,7 +15,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 class AnswerFolderTest {
     private static final Lab TREE = Catalogue.of(LabId.of("zookeeper/tree"));
@@ -29,7 +29,7 @@ class AnswerFolderTest {
     }
 
     private List<Answer> answers() {
-        return new AnswerFolder(root, Book.in(Path.of(System.getProperty("quorumbook.home")))).answers(TREE);
+        return new AnswerFolder(root, CourseContent.in(Path.of(System.getProperty("quorumbook.home")))).answers(TREE);
     }
 
     @Test
@@ -97,7 +97,7 @@ class AnswerFolderTest {
     @Test
     void aDrillNeedsARepairForEachCauseAndACauseInEachAnswer() throws IOException {
         Lab drill = Catalogue.of(LabId.of("zookeeper/missing-server"));
-        AnswerFolder folder = new AnswerFolder(root, Book.in(Path.of(System.getProperty("quorumbook.home"))));
+        AnswerFolder folder = new AnswerFolder(root, CourseContent.in(Path.of(System.getProperty("quorumbook.home"))));
         Path file = AtomicFiles.write(folder.folder(drill).resolve("answer.jsh"), "// cause: torn");
         assertThatThrownBy(() -> folder.answers(drill)).hasMessageContainingAll("answer.jsh", "one of torn-log");
 

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.JavaFile;
@@ -54,26 +54,26 @@ public record IdeProject(Path folder) {
     }
 
     /** Adds the files that are missing, in the course's language, and updates the libraries in {@code pom.xml}. */
-    public Written write(Book book, Path home) throws IOException {
-        try (Translator.Scope ignored = book.translator().selectForThread()) {
-            return writeFiles(book, home);
+    public Written write(CourseContent content, Path home) throws IOException {
+        try (Translator.Scope ignored = content.translator().selectForThread()) {
+            return writeFiles(content, home);
         }
     }
 
-    private Written writeFiles(Book book, Path home) throws IOException {
+    private Written writeFiles(CourseContent content, Path home) throws IOException {
         ProjectLibraries libraries = new ProjectLibraries(ClassPaths.ide());
         Map<String, String> settings =
                 new HashMap<>(Map.of("home", home.toAbsolutePath().toString()));
-        book.course()
+        content.customFolder()
                 .ifPresent(course ->
                         settings.put("course", course.root().toAbsolutePath().toString()));
-        if (!book.translator().isEnglish()) {
-            settings.put("lang", book.translator().language());
+        if (!content.translator().isEnglish()) {
+            settings.put("lang", content.translator().language());
         }
         store(ours("project.properties"), settings);
         AtomicFiles.write(ours("class-path"), libraries.argumentFile());
         Map<String, String> values = new HashMap<>(libraries.pomValues());
-        values.put("release", Integer.toString(book.syllabus().javaLevel()));
+        values.put("release", Integer.toString(content.syllabus().javaLevel()));
         PomUpdate pom = create("pom.xml", "pom", values)
                 ? PomUpdate.UNCHANGED
                 : PomUpdate.of(folder.resolve("pom.xml"), filled("pom.xml", "pom", values));
@@ -83,7 +83,7 @@ public record IdeProject(Path folder) {
         create(WORKBOOK, "Workbook", values);
         // The tests of an older project keep their Checks.java, which has other methods.
         create("src/test/java/quorumbook/CheckRun.java", "CheckRun", values);
-        List<SolutionClass> solutions = solutions(book);
+        List<SolutionClass> solutions = solutions(content);
         int created = 0;
         for (SolutionClass solution : solutions) {
             created += createClasses(solution) ? 1 : 0;
@@ -113,15 +113,15 @@ public record IdeProject(Path folder) {
         return true;
     }
 
-    private static List<SolutionClass> solutions(Book book) {
-        return book.syllabus().lessons().stream()
-                .flatMap(id -> book
-                        .starter(book.firstStage(id))
-                        .flatMap(starter -> book.lab(id)
+    private static List<SolutionClass> solutions(CourseContent content) {
+        return content.syllabus().lessons().stream()
+                .flatMap(id -> content
+                        .starter(content.firstStage(id))
+                        .flatMap(starter -> content.lab(id)
                                 .map(lab -> new SolutionClass(
                                         lab,
-                                        book.translator().text(book.title(id)),
-                                        book.translator().lesson(book.lesson(id)),
+                                        content.translator().text(content.title(id)),
+                                        content.translator().lesson(content.lesson(id)),
                                         starter)))
                         .stream())
                 .toList();

@@ -55,7 +55,7 @@ public record LessonPage(Location location, LessonId id, String title, List<Part
     static LessonPage of(Location location, Lesson lesson, List<ExampleOutputs.Example> outputs, Optional<String> run) {
         Markdown markdown = new Markdown(location.links(), lesson.id().track());
         List<Check> checks = location.site()
-                .book()
+                .content()
                 .lab(lesson.id())
                 .map(lab -> lab.checksWithExtended())
                 .orElse(List.of());

@@ -30,7 +30,7 @@ public record Location(Site site, String language, String path) {
     }
 
     public LessonLinks links() {
-        return new LessonLinks(site.book(), this::to);
+        return new LessonLinks(site.content(), this::to);
     }
 
     /** The address of this page in another language. */

@@ -25,7 +25,7 @@ public record Prediction(String id, String html, List<Choice> choices, Optional<
     public record Choice(String value, String html, boolean isResult, String reasonHtml) {}
 
     static Prediction graded(Block.Predict block, Site site, LessonId lesson, Markdown markdown) {
-        Optional<AnswerType<?>> type = site.book()
+        Optional<AnswerType<?>> type = site.content()
                 .lab(lesson)
                 .flatMap(lab -> lab instanceof Exercise exercise
                         ? exercise.possibleAnswers(site.given(lesson), block.id())

@@ -9,7 +9,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.Translator;
@@ -25,27 +25,30 @@ import quorumbook.repl.site.data.LessonData;
  * @param outputs by lesson, in the order of the syllabus: a value for each placeholder, and the outputs that are still valid
  */
 public record Site(
-        Book book, Optional<String> repository, List<String> languages, Map<LessonId, ExampleOutputs> outputs) {
-    public static Site of(Book book, Places places, Optional<String> repository) {
+        CourseContent content,
+        Optional<String> repository,
+        List<String> languages,
+        Map<LessonId, ExampleOutputs> outputs) {
+    public static Site of(CourseContent content, Places places, Optional<String> repository) {
         MachineNames names = MachineNames.ofThisMachine(places);
         Map<LessonId, ExampleOutputs> outputs = new LinkedHashMap<>();
-        for (LessonId id : book.syllabus().lessons()) {
-            Lesson lesson = book.lesson(id);
+        for (LessonId id : content.syllabus().lessons()) {
+            Lesson lesson = content.lesson(id);
             ExampleOutputs stored = new LessonData(lesson).outputs();
             Map<String, String> values = new HashMap<>();
-            book.lab(id)
+            content.lab(id)
                     .ifPresent(lab -> lab.given(ExampleRecorder.SEED)
                             .values()
                             .forEach((name, value) -> values.put(name, names.removeFrom(value))));
             values.putAll(stored.values());
             outputs.put(id, new ExampleOutputs(ExampleOutputs.VERSION, values, stored.validFor(lesson)));
         }
-        return new Site(book, repository, book.languages().tags(), outputs);
+        return new Site(content, repository, content.languages().tags(), outputs);
     }
 
     /** The lessons in English, with their placeholders not filled in. */
     List<Lesson> lessons() {
-        return outputs.keySet().stream().map(book::lesson).toList();
+        return outputs.keySet().stream().map(content::lesson).toList();
     }
 
     ExampleOutputs outputsOf(LessonId id) {
@@ -57,7 +60,7 @@ public record Site(
     }
 
     public Syllabus syllabus() {
-        return book.syllabus();
+        return content.syllabus();
     }
 
     public Syllabus.Entry entry(LessonId id) {
@@ -71,22 +74,24 @@ public record Site(
 
     /** In the current language. */
     public String title(LessonId id) {
-        return Translator.current().lookUp(book.lesson(id).title());
+        return Translator.current().lookUp(content.lesson(id).title());
     }
 
     public String name() {
-        return book.course().map(CourseFolder::name).orElse("Quorumbook");
+        return content.customFolder().map(CourseFolder::name).orElse("Quorumbook");
     }
 
     public long exercises() {
-        return outputs.keySet().stream().filter(id -> book.lab(id).isPresent()).count();
+        return outputs.keySet().stream()
+                .filter(id -> content.lab(id).isPresent())
+                .count();
     }
 
     /** The command that opens the workbook with this course, in the current language. */
     public String startCommand() {
         String course = name().matches("[\\w.-]+") ? name() : "\"" + name() + "\"";
         return "./quorumbook"
-                + (book.course().isPresent() ? " --course " + course : "")
+                + (content.customFolder().isPresent() ? " --course " + course : "")
                 + (Translator.current().isEnglish()
                         ? ""
                         : " --lang " + Translator.current().language());

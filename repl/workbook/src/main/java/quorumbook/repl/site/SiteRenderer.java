@@ -54,7 +54,7 @@ public final class SiteRenderer {
         List<CommonQuestions.Entry> questions = CommonQuestions.in(home);
         for (String language : site.languages()) {
             try (Translator.Scope ignored =
-                    site.book().languages().load(language).selectForThread()) {
+                    site.content().languages().load(language).selectForThread()) {
                 renderer.addPages(questions);
             }
         }
@@ -89,7 +89,7 @@ public final class SiteRenderer {
         add(at("search.html"), "search", at("search.html"));
         add(at("index.html"), "front", frontPage(at("index.html")));
         // A script and not JSON, because a page at file:// cannot fetch.
-        String index = JsonMapper.shared().writeValueAsString(SearchIndex.of(site.book(), Translator.current()));
+        String index = JsonMapper.shared().writeValueAsString(SearchIndex.of(site.content(), Translator.current()));
         files.put(at("search-index.js").file(), "globalThis.searchIndex = " + index + ";\n");
     }
 
@@ -104,7 +104,7 @@ public final class SiteRenderer {
                 .filter(recorded -> !recorded.stages().isEmpty());
         String script = site.given(lesson.id())
                 .fill(Translator.current()
-                        .comments(site.book().demoScript(lesson.id()).orElse("")));
+                        .comments(site.content().demoScript(lesson.id()).orElse("")));
         run.ifPresent(recorded -> add(ofRun, "run", RunPage.of(ofRun, lesson.title(), recorded, script)));
         LessonPage page =
                 LessonPage.of(location, lesson, outputs.examples(), run.map(any -> location.to(ofRun.path())));
@@ -114,7 +114,7 @@ public final class SiteRenderer {
     private FrontPage frontPage(Location location) {
         return site.lessons().stream()
                 .map(lesson -> new FrontPage(
-                        location, lesson.id(), new FailureExample(site.book(), new LessonData(lesson)).shown()))
+                        location, lesson.id(), new FailureExample(site.content(), new LessonData(lesson)).shown()))
                 .filter(page -> page.failure().isPresent())
                 .findFirst()
                 .orElse(new FrontPage(location, site.syllabus().first(), Optional.empty()));

@@ -3,21 +3,21 @@ package quorumbook.repl.workbook;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.learner.ClassroomLink;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Screen;
 
 /** Creates a workbook's link to a class, with the progress of earlier starts. */
 final class ClassroomSetup {
     private ClassroomSetup() {}
 
-    static ClassroomLink link(Book book, Optional<Journal> journal, Standing standing, Screen screen) {
+    static ClassroomLink link(CourseContent content, Optional<Journal> journal, Standing standing, Screen screen) {
         ClassroomLink link = new ClassroomLink(
                 journal.map(each -> each.beside("classes.json")),
                 screen,
                 id -> LessonId.parse(id)
-                        .filter(book.syllabus().lessons()::contains)
+                        .filter(content.syllabus().lessons()::contains)
                         .isPresent());
-        for (LessonId id : book.syllabus().lessons()) {
+        for (LessonId id : content.syllabus().lessons()) {
             standing.lesson(id.toString())
                     .ifPresent(was -> link.progress()
                             .restore(

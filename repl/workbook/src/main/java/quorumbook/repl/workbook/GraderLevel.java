@@ -4,7 +4,7 @@ import java.util.List;
 import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.shell.JavaLevel;
 import quorumbook.repl.page.Page;
@@ -18,21 +18,21 @@ public final class GraderLevel {
     private GraderLevel() {}
 
     /** The warnings for a submission; an empty page if there are none. */
-    public static Page warning(Book book, LessonId exercise, String submission) {
+    public static Page warning(CourseContent content, LessonId exercise, String submission) {
         Page.Writing page = Page.writing();
         OwnLibraries.usedBy(submission)
                 .forEach(library -> page.line(Span.warning(Message.of(
                         "Your solution of {0} uses {1} from --class-path, which the grader does not have. Change that before you hand in.",
                         exercise, library.getFileName()))));
-        Lab lab = book.lab(exercise).orElseThrow();
+        Lab lab = content.lab(exercise).orElseThrow();
         return page.page(SandboxRestrictions.warning(lab, SandboxRestrictions.metBy(submission, lab)))
-                .page(newerJava(book, exercise, submission))
+                .page(newerJava(content, exercise, submission))
                 .done();
     }
 
-    private static Page newerJava(Book book, LessonId exercise, String submission) {
-        Lab lab = book.lab(exercise).orElseThrow();
-        int level = book.syllabus().javaLevel();
+    private static Page newerJava(CourseContent content, LessonId exercise, String submission) {
+        Lab lab = content.lab(exercise).orElseThrow();
+        int level = content.syllabus().javaLevel();
         if (level >= Runtime.version().feature()) {
             // The learner has already seen such lines as compile errors.
             return Page.empty();

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.classroom.learner.ClassroomLink;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Presence;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.workbook.program.LessonDefinitions;
@@ -35,21 +35,21 @@ record LearnerData(
      * @param journal the other files are stored beside it; if empty, the data is held in memory
      * @param temporary the folder for programs if there is no journal, because an editor needs a file
      */
-    static LearnerData open(Book book, Optional<Journal> journal, Path temporary, SessionHost host) {
+    static LearnerData open(CourseContent content, Optional<Journal> journal, Path temporary, SessionHost host) {
         Screen screen = host.screen();
         LearnerProgress progress = LearnerProgress.of(journal, screen);
         Solutions solutions = Solutions.in(journal.map(each -> each.beside("solutions")));
         // Copying another computer's data folder over this one replaces the journal, but keeps the solutions of both.
-        book.syllabus().lessons().stream().filter(solutions::isStored).forEach(progress.standing()::markSolved);
+        content.syllabus().lessons().stream().filter(solutions::isStored).forEach(progress.standing()::markSolved);
         Optional<Path> folder = journal.map(each -> each.beside(".").normalize());
-        LessonDefinitions definitions = new LessonDefinitions(folder, book, host.interpreters(), screen);
+        LessonDefinitions definitions = new LessonDefinitions(folder, content, host.interpreters(), screen);
         LearnerData data = new LearnerData(
                 progress,
                 solutions,
                 definitions,
-                new ProgramStore(folder.orElse(temporary), book, host, definitions, TaskText.FOR_STARTERS),
+                new ProgramStore(folder.orElse(temporary), content, host, definitions, TaskText.FOR_STARTERS),
                 new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),
-                ClassroomSetup.link(book, journal, progress.standing(), screen),
+                ClassroomSetup.link(content, journal, progress.standing(), screen),
                 new Presence());
         data.classroom.progress().watchPrograms(id -> data.programs.origin(id).equals(Optional.of(id)));
         if (journal.isPresent() && data.presence.enter(journal.get().beside("."))) {

@@ -13,7 +13,7 @@ import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.StartDeclinedException;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -29,7 +29,7 @@ public final class LessonNavigator {
             "Welcome back. Your names, values and Java definitions are kept. The servers are new and empty, so your"
                     + " predictions and the values that you read from the servers are gone.";
 
-    private final Book book;
+    private final CourseContent content;
     private final SessionHost host;
     private final LearnerData data;
     private final LongSupplier seeds;
@@ -42,14 +42,14 @@ public final class LessonNavigator {
 
     private boolean hasOpened;
 
-    LessonNavigator(Book book, SessionHost host, LearnerData data, LongSupplier seeds) {
-        this.book = book;
+    LessonNavigator(CourseContent content, SessionHost host, LearnerData data, LongSupplier seeds) {
+        this.content = content;
         this.host = host;
         this.data = data;
         this.seeds = seeds;
-        this.current =
-                new OpenLesson(book.lesson(book.syllabus().first()), Optional.empty(), 0, 0, host, data, () -> {});
-        host.setNextLab(() -> nearestOnPath(book.syllabus()::next).flatMap(book::servers));
+        this.current = new OpenLesson(
+                content.lesson(content.syllabus().first()), Optional.empty(), 0, 0, host, data, () -> {});
+        host.setNextLab(() -> nearestOnPath(content.syllabus()::next).flatMap(content::servers));
     }
 
     OpenLesson current() {
@@ -71,9 +71,9 @@ public final class LessonNavigator {
         Standing standing = data.progress().standing();
         Optional<LessonId> last = standing.latest()
                 .flatMap(LessonId::parse)
-                .filter(book.syllabus().lessons()::contains);
+                .filter(content.syllabus().lessons()::contains);
         if (last.isEmpty()) {
-            return open(book.syllabus().first());
+            return open(content.syllabus().first());
         }
         Standing.Lesson was = standing.lesson(last.get().toString()).orElseThrow();
         Page page = open(last.get(), was.seed(), savedStep(last.get())).then(offerEarlierInputs());
@@ -109,8 +109,8 @@ public final class LessonNavigator {
     }
 
     private int savedStep(LessonId id) {
-        Lesson lesson = book.lesson(id);
-        boolean isBuiltIn = book.course()
+        Lesson lesson = content.lesson(id);
+        boolean isBuiltIn = content.customFolder()
                 .filter(course -> lesson.source().startsWith(course.root()))
                 .isEmpty();
         return Position.stepIn(lesson, data.progress().standing(), isBuiltIn);
@@ -178,8 +178,8 @@ public final class LessonNavigator {
 
     public Optional<Page> nextLesson() {
         CourseOrderNotes notes =
-                new CourseOrderNotes(book.syllabus(), data.progress().standing());
-        return nearestOnPath(book.syllabus()::next)
+                new CourseOrderNotes(content.syllabus(), data.progress().standing());
+        return nearestOnPath(content.syllabus()::next)
                 .map(next -> (followsCorePath() ? Page.empty() : notes.onLeaving(current.id()))
                         .then(notes.onEntering(next))
                         .then(visit(next, OptionalInt.empty())));
@@ -189,7 +189,7 @@ public final class LessonNavigator {
     public Optional<Page> back() {
         return current.reading().turn(-1)
                 ? Optional.of(showStep())
-                : nearestOnPath(book.syllabus()::previous).map(this::returnTo);
+                : nearestOnPath(content.syllabus()::previous).map(this::returnTo);
     }
 
     private Page returnTo(LessonId id) {
@@ -205,14 +205,14 @@ public final class LessonNavigator {
     private Optional<LessonId> nearestOnPath(Function<LessonId, Optional<LessonId>> neighbour) {
         return Stream.iterate(neighbour.apply(current.id()), Optional::isPresent, id -> id.flatMap(neighbour))
                 .flatMap(Optional::stream)
-                .filter(id -> !followsCorePath() || book.syllabus().core().contains(id))
+                .filter(id -> !followsCorePath() || content.syllabus().core().contains(id))
                 .findFirst();
     }
 
     /** Whether moving on leaves out the lessons that are not on the syllabus's core path. */
     public boolean followsCorePath() {
         return data.progress().standing().followsCorePath()
-                && !book.syllabus().core().isEmpty();
+                && !content.syllabus().core().isEmpty();
     }
 
     public void followCorePath(boolean follow) {
@@ -236,7 +236,7 @@ public final class LessonNavigator {
     }
 
     private long preferringUnsolved(LessonId id, long seed) {
-        return book.lab(id).orElse(null) instanceof Drill drill
+        return content.lab(id).orElse(null) instanceof Drill drill
                 ? new DrillSeeds(drill.causes(), data.progress().standing().passedSeeds(id)).preferringUnsolved(seed)
                 : seed;
     }
@@ -283,8 +283,8 @@ public final class LessonNavigator {
     }
 
     private OpenLesson create(LessonId id, long seed, int step) {
-        Lesson lesson = followsCorePath() ? book.lessonOnCorePath(id) : book.lesson(id);
-        return new OpenLesson(lesson, book.servers(id), seed, step, host, data, this::endSuspended);
+        Lesson lesson = followsCorePath() ? content.lessonOnCorePath(id) : content.lesson(id);
+        return new OpenLesson(lesson, content.servers(id), seed, step, host, data, this::endSuspended);
     }
 
     private Page show(OpenLesson lesson) {
@@ -293,7 +293,7 @@ public final class LessonNavigator {
         data.classroom().progress().opened(lesson.id());
         lesson.note("opened", Long.toString(lesson.seed()));
         return showStep()
-                .then(book.stageBefore(lesson.id()).map(this::startingCode).orElse(Page.empty()));
+                .then(content.stageBefore(lesson.id()).map(this::startingCode).orElse(Page.empty()));
     }
 
     private Page startingCode(LessonId stageBefore) {
@@ -306,7 +306,7 @@ public final class LessonNavigator {
                 .orElseGet(() -> Message.of(
                         "This stage needs your code from {0}, and none is saved. Load it with /open FILE.",
                         stageBefore.name())));
-        return book.answer(stageBefore).isEmpty()
+        return content.answer(stageBefore).isEmpty()
                 ? page
                 : page.then(Page.of(Span.faint(
                         Message.of("/answer previous loads the model answer of {0} instead.", stageBefore.name()))));
@@ -336,7 +336,7 @@ public final class LessonNavigator {
                 solvedNote(lesson.id()).isEmpty()
                         ? "Working here ends your unfinished attempt at {0} and clears its servers. Your lines are saved, and /restore runs them again when you return."
                         : "{0} stays solved. Working here ends your later attempt at it and clears its servers. Your lines are saved, and /restore runs them again when you return.",
-                book.syllabus().shortName(lesson.id())))));
+                content.syllabus().shortName(lesson.id())))));
         if (screen.isAttended() && !screen.askToContinue()) {
             throw new StartDeclinedException(howToReturn(lesson));
         }
@@ -347,7 +347,7 @@ public final class LessonNavigator {
     private String howToReturn(OpenLesson lesson) {
         return Message.of(
                 "Your attempt at {0} is still running. /goto {0} returns to it.",
-                book.syllabus().shortName(lesson.id()));
+                content.syllabus().shortName(lesson.id()));
     }
 
     private static Page note(String message) {

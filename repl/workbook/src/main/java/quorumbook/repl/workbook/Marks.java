@@ -2,7 +2,7 @@ package quorumbook.repl.workbook;
 
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Span;
 
 /** Formats the status of a lesson, such as "solved" or "tried", for display. */
@@ -10,10 +10,10 @@ public final class Marks {
     private Marks() {}
 
     /** A lesson without an exercise is finished once its last part has been shown. */
-    public static Span inContents(Book book, Standing standing, LessonId id) {
+    public static Span inContents(CourseContent content, Standing standing, LessonId id) {
         Optional<Standing.Lesson> lesson = standing.lesson(id.toString());
-        boolean isFinished = book.lab(id).isEmpty()
-                && standing.hasReached(id, Step.of(book.lesson(id)).size() - 1);
+        boolean isFinished = content.lab(id).isEmpty()
+                && standing.hasReached(id, Step.of(content.lesson(id)).size() - 1);
         return isFinished ? Span.good("finished") : of(lesson);
     }
 

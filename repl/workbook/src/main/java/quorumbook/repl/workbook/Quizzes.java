@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.quiz.QuizAnswer;
@@ -18,15 +18,15 @@ import quorumbook.repl.workbook.quiz.ReviewSchedule;
 
 /** Determines which quiz questions are unlocked and which are due for review, and stores the answers. */
 public final class Quizzes {
-    private final Book book;
+    private final CourseContent content;
     private final LearnerData data;
     private final Clock clock;
 
     /** A question, in English, with the lesson that it belongs to. */
     public record Item(LessonId lesson, Question question) {}
 
-    Quizzes(Book book, LearnerData data, Clock clock) {
-        this.book = book;
+    Quizzes(CourseContent content, LearnerData data, Clock clock) {
+        this.content = content;
         this.data = data;
         this.clock = clock;
     }
@@ -38,13 +38,13 @@ public final class Quizzes {
 
     private boolean isUnlocked(LessonId lesson, Standing standing) {
         return standing.lesson(lesson.toString())
-                .filter(was ->
-                        was.mark() == Standing.Mark.PASSED || book.lab(lesson).isEmpty())
+                .filter(was -> was.mark() == Standing.Mark.PASSED
+                        || content.lab(lesson).isEmpty())
                 .isPresent();
     }
 
     public List<Item> of(LessonId lesson) {
-        return book.lesson(lesson).questions().stream()
+        return content.lesson(lesson).questions().stream()
                 .map(question -> new Item(lesson, question))
                 .toList();
     }
@@ -71,7 +71,7 @@ public final class Quizzes {
         Standing standing = data.progress().standing();
         Set<Item> answered =
                 schedule().stream().flatMap(entry -> item(entry).stream()).collect(Collectors.toSet());
-        return book.syllabus().lessons().stream()
+        return content.syllabus().lessons().stream()
                 .filter(lesson -> isUnlocked(lesson, standing) && !answered.containsAll(of(lesson)))
                 .findFirst();
     }
@@ -106,7 +106,7 @@ public final class Quizzes {
 
     /** Empty if the course no longer has that question. */
     private Optional<Item> item(ReviewSchedule.Entry entry) {
-        return book.syllabus().lessons().contains(entry.lesson())
+        return content.syllabus().lessons().contains(entry.lesson())
                 ? of(entry.lesson()).stream()
                         .filter(item -> item.question().id().equals(entry.question()))
                         .findFirst()

@@ -18,7 +18,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.classroom.learner.ClassroomLink;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.MirroredScreen;
 import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Screen;
@@ -32,7 +32,7 @@ public final class Workbook implements AutoCloseable {
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final MirroredScreen mirror;
     private final MutedScreen screen;
     private final SessionHost host;
@@ -52,28 +52,29 @@ public final class Workbook implements AutoCloseable {
      */
     public Workbook(
             Program program,
-            Book book,
+            CourseContent content,
             Screen screen,
             Optional<Journal> journal,
             LongSupplier seeds,
             Supplier<Clusters> clusters) {
         this.program = program;
-        this.book = book;
+        this.content = content;
         this.mirror = new MirroredScreen(screen);
         this.screen = new MutedScreen(mirror);
-        this.host = new SessionHost(clusters, Interpreters.of(program, this.screen), this.screen, book.answerWords());
+        this.host =
+                new SessionHost(clusters, Interpreters.of(program, this.screen), this.screen, content.answerWords());
         this.data = LearnerData.open(
-                book, journal, program.run().folder().resolve("workbook-" + COUNT.incrementAndGet()), host);
-        this.navigator = new LessonNavigator(book, host, data, seeds);
+                content, journal, program.run().folder().resolve("workbook-" + COUNT.incrementAndGet()), host);
+        this.navigator = new LessonNavigator(content, host, data, seeds);
     }
 
     /** A workbook that stores nothing. */
-    public static Workbook inMemory(Program program, Book book, Screen screen, LongSupplier seeds) {
-        return new Workbook(program, book, screen, Optional.empty(), seeds, program::clusters);
+    public static Workbook inMemory(Program program, CourseContent content, Screen screen, LongSupplier seeds) {
+        return new Workbook(program, content, screen, Optional.empty(), seeds, program::clusters);
     }
 
-    public Book book() {
-        return book;
+    public CourseContent book() {
+        return content;
     }
 
     public MutedScreen screen() {
@@ -100,7 +101,7 @@ public final class Workbook implements AutoCloseable {
     }
 
     public Quizzes quizzes() {
-        return new Quizzes(book, data, reviewClock);
+        return new Quizzes(content, data, reviewClock);
     }
 
     /** The history of that exercise's last pass, if it is still known. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.site.data.ExampleRecorder;
@@ -41,11 +41,11 @@ class ExampleRecorderIT {
                 ```
                 """);
         Places places = new Places(Places.ofThisUser().home(), folder.resolve("data"), folder.resolve("state"));
-        Book book = Book.of(places, Optional.of(folder.resolve("course")));
-        Lesson lesson = book.lesson(LessonId.of("shop/one"));
+        CourseContent content = CourseContent.of(places, Optional.of(folder.resolve("course")));
+        Lesson lesson = content.lesson(LessonId.of("shop/one"));
 
         try (Program program = Program.begin(places, RuntimeChoice.PROCESSES);
-                ExampleRecorder recorder = new ExampleRecorder(program, book)) {
+                ExampleRecorder recorder = new ExampleRecorder(program, content)) {
             assertThat(recorder.record(lesson)).containsExactly("zk get /b");
         }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.timeline.Browser;
 import quorumbook.repl.workbook.search.LessonSearch;
@@ -46,7 +46,7 @@ class SiteIT {
     static void writeSiteAndStartBrowser() throws Exception {
         browser = Browser.need("site", folder);
         Places places = Places.ofThisUser();
-        files = SiteRenderer.render(Site.of(Book.in(places.home()), places, Optional.empty()), places.home());
+        files = SiteRenderer.render(Site.of(CourseContent.in(places.home()), places, Optional.empty()), places.home());
         new SiteFolder(folder.resolve("a site")).write(files);
         root = folder.resolve("a site").toUri();
     }
@@ -152,11 +152,11 @@ class SiteIT {
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
     void searchGivesTheResultsOfThePrompt(String language) throws InterruptedException {
-        Book book = Book.in(Places.ofThisUser().home()).withLanguage(language);
-        LessonSearch prompt = new LessonSearch(SearchIndex.of(book, book.translator()));
+        CourseContent content = CourseContent.in(Places.ofThisUser().home()).withLanguage(language);
+        LessonSearch prompt = new LessonSearch(SearchIndex.of(content, content.translator()));
         open(language.equals("en") ? "search.html" : "zh/search.html", DESKTOP);
 
-        for (String query : SearchQueries.of(book)) {
+        for (String query : SearchQueries.of(content)) {
             LessonSearch.Results expected = prompt.find(query);
             browser.value("query.value = %s; query.dispatchEvent(new Event('input'))"
                     .formatted(JsonMapper.shared().writeValueAsString(query)));
@@ -244,7 +244,7 @@ class SiteIT {
         Files.writeString(course.resolve("syllabus.yaml"), "tracks: [{name: shop, title: Shop, lessons: [a]}]");
         Files.writeString(course.resolve("shop/a.md"), "---\ntitle: A\n---\nText.\n\n" + SiteOfACourseTest.UNGRADED);
         Places places = new Places(Places.ofThisUser().home(), folder.resolve("data"), folder.resolve("state"));
-        Site site = Site.of(Book.of(places, Optional.of(course)), places, Optional.empty());
+        Site site = Site.of(CourseContent.of(places, Optional.of(course)), places, Optional.empty());
         new SiteFolder(Path.of(root).resolve("shop")).write(SiteRenderer.render(site, places.home()));
         open("shop/lessons/shop/a.html", DESKTOP);
         assertThat(visible(".locked p")).isEmpty();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.LessonReader;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseException;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.workbook.Step;
@@ -80,8 +80,8 @@ class SiteOfACourseTest {
                 ```
                 """.formatted(prose, secondExample));
         Places places = new Places(Places.ofThisUser().home(), folder.resolve("data"), folder.resolve("state"));
-        Book book = Book.of(places, Optional.of(folder.resolve("course")));
-        return SiteRenderer.render(Site.of(book, places, Optional.empty()), places.home());
+        CourseContent content = CourseContent.of(places, Optional.of(folder.resolve("course")));
+        return SiteRenderer.render(Site.of(content, places, Optional.empty()), places.home());
     }
 
     @Test

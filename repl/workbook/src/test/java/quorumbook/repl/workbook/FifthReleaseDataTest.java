@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.proof.Recordings;
@@ -31,11 +31,11 @@ class FifthReleaseDataTest {
     static Path temporary;
 
     private final Places places = new Places(HOME, temporary.resolve("data"), temporary.resolve("state"));
-    private final Book book = Book.of(places, Optional.of(RELEASED.resolve("course")));
+    private final CourseContent content = CourseContent.of(places, Optional.of(RELEASED.resolve("course")));
 
     @Test
     void theLessonHasAFigureOfEachKind() {
-        assertThat(book.lesson(WRITE).blocks().stream()
+        assertThat(content.lesson(WRITE).blocks().stream()
                         .filter(Block.Figure.class::isInstance)
                         .map(block -> ((Block.Figure) block).figure()))
                 .allSatisfy(figure -> assertThat(figure.frames()).hasSize(3))
@@ -45,9 +45,9 @@ class FifthReleaseDataTest {
 
     @Test
     void theSiteShowsThePredictionAndTheRecordedRunWithItsCaptions() throws IOException {
-        Map<String, String> site = SiteRenderer.render(Site.of(book, places, Optional.empty()), HOME);
+        Map<String, String> site = SiteRenderer.render(Site.of(content, places, Optional.empty()), HOME);
 
-        assertThat(new LessonData(book.lesson(WRITE)).needsRecording()).isFalse();
+        assertThat(new LessonData(content.lesson(WRITE)).needsRecording()).isFalse();
         assertThat(site.get("lessons/shop/sign-write.html"))
                 .containsSubsequence(
                         "A second member joins",
@@ -62,7 +62,7 @@ class FifthReleaseDataTest {
     void theJournalOpensTheLessonAtItsThirdExample() throws IOException {
         Path journal = Files.copy(RELEASED.resolve("progress.journal"), temporary.resolve("progress.journal"));
         Standing standing = Standing.of(Journal.at(journal).read());
-        Lesson lesson = book.lesson(WRITE);
+        Lesson lesson = content.lesson(WRITE);
 
         assertThat(standing.position(WRITE.toString())).contains("2");
         assertThat(Step.of(lesson).get(Position.stepIn(lesson, standing, false)).blocks())
@@ -71,10 +71,10 @@ class FifthReleaseDataTest {
 
     @Test
     void theRecordingsOfAWalkAreJudgedAsDeclared() {
-        assertThat(new AnswerFolder(book.answers(RETRY), book)
-                        .answers(book.lab(RETRY).orElseThrow()))
+        assertThat(new AnswerFolder(content.answers(RETRY), content)
+                        .answers(content.lab(RETRY).orElseThrow()))
                 .hasSize(3)
-                .map(Recordings.of(book.course())::replay)
+                .map(Recordings.of(content.customFolder())::replay)
                 .allSatisfy(result ->
                         assertThat(result.isAsDeclared()).as(result.detail()).isTrue());
     }

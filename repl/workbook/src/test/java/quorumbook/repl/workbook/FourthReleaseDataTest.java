@@ -20,7 +20,7 @@ import quorumbook.labs.history.HistoryFile;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.input.InputReader;
@@ -45,18 +45,18 @@ class FourthReleaseDataTest {
 
     @Test
     void theCourseHasItsStagesQuestionsAndSiteData() {
-        Book book = Book.of(
+        CourseContent content = CourseContent.of(
                 new Places(HOME, temporary.resolve("data"), temporary.resolve("state")),
                 Optional.of(RELEASED.resolve("course")));
-        Lesson write = book.lesson(WRITE);
-        Lesson retry = book.lesson(RETRY);
+        Lesson write = content.lesson(WRITE);
+        Lesson retry = content.lesson(RETRY);
 
-        assertThat(book.stageBefore(RETRY)).contains(WRITE);
+        assertThat(content.stageBefore(RETRY)).contains(WRITE);
         assertThat(write.questions()).extracting(Question::id).containsExactly("any-version");
         assertThat(write.answerNotes()).hasSize(1);
         assertThat(retry.questions().get(0).recording())
                 .contains(new Question.RecordedFailure("does-not-retry", "retries", "ConnectionLoss"));
-        assertThat(QuestionProof.problems(retry, RecordedAnswers.of(book, RETRY)))
+        assertThat(QuestionProof.problems(retry, RecordedAnswers.of(content, RETRY)))
                 .isEmpty();
 
         LessonData data = new LessonData(write);
@@ -64,7 +64,7 @@ class FourthReleaseDataTest {
                 .singleElement()
                 .satisfies(example -> assertThat(example.outputIn("en")).contains("[]"));
         assertThat(data.demo().orElseThrow().events()).isNotEmpty().noneMatch(Event.Unread.class::isInstance);
-        assertThat(new FailureExample(book, new LessonData(retry))
+        assertThat(new FailureExample(content, new LessonData(retry))
                         .shown()
                         .orElseThrow()
                         .page()
@@ -86,11 +86,11 @@ class FourthReleaseDataTest {
 
     @Test
     void theCopyOfAnOpenedFileIsRead() throws IOException {
-        Book book = Book.of(
+        CourseContent content = CourseContent.of(
                 new Places(HOME, temporary.resolve("data"), temporary.resolve("state")),
                 Optional.of(RELEASED.resolve("course")));
         ProgramOrigin origin = new ProgramOrigin(
-                new Starter(book, WRITE, TaskText.FOR_STARTERS),
+                new Starter(content, WRITE, TaskText.FOR_STARTERS),
                 Optional.empty(),
                 new LessonFiles(copy("data").resolve("definitions")),
                 InputReader.FOR_VALID_JAVA);

@@ -11,7 +11,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Project;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
@@ -19,7 +19,7 @@ import quorumbook.repl.site.data.LessonData;
 
 /** Measures the English lessons in a terminal of 80 by 24. */
 class LessonHeightsTest {
-    private static final Book BOOK = Book.in(Path.of(System.getProperty("quorumbook.home")));
+    private static final CourseContent BOOK = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
     private static final PageWriter TERMINAL =
             new PageWriter(new Look(Look.Colours.ON, Look.Signs.GLYPHS, Look.Motion.REPAINTS));
     private static final int SCREEN = 23;

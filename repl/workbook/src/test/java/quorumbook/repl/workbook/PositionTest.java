@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 class PositionTest {
     private static final String ID = "zookeeper/first-watch";
@@ -20,7 +20,7 @@ class PositionTest {
     /** The released steps were r, r, prrr, prrprr, rr, the checks and the closing text. */
     private final Lesson rewritten = lesson("t r t r t p t rr t r t prr t prr t r t r t cc t");
 
-    private final Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+    private final CourseContent content = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
 
     /** Each letter is a block: text, run, predict or check. */
     private static Lesson lesson(String letters) {
@@ -66,7 +66,7 @@ class PositionTest {
 
     @Test
     void theFirstExperimentBeginsAgainUnlessItWasFinished() {
-        Lesson first = book.lesson(book.syllabus().first());
+        Lesson first = content.lesson(content.syllabus().first());
 
         assertThat(Stream.of("step 0", "step 1", "position 1", "position 3", "step 2", "position end")
                         .map(saved -> Position.stepIn(first, journal(first.id().toString(), "step 0", saved), true)))
@@ -75,11 +75,11 @@ class PositionTest {
 
     @Test
     void everyStepOfTheLaterLessonsOpensAgainAtItself() {
-        for (LessonId id : book.syllabus().lessons().stream().skip(1).toList()) {
-            List<Step> steps = Step.of(book.lesson(id));
+        for (LessonId id : content.syllabus().lessons().stream().skip(1).toList()) {
+            List<Step> steps = Step.of(content.lesson(id));
             for (int step = 0; step < steps.size(); step++) {
                 Standing saved = journal(id.toString(), "step 0", "position " + Position.of(steps, step));
-                assertThat(Position.stepIn(book.lesson(id), saved, true))
+                assertThat(Position.stepIn(content.lesson(id), saved, true))
                         .as("%s", id)
                         .isEqualTo(step);
             }
@@ -90,7 +90,7 @@ class PositionTest {
     void aLearnerWhoLeftAReleasedLessonAtItsTaskIsStillThere() {
         Map.of(ID, 5, "zookeeper/tree", 7, "kafka/min-in-sync", 6, "kafka/acks", 5)
                 .forEach((id, step) -> {
-                    Lesson lesson = book.lesson(LessonId.of(id));
+                    Lesson lesson = content.lesson(LessonId.of(id));
                     int now = Position.stepIn(lesson, journal(id, "step " + step), true);
                     assertThat(new Reading(lesson, Map.of(), now).isAtTask())
                             .as(id)

@@ -13,7 +13,7 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.figure.FigureParser;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 class ReadingTest {
     @Test
@@ -152,22 +152,23 @@ class ReadingTest {
 
     @Test
     void everyBuiltInTaskBeginsAtYourTurn() {
-        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+        CourseContent content = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
 
-        assertThat(book.syllabus().lessons())
-                .filteredOn(id -> book.lab(id).isPresent())
+        assertThat(content.syllabus().lessons())
+                .filteredOn(id -> content.lab(id).isPresent())
                 .isNotEmpty()
-                .allSatisfy(id -> assertThat(
-                                new Reading(book.lesson(id), Map.of(), 0).task().plainText())
+                .allSatisfy(id -> assertThat(new Reading(content.lesson(id), Map.of(), 0)
+                                .task()
+                                .plainText())
                         .startsWith("## Your turn"));
     }
 
     @Test
     void enterAloneReachesNeitherTheCheckNorTheExperimentOfAnUnansweredQuestion() {
-        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
-        for (LessonId id : book.syllabus().lessons()) {
-            book.lab(id).ifPresent(lab -> {
-                Reading lesson = new Reading(book.lesson(id), lab.given(1).values(), 0);
+        CourseContent content = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
+        for (LessonId id : content.syllabus().lessons()) {
+            content.lab(id).ifPresent(lab -> {
+                Reading lesson = new Reading(content.lesson(id), lab.given(1).values(), 0);
                 assertThat(answeredOnTheWayToTheCheck(lesson))
                         .as(id.toString())
                         .containsExactlyInAnyOrderElementsOf(lab.questions().keySet());
@@ -211,10 +212,10 @@ class ReadingTest {
 
     @Test
     void onlyTheExamplesRightAfterAQuestionAreItsExperiment() {
-        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+        CourseContent content = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
 
-        assertThat(book.syllabus().lessons().stream()
-                        .flatMap(id -> new Reading(book.lesson(id), Map.of(), 0).experiments().keySet().stream()))
+        assertThat(content.syllabus().lessons().stream()
+                        .flatMap(id -> new Reading(content.lesson(id), Map.of(), 0).experiments().keySet().stream()))
                 .containsExactlyInAnyOrder("two-sets", "child-created", "child-deleted", "too-large");
     }
 }

@@ -17,7 +17,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.classroom.protocol.CheckSummary;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.report.KnownMistakes;
 
 /**
@@ -25,9 +25,9 @@ import quorumbook.repl.grading.report.KnownMistakes;
  *
  * @param lessons the short name of each lesson, by its id
  * @param exercises the exercises in the order of the syllabus
- * @param book the course, which has the recorded wrong answers
+ * @param content the course, which has the recorded wrong answers
  */
-public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, Book book) {
+public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, CourseContent content) {
     private static final int DEFAULT_MINUTES = 15;
 
     public Curriculum {
@@ -54,34 +54,34 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, 
             Map<String, List<KnownMistakes.Mistake>> mistakes,
             List<Question> quiz) {}
 
-    public static Curriculum of(Book book) {
+    public static Curriculum of(CourseContent content) {
         Map<String, String> lessons = new HashMap<>();
         List<Exercise> exercises = new ArrayList<>();
         Map<Path, Optional<KnownMistakes>> answers = new HashMap<>();
-        for (Syllabus.Track track : book.syllabus().tracks()) {
+        for (Syllabus.Track track : content.syllabus().tracks()) {
             for (Syllabus.Chapter chapter : track.chapters()) {
                 String title = chapter.title()
                         .map(own -> Texts.of("{0}: {1}", Texts.of(track.title()), Texts.of(own)))
                         .orElse(Texts.of(track.title()));
                 for (Syllabus.Entry entry : chapter.entries()) {
                     LessonId id = entry.id();
-                    lessons.put(id.toString(), book.syllabus().shortName(id));
-                    book.lab(id)
+                    lessons.put(id.toString(), content.syllabus().shortName(id));
+                    content.lab(id)
                             .ifPresent(lab -> exercises.add(new Exercise(
                                     id.toString(),
-                                    book.syllabus().shortName(id),
+                                    content.syllabus().shortName(id),
                                     title,
                                     Duration.ofMinutes(entry.minutes().orElse(DEFAULT_MINUTES)),
                                     claims(lab),
                                     new LinkedHashMap<>(lab.questions()),
-                                    answers.computeIfAbsent(book.answers(id), Curriculum::mistakesIn)
+                                    answers.computeIfAbsent(content.answers(id), Curriculum::mistakesIn)
                                             .map(known -> known.byDigest(id.toString()))
                                             .orElse(Map.of()),
-                                    book.lesson(id).questions())));
+                                    content.lesson(id).questions())));
                 }
             }
         }
-        return new Curriculum(lessons, exercises, book);
+        return new Curriculum(lessons, exercises, content);
     }
 
     private static Map<String, String> claims(Lab lab) {
@@ -108,7 +108,7 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, 
 
     /** The lesson's own exercise, or else the next one, for which the lesson prepares. */
     public Optional<Exercise> exerciseFrom(String lesson) {
-        return book.syllabus().lessons().stream()
+        return content.syllabus().lessons().stream()
                 .map(LessonId::toString)
                 .dropWhile(each -> !each.equals(lesson))
                 .flatMap(each -> exercise(each).stream())

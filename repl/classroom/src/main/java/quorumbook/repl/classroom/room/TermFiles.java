@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.DueDate;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
@@ -37,11 +37,11 @@ public final class TermFiles {
     public record Applied(People people, Deadlines deadlines, Optional<Rubric> rubric, List<String> problems) {}
 
     /** @throws IllegalArgumentException for a mistake in either file, or in the term's rubric */
-    public TermFiles(Optional<Path> roster, Optional<Path> term, Book book) {
-        List<String> known = book.exerciseIds();
+    public TermFiles(Optional<Path> roster, Optional<Path> term, CourseContent courseContent) {
+        List<String> known = courseContent.exerciseIds();
         this.roster = roster.map(file -> new Watched<>(file, Roster::read));
         this.term = term.map(file -> new Watched<>(file, each -> Term.read(each, known)));
-        this.checks = CourseChecks.of(book);
+        this.checks = CourseChecks.of(courseContent);
         this.rubric = this.term.flatMap(file -> file.content.rubric()).map(file -> new Watched<>(file, checks::rubric));
     }
 

@@ -10,7 +10,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.room.Curriculum;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.report.KnownMistakes.Mistake;
 import quorumbook.repl.page.failure.FailedCheck;
 import quorumbook.repl.page.failure.FailurePage;
@@ -33,7 +33,7 @@ public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolea
                 .findFirst()
                 .orElseThrow(RecordedCase::unknown);
         try {
-            Answer answer = answer(curriculum.book(), LessonId.of(exerciseId), name);
+            Answer answer = answer(curriculum.content(), LessonId.of(exerciseId), name);
             return new RecordedCase(exercise, mistake, showsCode, problem(answer, showsCode ? answer.text() : ""));
         } catch (IOException | ProofException e) {
             throw new IllegalArgumentException(
@@ -48,9 +48,9 @@ public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolea
         return new IllegalArgumentException("The course has no such wrong answer. Choose one on the class's page.");
     }
 
-    private static Answer answer(Book book, LessonId exercise, String name) {
-        return new AnswerFolder(book.answers(exercise), book)
-                .answers(book.lab(exercise).orElseThrow()).stream()
+    private static Answer answer(CourseContent content, LessonId exercise, String name) {
+        return new AnswerFolder(content.answers(exercise), content)
+                .answers(content.lab(exercise).orElseThrow()).stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst()
                         .orElseThrow(RecordedCase::unknown);

@@ -11,7 +11,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
@@ -26,14 +26,14 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
             new Figure("mixed-attempts", "the same, from ready servers, added up", Unit.SECONDS, Optional.empty());
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final List<Lab> labs = Catalogue.labs();
     private Optional<GradedClass> latest = Optional.empty();
     private long seed;
 
-    AllExercisesBenchmark(Program program, Book book) {
+    AllExercisesBenchmark(Program program, CourseContent content) {
         this.program = program;
-        this.book = book;
+        this.content = content;
     }
 
     @Override
@@ -61,7 +61,7 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return labs.stream().allMatch(lab -> book.answer(lesson(lab)).isPresent())
+        return labs.stream().allMatch(lab -> content.answer(lesson(lab)).isPresent())
                 ? Optional.empty()
                 : Optional.of("our answers are not installed beside the workbook");
     }
@@ -81,9 +81,13 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
         seed++;
         List<Paper> tasks = labs.stream()
                 .map(lab -> Paper.of(
-                        "learner", lesson(lab), book.answer(lesson(lab), seed).orElseThrow(), seed))
+                        "learner",
+                        lesson(lab),
+                        content.answer(lesson(lab), seed).orElseThrow(),
+                        seed))
                 .toList();
-        GradedClass graded = GradedClass.of(tasks, Jobs.usual(tasks.size()), program, book, UnaryOperator.identity());
+        GradedClass graded =
+                GradedClass.of(tasks, Jobs.usual(tasks.size()), program, content, UnaryOperator.identity());
         latest = Optional.of(graded);
         return Map.of(
                 ATTEMPTS.name(), ATTEMPTS.unit().of(graded.attempts().toNanos()),

@@ -18,7 +18,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.RuntimeChoice;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -39,13 +39,13 @@ public final class BenchmarkSuite {
      *
      * @param choice the runtime whose server start is measured; all runtimes for auto
      */
-    public static BenchmarkSuite of(Program program, Book book, RuntimeChoice choice) {
+    public static BenchmarkSuite of(Program program, CourseContent content, RuntimeChoice choice) {
         List<SpeedBenchmark> benchmarks = new ArrayList<>();
-        benchmarks.add(new StartUpBenchmark(program, book.syllabus().first().name()));
+        benchmarks.add(new StartUpBenchmark(program, content.syllabus().first().name()));
         benchmarks.add(new SnippetBenchmark());
-        benchmarks.add(new ProgramCheckBenchmark(program, book));
-        benchmarks.add(new ClassroomBenchmark(program.places(), book));
-        benchmarks.add(new QueueBenchmark(program, book));
+        benchmarks.add(new ProgramCheckBenchmark(program, content));
+        benchmarks.add(new ClassroomBenchmark(program.places(), content));
+        benchmarks.add(new QueueBenchmark(program, content));
         for (Backend backend : Backends.all()) {
             if (choice == RuntimeChoice.AUTO || choice.word().equals(backend.name())) {
                 benchmarks.add(
@@ -55,24 +55,24 @@ public final class BenchmarkSuite {
             }
         }
         for (Lab lab : Catalogue.labs()) {
-            benchmarks.add(new CheckBenchmark(program, book, lab));
+            benchmarks.add(new CheckBenchmark(program, content, lab));
             if (GradingBenchmark.canReuseServers(lab)) {
-                benchmarks.add(new WatchBenchmark(program, book, lab));
+                benchmarks.add(new WatchBenchmark(program, content, lab));
             }
         }
         for (Lab lab : Catalogue.labs()) {
             if (GradingBenchmark.canReuseServers(lab)) {
-                benchmarks.add(new GradingBenchmark(program, book, lab));
+                benchmarks.add(new GradingBenchmark(program, content, lab));
             } else if (Jobs.spoilsServers(lab.cluster())) {
-                benchmarks.add(new GraderWaitBenchmark(program, book, lab));
+                benchmarks.add(new GraderWaitBenchmark(program, content, lab));
             }
         }
-        benchmarks.add(new AllExercisesBenchmark(program, book));
-        benchmarks.add(new WebUpdateBenchmark(program, book));
-        benchmarks.add(new NextLessonBenchmark(program, book));
+        benchmarks.add(new AllExercisesBenchmark(program, content));
+        benchmarks.add(new WebUpdateBenchmark(program, content));
+        benchmarks.add(new NextLessonBenchmark(program, content));
         for (Lab lab : Catalogue.labs()) {
             if (!GradingBenchmark.canReuseServers(lab)) {
-                benchmarks.add(new FaultExerciseBenchmark(program, book, lab));
+                benchmarks.add(new FaultExerciseBenchmark(program, content, lab));
             }
         }
         Set<ClusterSpec> clusterSpecs = new HashSet<>();

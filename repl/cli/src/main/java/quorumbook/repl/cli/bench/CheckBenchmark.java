@@ -7,7 +7,7 @@ import java.util.Set;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.runtime.Program;
@@ -21,14 +21,14 @@ final class CheckBenchmark implements SpeedBenchmark {
     private static final long SEED = 1;
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final LessonId lesson;
     private final Figure figure;
     private Optional<Workbook> workbook = Optional.empty();
 
-    CheckBenchmark(Program program, Book book, Lab lab) {
+    CheckBenchmark(Program program, CourseContent content, Lab lab) {
         this.program = program;
-        this.book = book;
+        this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         this.figure = new Figure(
                 "check-" + lesson.name(), "/check to its verdict", Unit.SECONDS, new Goal.Below(GOAL_SECONDS));
@@ -42,14 +42,14 @@ final class CheckBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         CapturingScreen screen = new CapturingScreen();
-        Workbook open = Workbook.inMemory(program, book, screen, () -> SEED);
+        Workbook open = Workbook.inMemory(program, content, screen, () -> SEED);
         workbook = Optional.of(open);
         open.navigator().open(lesson, SEED, 0);
         progress.phase("starting " + open.session().lab().cluster().describe());
         open.session().attempt();
         PromptConversation dialogue = new PromptConversation(open);
         progress.phase("doing the exercise");
-        for (String input : dialogue.inputs(book.answer(lesson).orElse(""))) {
+        for (String input : dialogue.inputs(content.answer(lesson).orElse(""))) {
             dialogue.submit(input);
         }
         for (int run = 0; run < WARM_UPS; run++) {

@@ -17,7 +17,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Curriculum;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 
 /** Measures the teacher's process, as the launcher starts it, under the load of a large simulated class on loopback. */
@@ -35,11 +35,11 @@ final class ClassroomBenchmark implements SpeedBenchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Places places;
-    private final Book book;
+    private final CourseContent content;
 
-    ClassroomBenchmark(Places places, Book book) {
+    ClassroomBenchmark(Places places, CourseContent content) {
         this.places = places;
-        this.book = book;
+        this.content = content;
     }
 
     @Override
@@ -105,7 +105,7 @@ final class ClassroomBenchmark implements SpeedBenchmark {
                 throw new IOException("the class did not start: " + Files.readString(output));
             }
             try (SimulatedClass learners = new SimulatedClass(
-                    Invitation.parse(addresses.group(1)), URI.create(addresses.group(2)), Curriculum.of(book))) {
+                    Invitation.parse(addresses.group(1)), URI.create(addresses.group(2)), Curriculum.of(content))) {
                 long start = System.nanoTime();
                 learners.join(LEARNERS);
                 double joining = Unit.SECONDS.of(System.nanoTime() - start);

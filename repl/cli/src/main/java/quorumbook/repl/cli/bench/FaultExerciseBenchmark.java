@@ -16,7 +16,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Workbook;
@@ -27,16 +27,16 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
     private static final Duration FORK_TIMEOUT = Duration.ofSeconds(60);
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final LessonId lesson;
     private final Figure figure;
     private final Map<AttemptPart, MeasuredValues> parts = new EnumMap<>(AttemptPart.class);
     private Optional<Workbook> workbook = Optional.empty();
     private long seed;
 
-    FaultExerciseBenchmark(Program program, Book book, Lab lab) {
+    FaultExerciseBenchmark(Program program, CourseContent content, Lab lab) {
         this.program = program;
-        this.book = book;
+        this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         this.figure =
                 new Figure("parts-" + lesson.name(), "our answer and its verdict", Unit.SECONDS, Optional.empty());
@@ -44,7 +44,7 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return book.answer(lesson).isPresent()
+        return content.answer(lesson).isPresent()
                 ? Optional.empty()
                 : Optional.of("our answers are not installed beside the workbook");
     }
@@ -67,7 +67,7 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
         progress.phase("making class-data archives where there are none, which takes a minute");
         program.chosen().backend().warm(program.run());
         CapturingScreen screen = new CapturingScreen();
-        workbook = Optional.of(Workbook.inMemory(program, book, screen, () -> ++seed));
+        workbook = Optional.of(Workbook.inMemory(program, content, screen, () -> ++seed));
     }
 
     @Override
@@ -82,7 +82,7 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
         Instant from = Instant.now();
         long ready = System.nanoTime();
         PromptConversation dialogue = new PromptConversation(open);
-        for (String input : dialogue.inputs(book.answer(lesson).orElseThrow())) {
+        for (String input : dialogue.inputs(content.answer(lesson).orElseThrow())) {
             dialogue.submit(input);
         }
         dialogue.submit("/check");

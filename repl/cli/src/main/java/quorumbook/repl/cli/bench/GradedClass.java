@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
@@ -49,7 +49,8 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
      * @param wrapRunner wraps each runner, so that a benchmark can change or observe it
      * @throws ClusterException if a task did not pass at its first try
      */
-    static GradedClass of(List<Paper> tasks, Jobs jobs, Program program, Book book, UnaryOperator<Runner> wrapRunner)
+    static GradedClass of(
+            List<Paper> tasks, Jobs jobs, Program program, CourseContent content, UnaryOperator<Runner> wrapRunner)
             throws IOException, InterruptedException {
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
@@ -61,17 +62,17 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                     new RecordingLedger(
                             new StoreLedger(
                                     store,
-                                    book,
+                                    content,
                                     engine.sandbox(),
                                     Limits.usual().whole()),
                             tries),
-                    new Results(book, engine, Clock.systemUTC()),
+                    new Results(content, engine, Clock.systemUTC()),
                     () -> wrapRunner.apply(
-                            SubmissionRunner.trusting(program, book).withSparesFor(jobs)),
+                            SubmissionRunner.trusting(program, content).withSparesFor(jobs)),
                     TIMEOUT,
                     Grading.Watcher.NONE);
             long begun = System.nanoTime();
-            List<AttemptResult> results = grading.grade(tasks, jobs.all(), WorkList.Shapes.of(book, jobs));
+            List<AttemptResult> results = grading.grade(tasks, jobs.all(), WorkList.Shapes.of(content, jobs));
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
             mustHavePassed(tries, tasks.size());
             return new GradedClass(took, results, grading.spent());
@@ -81,16 +82,16 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     }
 
     /** Creates the grading tasks of that many learners, who all hand in the model answer of one exercise. */
-    static List<Paper> tasks(Book book, LessonId lesson, int learners, LongSupplier seeds) {
-        String answer = book.answer(lesson).orElseThrow();
+    static List<Paper> tasks(CourseContent content, LessonId lesson, int learners, LongSupplier seeds) {
+        String answer = content.answer(lesson).orElseThrow();
         return IntStream.range(0, learners)
                 .mapToObj(learner -> Paper.of("learner-" + learner, lesson, answer, seeds.getAsLong()))
                 .toList();
     }
 
     /** Returns a reason to skip the benchmark if the exercise's model answer is not installed. */
-    static Optional<String> skipReason(Book book, LessonId lesson) {
-        return book.answer(lesson).isPresent()
+    static Optional<String> skipReason(CourseContent content, LessonId lesson) {
+        return content.answer(lesson).isPresent()
                 ? Optional.empty()
                 : Optional.of("needs an answer to submit, and no answers are installed beside the program");
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.RunResult;
@@ -29,7 +29,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     private static final int CLASS_SIZE = 300;
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final LessonId lesson;
     private final Figure usual;
     /** Has the same value as the default figure, because both use the same jobs. It exists because {@code --only} accepts its name. */
@@ -37,9 +37,9 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
 
     private long seed;
 
-    GraderWaitBenchmark(Program program, Book book, Lab lab) {
+    GraderWaitBenchmark(Program program, CourseContent content, Lab lab) {
         this.program = program;
-        this.book = book;
+        this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         this.usual = new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, Optional.empty());
         this.busy = new Figure(
@@ -56,7 +56,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return GradedClass.skipReason(book, lesson);
+        return GradedClass.skipReason(content, lesson);
     }
 
     @Override
@@ -74,8 +74,8 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     /** The mean wait in seconds. The exercise's own work is not included. */
     private double meanWait(Jobs jobs) throws Exception {
         Queue<Spent> counted = new ConcurrentLinkedQueue<>();
-        List<Paper> tasks = GradedClass.tasks(book, lesson, SUBMISSIONS_PER_JOB * jobs.all(), () -> ++seed);
-        GradedClass.of(tasks, jobs, program, book, delegate -> new TimingRunner(delegate, counted));
+        List<Paper> tasks = GradedClass.tasks(content, lesson, SUBMISSIONS_PER_JOB * jobs.all(), () -> ++seed);
+        GradedClass.of(tasks, jobs, program, content, delegate -> new TimingRunner(delegate, counted));
         Spent sum = counted.stream().reduce(Spent.nothing(), Spent::and);
         return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / counted.size();
     }

@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.RunResult;
@@ -29,15 +29,15 @@ final class GradingBenchmark implements SpeedBenchmark {
     private static final int BASELINE_SUBMISSIONS_PER_JOB = 5;
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final LessonId lesson;
     private final int learners;
     private final Figure figure;
     private long seed;
 
-    GradingBenchmark(Program program, Book book, Lab lab) {
+    GradingBenchmark(Program program, CourseContent content, Lab lab) {
         this.program = program;
-        this.book = book;
+        this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         boolean isQuick = lab.cluster() instanceof Ensemble;
         this.learners = isQuick ? LEARNERS : KAFKA_LEARNERS;
@@ -66,7 +66,7 @@ final class GradingBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return GradedClass.skipReason(book, lesson);
+        return GradedClass.skipReason(content, lesson);
     }
 
     @Override
@@ -90,10 +90,10 @@ final class GradingBenchmark implements SpeedBenchmark {
 
     private Map<String, Double> graded(int submissions, UnaryOperator<Runner> runner) throws Exception {
         GradedClass graded = GradedClass.of(
-                GradedClass.tasks(book, lesson, submissions, () -> ++seed),
+                GradedClass.tasks(content, lesson, submissions, () -> ++seed),
                 Jobs.usual(submissions),
                 program,
-                book,
+                content,
                 runner);
         return Map.of(figure.name(), figure.unit().of(graded.took().toNanos()) / submissions);
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.runtime.Program;
@@ -25,12 +25,12 @@ final class NextLessonBenchmark implements SpeedBenchmark {
     private static final Duration READING = Duration.ofSeconds(10);
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final Optional<Path> baseline = TimedPrompt.baseline();
 
-    NextLessonBenchmark(Program program, Book book) {
+    NextLessonBenchmark(Program program, CourseContent content) {
         this.program = program;
-        this.book = book;
+        this.content = content;
     }
 
     @Override
@@ -45,7 +45,7 @@ final class NextLessonBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return TimedPrompt.skipReason(program, book);
+        return TimedPrompt.skipReason(program, content);
     }
 
     @Override
@@ -65,13 +65,14 @@ final class NextLessonBenchmark implements SpeedBenchmark {
     }
 
     private Map<String, Double> measure(Path home) throws IOException, InterruptedException, TimeoutException {
-        Answer answer = new AnswerFolder(book.answers(SOLVED), book)
-                .answers(book.lab(SOLVED).orElseThrow())
+        Answer answer = new AnswerFolder(content.answers(SOLVED), content)
+                .answers(content.lab(SOLVED).orElseThrow())
                 .get(0);
         try (TimedPrompt prompt = TimedPrompt.start(program, home, answer)) {
             prompt.await("first-client> ");
             // Go to the last step, because /next leaves the lesson only from there.
-            prompt.enter("/goto " + SOLVED + " " + Step.of(book.lesson(SOLVED)).size());
+            prompt.enter(
+                    "/goto " + SOLVED + " " + Step.of(content.lesson(SOLVED)).size());
             prompt.load(answer);
             prompt.enter("/check");
             prompt.await("Solved\\.");

@@ -12,7 +12,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.runtime.Program;
@@ -39,13 +39,13 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
     private static final String FAILURE_SHOWN = "confirming: |A case has failed|" + VERDICT;
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final List<String> leftOut = new ArrayList<>();
     private Progress progress = Progress.silent();
 
-    ProgramCheckBenchmark(Program program, Book book) {
+    ProgramCheckBenchmark(Program program, CourseContent content) {
         this.program = program;
-        this.book = book;
+        this.content = content;
     }
 
     private static Figure seconds(String name, String what, double goal) {
@@ -70,7 +70,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return TimedPrompt.skipReason(program, book);
+        return TimedPrompt.skipReason(program, content);
     }
 
     @Override
@@ -98,7 +98,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
         for (int index = 0; index < programs.size(); index++) {
             Lab lab = programs.get(index);
             List<Answer> answers =
-                    new AnswerFolder(book.answers(LessonId.of(lab.id().toString())), book).answers(lab);
+                    new AnswerFolder(content.answers(LessonId.of(lab.id().toString())), content).answers(lab);
             List<Answer> wrong = answers.stream()
                     .filter(each -> each.caughtBy().isPresent() && !each.failsOnlyExtended())
                     .toList();

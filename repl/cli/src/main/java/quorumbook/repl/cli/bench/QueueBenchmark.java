@@ -12,7 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.queue.embedded.EmbeddedBroker;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Jobs;
@@ -33,13 +33,13 @@ final class QueueBenchmark implements SpeedBenchmark {
     private static final Duration JOB = Duration.ofSeconds(1);
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private @Nullable EmbeddedBroker broker;
     private @Nullable SimulatedWorkers workers;
 
-    QueueBenchmark(Program program, Book book) {
+    QueueBenchmark(Program program, CourseContent content) {
         this.program = program;
-        this.book = book;
+        this.content = content;
     }
 
     @Override
@@ -55,19 +55,20 @@ final class QueueBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return GradedClass.skipReason(book, EXERCISE);
+        return GradedClass.skipReason(content, EXERCISE);
     }
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws IOException, InterruptedException {
         Examined sample;
-        try (SubmissionRunner runner = SubmissionRunner.trusting(program, book).withSparesFor(Jobs.asked(1, 1))) {
-            sample = runner.runOnce(EXERCISE, book.answer(EXERCISE).orElseThrow(), 1);
+        try (SubmissionRunner runner =
+                SubmissionRunner.trusting(program, content).withSparesFor(Jobs.asked(1, 1))) {
+            sample = runner.runOnce(EXERCISE, content.answer(EXERCISE).orElseThrow(), 1);
         }
         EmbeddedBroker started = EmbeddedBroker.start(
                 program, new ListenOptions(InetAddress.getByName("127.0.0.1"), Optional.of(0), Optional.empty()));
         broker = started;
-        workers = new SimulatedWorkers(started, book, EXERCISE, sample);
+        workers = new SimulatedWorkers(started, content, EXERCISE, sample);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.queue.CommandConfig;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.Job;
@@ -46,13 +46,13 @@ import quorumbook.repl.grading.store.Store;
  *
  * @param sample what every runner returns
  */
-record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Examined sample) {
+record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId exercise, Examined sample) {
     /** Returns the nanoseconds from the start of the first job to the last receipt. */
     long nanos(int workers, int jobs, Duration each) throws IOException, InterruptedException, ExecutionException {
         Stopwatch watch = new Stopwatch();
-        GraderVersion version = GraderVersion.of("bench", book);
+        GraderVersion version = GraderVersion.of("bench", content);
         Results results = new Results(
-                book, new Engine("bench", "", "", "", "processes", Engine.NO_SANDBOX, ""), Clock.systemUTC());
+                content, new Engine("bench", "", "", "", "processes", Engine.NO_SANDBOX, ""), Clock.systemUTC());
         QueueConnection asWorker = new QueueConnection(
                 broker.address(), CommandConfig.read(broker.workerFile()).settings());
         List<QueueWorker> started = IntStream.range(0, workers)
@@ -62,7 +62,7 @@ record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Exa
                                 "worker-" + number,
                                 1,
                                 version,
-                                book,
+                                content,
                                 results,
                                 limit -> new Waiting(each, sample, watch)),
                         watch))
@@ -70,9 +70,9 @@ record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Exa
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
             StoreLedger ledger = new StoreLedger(
-                    store, book, Engine.NO_SANDBOX, Limits.usual().whole());
+                    store, content, Engine.NO_SANDBOX, Limits.usual().whole());
             PendingJobs pending = new PendingJobs(
-                    GradedClass.tasks(book, exercise, jobs, () -> 1), ledger, results, version, Clock.systemUTC());
+                    GradedClass.tasks(content, exercise, jobs, () -> 1), ledger, results, version, Clock.systemUTC());
             Coordinator coordinator =
                     new Coordinator(broker.connection(), pending, version, RunTopics.folderId("bench", out), watch);
             grade(coordinator, started);

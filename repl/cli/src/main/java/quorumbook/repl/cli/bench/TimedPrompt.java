@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Journal;
@@ -35,8 +35,8 @@ final class TimedPrompt implements AutoCloseable {
                 .map(folder -> Path.of(folder).toAbsolutePath());
     }
 
-    static Optional<String> skipReason(Program program, Book book) {
-        return book.answer(LessonId.of("zookeeper/lock")).isEmpty()
+    static Optional<String> skipReason(Program program, CourseContent content) {
+        return content.answer(LessonId.of("zookeeper/lock")).isEmpty()
                 ? Optional.of("needs the answers, which this package does not have")
                 : new StartUpBenchmark(program, "").skipReason();
     }

@@ -15,7 +15,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.runtime.Program;
@@ -29,7 +29,7 @@ final class WatchBenchmark implements SpeedBenchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final LessonId lesson;
     private final Figure figure;
     private final CapturingScreen screen = new CapturingScreen();
@@ -38,9 +38,9 @@ final class WatchBenchmark implements SpeedBenchmark {
     private Optional<Watching> watching = Optional.empty();
     private int saved;
 
-    WatchBenchmark(Program program, Book book, Lab lab) {
+    WatchBenchmark(Program program, CourseContent content, Lab lab) {
         this.program = program;
-        this.book = book;
+        this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         // There is no goal for Kafka's exercises. They judge behaviour and not state, so their answers start tools and
         // send records.
@@ -57,7 +57,7 @@ final class WatchBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
-        Workbook open = Workbook.inMemory(program, book, screen, () -> 1);
+        Workbook open = Workbook.inMemory(program, content, screen, () -> 1);
         workbook = Optional.of(open);
         open.navigator().open(lesson);
         progress.phase("starting " + open.session().lab().cluster().describe());
@@ -73,7 +73,7 @@ final class WatchBenchmark implements SpeedBenchmark {
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws IOException, InterruptedException {
-        Optional<String> answer = book.answer(lesson);
+        Optional<String> answer = content.answer(lesson);
         awaitIdle();
         long begun = System.nanoTime();
         Files.writeString(file, answer.orElse("") + "\n// saved " + ++saved + "\n");

@@ -28,7 +28,7 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.SideBySide;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.runtime.Program;
@@ -46,7 +46,7 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
     private static final NodeId ZK = NodeId.zk(1);
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final CapturingScreen screen = new CapturingScreen();
     /** The actions that {@link #close} runs, in that order. */
     private final List<Runnable> cleanUp = new ArrayList<>();
@@ -56,9 +56,9 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
     private volatile String page = "";
     private int changes;
 
-    WebUpdateBenchmark(Program program, Book book) {
+    WebUpdateBenchmark(Program program, CourseContent content) {
         this.program = program;
-        this.book = book;
+        this.content = content;
     }
 
     private static Figure figure(String name, String what) {
@@ -78,7 +78,7 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         progress.phase("starting a playground");
-        Workbook workbook = Workbook.inMemory(program, book, screen, () -> 0);
+        Workbook workbook = Workbook.inMemory(program, content, screen, () -> 0);
         cleanUp.add(0, workbook::close);
         workbook.startPlayground(new SideBySide(Ensemble.standalone(), KRaft.combined(1)));
         attempt = Optional.of(workbook.session().attempt());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.timeline.Browser;
 import quorumbook.repl.workbook.web.PageActions;
 
@@ -187,7 +187,7 @@ class CourseInBrowserIT implements PageActions {
     }
 
     private static String answer(String exercise) {
-        return Book.in(Path.of(System.getProperty("quorumbook.home")))
+        return CourseContent.in(Path.of(System.getProperty("quorumbook.home")))
                 .answer(LessonId.of(exercise))
                 .orElseThrow();
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.SubmissionRunner;
@@ -38,7 +38,8 @@ class ReleasedProgramIT extends AtThePrompt {
         assertThat(Standing.of(journal.read()).hasPassedExtended(CLIENT.toString()))
                 .isTrue();
         workbook.close();
-        workbook = new Workbook(program, Book.in(HOME), screen, Optional.of(journal), () -> 1, program::clusters);
+        workbook =
+                new Workbook(program, CourseContent.in(HOME), screen, Optional.of(journal), () -> 1, program::clusters);
         workbook.navigator().open(CLIENT);
 
         new PromptConversation(workbook).submitAll("twice(apples)\n/check");
@@ -59,7 +60,8 @@ class ReleasedProgramIT extends AtThePrompt {
         Files.delete(folder.resolve("data/classes.json"));
         Journal journal = Journal.at(folder.resolve("data/progress.journal"));
         workbook.close();
-        workbook = new Workbook(program, Book.in(HOME), screen, Optional.of(journal), () -> 1, program::clusters);
+        workbook =
+                new Workbook(program, CourseContent.in(HOME), screen, Optional.of(journal), () -> 1, program::clusters);
         workbook.navigator().open(LessonId.of("zookeeper/sync"));
 
         new PromptConversation(workbook).submitAll("/check");

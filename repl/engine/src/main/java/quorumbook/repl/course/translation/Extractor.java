@@ -24,8 +24,8 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Difficulty;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
-import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CommonQuestions;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.file.AnswerComment;
@@ -101,27 +101,27 @@ public final class Extractor {
     private Extractor() {}
 
     /** For a teacher's course, its own lessons and Java. For the built-in course, also the program's messages. */
-    public static Map<String, List<SourceText>> extract(Book book, Path home) throws IOException {
+    public static Map<String, List<SourceText>> extract(CourseContent content, Path home) throws IOException {
         Extractor extractor = new Extractor();
-        if (book.course().isEmpty()) {
+        if (content.customFolder().isEmpty()) {
             extractor.addProgram(home);
         }
-        extractor.addSyllabus(book.syllabus());
-        Path root = book.course().map(CourseFolder::root).orElse(home);
+        extractor.addSyllabus(content.syllabus());
+        Path root = content.customFolder().map(CourseFolder::root).orElse(home);
         Map<Path, List<SourceText>> java = JavaTexts.in(
-                book.course().isPresent()
-                        ? book.course().get().sources()
+                content.customFolder().isPresent()
+                        ? content.customFolder().get().sources()
                         : files(home.resolve(EXERCISES + "zookeeper"), home.resolve(EXERCISES + "kafka")));
-        for (LessonId id : book.syllabus().lessons()) {
-            if (book.lesson(id).source().startsWith(root)) {
-                extractor.addLesson(book, id, java);
+        for (LessonId id : content.syllabus().lessons()) {
+            if (content.lesson(id).source().startsWith(root)) {
+                extractor.addLesson(content, id, java);
             }
         }
         java.values().forEach(texts -> extractor.add("messages/exercises", texts));
-        for (Syllabus.Entry entry : book.syllabus().corePath()) {
+        for (Syllabus.Entry entry : content.syllabus().corePath()) {
             LessonId id = entry.id();
-            if (book.lesson(id).source().startsWith(root) && book.lab(id).isPresent()) {
-                extractor.addWrongAnswers(book.answers(id).resolve(id + "/wrong"));
+            if (content.lesson(id).source().startsWith(root) && content.lab(id).isPresent()) {
+                extractor.addWrongAnswers(content.answers(id).resolve(id + "/wrong"));
             }
         }
         return extractor.catalogues;
@@ -156,17 +156,17 @@ public final class Extractor {
                 .forEach(text -> Paragraphs.ofMarkdown(text, collector("syllabus", Syllabus.FILE)));
     }
 
-    private void addLesson(Book book, LessonId id, Map<Path, List<SourceText>> java) {
+    private void addLesson(CourseContent content, LessonId id, Map<Path, List<SourceText>> java) {
         String name = id.toString();
-        Paragraphs.ofLesson(book.lesson(id), collector(name, ""));
-        book.starter(id)
+        Paragraphs.ofLesson(content.lesson(id), collector(name, ""));
+        content.starter(id)
                 .ifPresent(starter -> Paragraphs.ofComments(starter, collector(name, "a comment in the starter")));
-        book.failureExcerpt(id)
+        content.failureExcerpt(id)
                 .map(excerpt -> excerpt.substring(excerpt.indexOf('\n') + 1))
                 .ifPresent(code -> Paragraphs.ofComments(code, collector(name, "a comment on the site's front page")));
-        book.demoScript(id)
+        content.demoScript(id)
                 .ifPresent(script -> Paragraphs.ofComments(script, collector(name, "a caption of the recorded run")));
-        book.lab(id)
+        content.lab(id)
                 .map(lab -> lab.getClass().getPackageName().replace('.', '/'))
                 .ifPresent(folder -> java.forEach((file, texts) -> {
                     if (file.resolveSibling("").endsWith(folder)) {
@@ -174,7 +174,7 @@ public final class Extractor {
                     }
                 }));
         // A question that is concatenated with + is translated as a whole.
-        book.lab(id).stream()
+        content.lab(id).stream()
                 .flatMap(lab -> lab.questions().values().stream())
                 .flatMap(question -> Texts.sourceOf(question).stream())
                 .map(Texts.Source::template)

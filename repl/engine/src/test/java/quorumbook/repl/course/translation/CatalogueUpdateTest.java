@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseTemplate;
 import quorumbook.repl.course.translation.CatalogueUpdate.Kind;
 import quorumbook.repl.file.Places;
@@ -98,17 +98,17 @@ class CatalogueUpdateTest {
     void aCourseGetsTheTextsOfItsOwnLessonsStartersAndJava() throws IOException {
         Path home = Checkout.HOME;
         CourseTemplate.write(root.resolve("course"));
-        Book book = Book.of(new Places(home, root, root), Optional.of(root.resolve("course")));
+        CourseContent content = CourseContent.of(new Places(home, root, root), Optional.of(root.resolve("course")));
         LessonId id = LessonId.of("shop/tickets");
 
-        Map<String, List<SourceText>> texts = Extractor.extract(book, home);
+        Map<String, List<SourceText>> texts = Extractor.extract(content, home);
 
         assertThat(texts).containsOnlyKeys("syllabus", "shop/welcome", "shop/opening", "shop/tickets");
         assertThat(texts.get("shop/tickets"))
                 .map(SourceText::english)
                 .contains(
-                        book.title(id),
-                        book.lab(id).orElseThrow().checks().get(0).claim());
+                        content.title(id),
+                        content.lab(id).orElseThrow().checks().get(0).claim());
         assertThat(texts.get("shop/tickets")).map(SourceText::note).contains("a comment in the starter");
     }
 

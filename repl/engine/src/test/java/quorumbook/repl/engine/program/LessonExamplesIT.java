@@ -22,7 +22,7 @@ import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.SharedJvm;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Heard;
 import quorumbook.repl.engine.snippet.LearnerJava;
@@ -40,7 +40,7 @@ import quorumbook.repl.runtime.ClassPaths;
 final class LessonExamplesIT {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
 
-    private final Book book = Book.in(HOME);
+    private final CourseContent content = CourseContent.in(HOME);
     private final LiveCluster zooKeeper = LiveCluster.of(Ensemble.standalone());
     private final LiveCluster kafka = LiveCluster.of(Topics.ONE_BROKER);
     private final LearnerSettings settings = LearnerSettings.of(ClassPaths.learner());
@@ -55,13 +55,13 @@ final class LessonExamplesIT {
     }
 
     Stream<LessonId> programs() {
-        return book.syllabus().lessons().stream().filter(book::asksForProgram);
+        return content.syllabus().lessons().stream().filter(content::asksForProgram);
     }
 
     @ParameterizedTest
     @MethodSource("programs")
     void theModelAnswerStartsBelowTheExamplesAndAHelperThatUsesThem(LessonId lesson) throws Exception {
-        Lab lab = book.lab(lesson).orElseThrow();
+        Lab lab = content.lab(lesson).orElseThrow();
         Map<String, String> given = lab.given(1).values();
         String text = examplesWithHelper(lesson, given) + modelAnswer(lab) + "\nint started() { return 1; }\n";
         Reach reach = lesson.toString().startsWith("kafka/")
@@ -88,7 +88,7 @@ final class LessonExamplesIT {
     }
 
     private String examplesWithHelper(LessonId lesson, Map<String, String> given) {
-        List<String> inputs = book.javaExamples(lesson).stream()
+        List<String> inputs = content.javaExamples(lesson).stream()
                 .flatMap(each ->
                         InputReader.FOR_VALID_JAVA.split(each.filledWith(given).source()).stream())
                 .toList();
@@ -101,7 +101,7 @@ final class LessonExamplesIT {
     }
 
     private String modelAnswer(Lab lab) {
-        return new AnswerFolder(HOME.resolve("answers"), book)
+        return new AnswerFolder(HOME.resolve("answers"), content)
                 .answers(lab).stream()
                         .filter(each -> each.name().equals("answer"))
                         .findFirst()

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 class CodeWrappingTest {
     @Test
@@ -34,9 +34,9 @@ class CodeWrappingTest {
 
     @Test
     void theJavaAndToolsOfEveryAnswerFitEightyColumns() {
-        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
-        List<String> lines = book.syllabus().lessons().stream()
-                .flatMap(id -> book.answer(id).stream())
+        CourseContent content = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
+        List<String> lines = content.syllabus().lessons().stream()
+                .flatMap(id -> content.answer(id).stream())
                 .flatMap(answer -> CodeWrapping.of(answer, 80).lines())
                 .toList();
 

@@ -14,7 +14,7 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.figure.Figure;
 import quorumbook.lessons.figure.FigureParser;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 
 class FigureRowsTest {
@@ -121,13 +121,14 @@ class FigureRowsTest {
     @ValueSource(strings = {"en", "zh"})
     @Tag("full")
     void everyFigureOfTheCourseIsDrawnWithin80ColumnsAndStaysWithinANarrowerWindow(String language) {
-        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
-        try (Translator.Scope ignored = book.languages().load(language).selectForThread()) {
-            for (LessonId id : book.syllabus().lessons()) {
+        CourseContent content = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
+        try (Translator.Scope ignored = content.languages().load(language).selectForThread()) {
+            for (LessonId id : content.syllabus().lessons()) {
                 Translator.current()
-                        .lesson(book.lesson(id))
-                        .filledWith(
-                                book.lab(id).map(lab -> lab.given(1).values()).orElse(Map.of()))
+                        .lesson(content.lesson(id))
+                        .filledWith(content.lab(id)
+                                .map(lab -> lab.given(1).values())
+                                .orElse(Map.of()))
                         .blocks()
                         .stream()
                         .filter(Block.Figure.class::isInstance)

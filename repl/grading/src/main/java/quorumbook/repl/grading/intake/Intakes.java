@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Project;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 /**
  * The submissions of a class, as they were read from their files.
@@ -55,9 +55,9 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
     }
 
     /** The ids after which a submitted file can be named: those of the course's exercises and projects. */
-    public static List<String> knownIn(Book book) {
-        return book.syllabus().lessons().stream()
-                .flatMap(id -> book.lab(id).stream())
+    public static List<String> knownIn(CourseContent content) {
+        return content.syllabus().lessons().stream()
+                .flatMap(id -> content.lab(id).stream())
                 .flatMap(lab -> Stream.concat(
                         Stream.of(lab.id().toString()),
                         Project.containing(lab).map(project -> project.id() + AnswerName.ALL_STAGES).stream()))

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.SearchListener;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeSpec;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Examined;
@@ -41,7 +41,7 @@ import quorumbook.repl.runtime.Program;
  * @param jobs how many answers run at the same time, each on its own cluster
  * @param walks see {@link SearchListener#walks}
  */
-public record LiveProof(Program program, Book book, int jobs, int walks) {
+public record LiveProof(Program program, CourseContent content, int jobs, int walks) {
     /** The time limit for one answer, including the start of its servers. */
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
@@ -108,11 +108,11 @@ public record LiveProof(Program program, Book book, int jobs, int walks) {
         Jobs parallel = Jobs.asked(jobs, papers.size());
         Grading grading = new Grading(
                 new Collector(papers, runtime, listener),
-                new Results(book, new Engine("prove", "", "", "", runtime.get(), "none", ""), Clock.systemUTC()),
+                new Results(content, new Engine("prove", "", "", "", runtime.get(), "none", ""), Clock.systemUTC()),
                 () -> runner(parallel),
                 TIMEOUT.plus(TIME_PER_WALK.multipliedBy(walks)),
                 Grading.Watcher.NONE);
-        int judged = grading.grade(List.copyOf(papers.keySet()), parallel.all(), WorkList.Shapes.of(book, parallel))
+        int judged = grading.grade(List.copyOf(papers.keySet()), parallel.all(), WorkList.Shapes.of(content, parallel))
                 .size();
         if (grading.standstill().isPresent()) {
             throw new ClusterException(grading.standstill().get());
@@ -123,7 +123,7 @@ public record LiveProof(Program program, Book book, int jobs, int walks) {
     }
 
     private SubmissionRunner runner(Jobs parallel) {
-        SubmissionRunner runner = SubmissionRunner.trusting(program, book).withSparesFor(parallel);
+        SubmissionRunner runner = SubmissionRunner.trusting(program, content).withSparesFor(parallel);
         runner.followSearches(new SearchListener() {
             @Override
             public int walks() {

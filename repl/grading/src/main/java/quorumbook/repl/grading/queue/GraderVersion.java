@@ -3,7 +3,7 @@ package quorumbook.repl.grading.queue;
 import java.util.Optional;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Sha256;
 
@@ -16,11 +16,11 @@ import quorumbook.repl.file.Sha256;
 public record GraderVersion(String program, String course) {
     static final int DIGEST_LENGTH = 12;
 
-    public static GraderVersion of(String program, Book book) {
+    public static GraderVersion of(String program, CourseContent content) {
         StringBuilder course = new StringBuilder(Versions.built() + "\n"
-                + book.course().map(CourseFolder::digest).orElse("") + "\n");
-        for (LessonId id : book.syllabus().lessons()) {
-            book.lab(id)
+                + content.customFolder().map(CourseFolder::digest).orElse("") + "\n");
+        for (LessonId id : content.syllabus().lessons()) {
+            content.lab(id)
                     .ifPresent(lab -> course.append(id)
                             .append(lab.checksWithExtended().stream()
                                     .map(check -> check.id() + ": " + check.claim())

@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 /** The checks of each exercise of a course, which a rubric may name. */
 public record CourseChecks(Map<String, Declared> exercises) {
-    public static CourseChecks of(Book book) {
+    public static CourseChecks of(CourseContent content) {
         Map<String, Declared> exercises = new LinkedHashMap<>();
-        book.exercises()
+        content.exercises()
                 .forEach(id ->
-                        exercises.put(id.toString(), Declared.of(book.lab(id).orElseThrow())));
+                        exercises.put(id.toString(), Declared.of(content.lab(id).orElseThrow())));
         return new CourseChecks(exercises);
     }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
@@ -20,7 +20,7 @@ import quorumbook.repl.input.ScriptClass;
 import quorumbook.repl.input.SubmittedProgram;
 
 /** A program file that was handed in directly. It lacks what {@code /submit} adds: helpers and predictions. */
-public record BareProgram(Book book, LessonId exercise, String text) {
+public record BareProgram(CourseContent content, LessonId exercise, String text) {
     private static final int MAX_NAMES_SHOWN = 5;
 
     /** How javac names a symbol that it cannot find. */
@@ -28,14 +28,14 @@ public record BareProgram(Book book, LessonId exercise, String text) {
             Pattern.compile("(?:method|class|variable)\\s+(\\p{javaJavaIdentifierPart}+)");
 
     /** Empty for a file that the workbook has written to be handed in, and for an exercise without a program. */
-    public static Optional<BareProgram> of(Book book, LessonId exercise, String text) {
-        boolean isBare = book.asksForProgram(exercise) && AnswerNote.in(text) == AnswerNote.NOT_RECORDED;
-        return isBare ? Optional.of(new BareProgram(book, exercise, text)) : Optional.empty();
+    public static Optional<BareProgram> of(CourseContent content, LessonId exercise, String text) {
+        boolean isBare = content.asksForProgram(exercise) && AnswerNote.in(text) == AnswerNote.NOT_RECORDED;
+        return isBare ? Optional.of(new BareProgram(content, exercise, text)) : Optional.empty();
     }
 
     /** The text to run. The program's lines keep their numbers. */
     String withLessonHelpers(Map<String, String> given) {
-        List<String> helpers = new LessonHelpers(book, exercise, given).usedBy(text);
+        List<String> helpers = new LessonHelpers(content, exercise, given).usedBy(text);
         SubmittedProgram parts = SubmittedProgram.of(text);
         return helpers.isEmpty()
                 ? text
@@ -46,7 +46,7 @@ public record BareProgram(Book book, LessonId exercise, String text) {
     /** Tells the learner what the file lacked in a run that failed. */
     public List<Sentence> missing(AttemptResult result, History history) {
         List<Sentence> notes = new ArrayList<>();
-        List<String> unanswered = book.lab(exercise).orElseThrow().questions().keySet().stream()
+        List<String> unanswered = content.lab(exercise).orElseThrow().questions().keySet().stream()
                 .filter(question -> history.prediction(question).isEmpty())
                 .toList();
         if (!unanswered.isEmpty()) {
@@ -74,7 +74,7 @@ public record BareProgram(Book book, LessonId exercise, String text) {
                 .map(symbol -> symbol.group(1))
                 .collect(Collectors.toSet());
         String asRun = withLessonHelpers(
-                book.lab(exercise).orElseThrow().given(result.seed()).values());
+                content.lab(exercise).orElseThrow().given(result.seed()).values());
         return LessonHelpers.unresolved(new ScriptClass(asRun)).stream()
                 .filter(name -> inErrors.contains(LessonHelpers.word(name)))
                 .limit(MAX_NAMES_SHOWN)

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
@@ -18,7 +18,7 @@ import quorumbook.repl.input.ScriptClass;
 /**
  * Finds the definitions from the lessons' examples that a program uses. At the prompt, they exist because the learner has run the examples.
  */
-record LessonHelpers(Book book, LessonId exercise, Map<String, String> given) {
+record LessonHelpers(CourseContent content, LessonId exercise, Map<String, String> given) {
     /** Limits the work, because each name is searched for in all lessons. */
     private static final int MAX_NAMES = 100;
 
@@ -66,15 +66,15 @@ record LessonHelpers(Book book, LessonId exercise, Map<String, String> given) {
 
     /** Whether the learner must write this method. If the exercise lists no required methods, all names in its starter code count. */
     private boolean isAskedFor(String name) {
-        List<String> required = RequiredMethods.of(book.lab(exercise).orElseThrow());
+        List<String> required = RequiredMethods.of(content.lab(exercise).orElseThrow());
         return required.isEmpty()
-                ? new ScriptClass(book.starter(book.firstStage(exercise)).orElse("")).declares(name)
+                ? new ScriptClass(content.starter(content.firstStage(exercise)).orElse("")).declares(name)
                 : required.contains(word(name));
     }
 
     /** The exercise's own lesson comes first. Within a lesson, the last definition counts. */
     private Optional<String> definition(String name) {
-        return Stream.concat(Stream.of(exercise), book.syllabus().lessons().stream())
+        return Stream.concat(Stream.of(exercise), content.syllabus().lessons().stream())
                 .distinct()
                 .flatMap(lesson -> examples(lesson)
                         .filter(example -> example.contains(word(name)) || example.startsWith("import "))
@@ -100,7 +100,7 @@ record LessonHelpers(Book book, LessonId exercise, Map<String, String> given) {
     }
 
     private Stream<String> examples(LessonId lesson) {
-        return book.javaExamples(lesson).stream()
+        return content.javaExamples(lesson).stream()
                 .map(run -> (lesson.equals(exercise) ? run.filledWith(given) : run).source())
                 .filter(source -> !source.contains("${"));
     }

@@ -24,7 +24,7 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -36,24 +36,24 @@ import quorumbook.repl.grading.store.RunRecord;
 /** Converts the outcome of a submission's run to an {@link AttemptResult}, from which all report formats are made. */
 public final class Results {
 
-    private final Book book;
+    private final CourseContent content;
     private final Supplier<Engine> engine;
     private final Clock clock;
     /** Caches an empty result for each exercise. Otherwise the lesson would be read and its checks built again for every learner. */
     private final Map<LessonId, Optional<AttemptResult>> blanks = new ConcurrentHashMap<>();
 
-    public Results(Book book, Engine engine, Clock clock) {
-        this(book, () -> engine, clock);
+    public Results(CourseContent content, Engine engine, Clock clock) {
+        this(content, () -> engine, clock);
     }
 
-    public Results(Book book, Supplier<Engine> engine, Clock clock) {
-        this.book = book;
+    public Results(CourseContent content, Supplier<Engine> engine, Clock clock) {
+        this.content = content;
         this.engine = engine;
         this.clock = clock;
     }
 
     Lab lab(Paper paper) {
-        return book.lab(paper.exercise()).orElseThrow();
+        return content.lab(paper.exercise()).orElseThrow();
     }
 
     /** Blames the infrastructure for every run that was not judged. */
@@ -73,7 +73,7 @@ public final class Results {
     /** The result of a run that produced a report. */
     public AttemptResult judged(Paper paper, Examined examined, boolean again) {
         Report report = examined.report();
-        Lesson lesson = book.lesson(paper.exercise())
+        Lesson lesson = content.lesson(paper.exercise())
                 .filledWith(report.history().given().values());
         List<CheckResult> checks = List.of();
         Optional<String> trouble = Optional.empty();
@@ -116,7 +116,7 @@ public final class Results {
     /** A template for the results that have no run. Empty if the course has no such exercise. */
     public Optional<AttemptResult> blank(LessonId exercise) {
         return blanks.computeIfAbsent(
-                exercise, id -> book.lab(id).map(any -> troubled(new Paper("", id, "", "", 0), "", false)));
+                exercise, id -> content.lab(id).map(any -> troubled(new Paper("", id, "", "", 0), "", false)));
     }
 
     private AttemptResult result(
@@ -130,7 +130,7 @@ public final class Results {
         return new AttemptResult(
                 paper.learner(),
                 paper.exercise().toString(),
-                book.title(paper.exercise()),
+                content.title(paper.exercise()),
                 UUID.randomUUID().toString(),
                 paper.seed(),
                 paper.sha256(),
@@ -157,14 +157,15 @@ public final class Results {
      * Maps each check's result to an equal one that can be translated and has a translated hint. A stored result has lost its templates, so
      * this judges its history again. A stored check whose text differs is not among the keys, and is shown as it was stored.
      */
-    public static Map<CheckResult, CheckResult> translatable(Book book, LessonId exercise, History history) {
-        Optional<Lab> lab = book.lab(exercise);
+    public static Map<CheckResult, CheckResult> translatable(
+            CourseContent content, LessonId exercise, History history) {
+        Optional<Lab> lab = content.lab(exercise);
         if (lab.isEmpty()) {
             return Map.of();
         }
-        Lesson english = book.lesson(exercise).filledWith(history.given().values());
-        Lesson translated = book.translator()
-                .lesson(book.lesson(exercise))
+        Lesson english = content.lesson(exercise).filledWith(history.given().values());
+        Lesson translated = content.translator()
+                .lesson(content.lesson(exercise))
                 .filledWith(history.given().values());
         Report report = StoredHistories.judge(lab.get(), history);
         return report.judged().stream()

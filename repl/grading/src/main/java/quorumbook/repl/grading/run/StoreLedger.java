@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.ExtendedCheck;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -26,11 +26,12 @@ import quorumbook.repl.runtime.JavaLevelNotes;
  * @param rejudgingVersion the running version, if rejudging was requested. All unknown results are then graded again, and so are failures
  *     that another version found or whose code uses a newer Java level.
  */
-public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, Optional<String> rejudgingVersion)
+public record StoreLedger(
+        Store store, CourseContent content, String sandbox, Duration timeLimit, Optional<String> rejudgingVersion)
         implements Grading.Ledger {
 
-    public StoreLedger(Store store, Book book, String sandbox, Duration timeLimit) {
-        this(store, book, sandbox, timeLimit, Optional.empty());
+    public StoreLedger(Store store, CourseContent content, String sandbox, Duration timeLimit) {
+        this(store, content, sandbox, timeLimit, Optional.empty());
     }
 
     /** An infrastructure failure is not reused, because a Docker engine that was down may be up again. Nor are most unknown results. */
@@ -44,7 +45,8 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
                 sandbox,
                 Optional.of(timeLimit));
         return store.finished(task)
-                .filter(result -> result.engine().course().equals(book.course().map(CourseFolder::digest)))
+                .filter(result ->
+                        result.engine().course().equals(content.customFolder().map(CourseFolder::digest)))
                 .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE)
                 .filter(result -> !isUnknown(result) || (rejudgingVersion.isEmpty() && isUnknownForGood(task, paper)))
                 .filter(result -> !paper.extended() || !lacksExtendedVerdict(result))
@@ -71,7 +73,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         return reasons.size() == 2
                 && reasons.get(0).equals(reasons.get(1))
                 && reasons.get(0).stream().noneMatch(reason -> reason.contains("busy"))
-                && !book.lab(paper.exercise()).orElseThrow().comparesTimings();
+                && !content.lab(paper.exercise()).orElseThrow().comparesTimings();
     }
 
     private boolean isFailureToRejudge(AttemptResult result) {
@@ -92,7 +94,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     public Optional<AttemptResult> finishedInAnySandbox(Paper paper) {
         return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
                 .flatMap(each ->
-                        new StoreLedger(store, book, each, timeLimit, rejudgingVersion).finished(paper).stream())
+                        new StoreLedger(store, content, each, timeLimit, rejudgingVersion).finished(paper).stream())
                 .findFirst();
     }
 
@@ -103,7 +105,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
 
     /** Stores a run that was graded in another process. */
     public void keep(Paper paper, RunRecord run) throws IOException {
-        String shape = book.lab(paper.exercise()).orElseThrow().cluster().describe();
+        String shape = content.lab(paper.exercise()).orElseThrow().cluster().describe();
         store.keep(run, new RunInput(shape, Optional.of(paper.text()), Optional.of(timeLimit)));
     }
 }

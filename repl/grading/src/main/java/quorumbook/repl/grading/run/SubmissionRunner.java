@@ -35,7 +35,7 @@ import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.command.InputDispatcher;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
@@ -56,7 +56,7 @@ public final class SubmissionRunner implements Runner {
     private static final int LOG_LINES = 200;
 
     private final Program program;
-    private final Book book;
+    private final CourseContent content;
     private final Station station;
     private final Clusters clusters;
     private final BiFunction<Station, Screen, Interpreters> interpreters;
@@ -70,9 +70,12 @@ public final class SubmissionRunner implements Runner {
 
     /** @param interpreters creates the interpreters for one submission, inside or outside the sandbox */
     public SubmissionRunner(
-            Program program, Book book, BiFunction<Station, Screen, Interpreters> interpreters, Limits limits) {
+            Program program,
+            CourseContent content,
+            BiFunction<Station, Screen, Interpreters> interpreters,
+            Limits limits) {
         this.program = program;
-        this.book = book;
+        this.content = content;
         this.station = program.station();
         this.clusters = station.clusters();
         this.interpreters = interpreters;
@@ -80,9 +83,9 @@ public final class SubmissionRunner implements Runner {
     }
 
     /** A runner without a sandbox, and with the default limits. */
-    public static SubmissionRunner trusting(Program program, Book book) {
+    public static SubmissionRunner trusting(Program program, CourseContent content) {
         return new SubmissionRunner(
-                program, book, (station, screen) -> Interpreters.of(program, station, screen), Limits.usual());
+                program, content, (station, screen) -> Interpreters.of(program, station, screen), Limits.usual());
     }
 
     /** If these jobs have spare clusters, the runner starts the next submission's servers while the current submission runs. */
@@ -119,7 +122,7 @@ public final class SubmissionRunner implements Runner {
 
     @Override
     public RunResult run(Paper paper, Servers servers) throws InterruptedException {
-        Lab lab = book.lab(paper.exercise())
+        Lab lab = content.lab(paper.exercise())
                 .orElseThrow(() -> new ClusterException(Message.of("{0} has no exercise.", paper.exercise())));
         if (servers == Servers.NEW) {
             clusters.close();
@@ -131,7 +134,7 @@ public final class SubmissionRunner implements Runner {
         BoundedScreen screen = new BoundedScreen(
                 limits.kept(), limits.output(), transcriptLanguage, () -> clock.execute(onFlood.get()));
         SessionHost host =
-                new SessionHost(() -> clusters, interpreters.apply(station, screen), screen, book.answerWords());
+                new SessionHost(() -> clusters, interpreters.apply(station, screen), screen, content.answerWords());
         Optional<Attempt> attempt = Optional.empty();
         Checked checked;
         try {
@@ -193,7 +196,7 @@ public final class SubmissionRunner implements Runner {
         Attempt attempt = session.attemptNow().orElseThrow();
         session.interpreters().files().add(fileName, submission);
         long start = System.nanoTime();
-        String withHelpers = BareProgram.of(book, paper.exercise(), submission)
+        String withHelpers = BareProgram.of(content, paper.exercise(), submission)
                 .map(bare -> bare.withLessonHelpers(session.given().values()))
                 .orElse(submission);
         List<TrialLine> trialLines = new CopyOnWriteArrayList<>();

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.HandInstalled;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 /**
  * The waiting grading tasks, grouped by the kind of cluster that they need. A worker gets tasks for its current cluster as long as there
@@ -46,8 +46,8 @@ public final class WorkList {
         Shape of(Paper paper);
 
         /** Uses the clusters that the course's exercises declare. */
-        static Shapes of(Book book, Jobs jobs) {
-            return paper -> Shape.of(book.lab(paper.exercise()).orElseThrow().cluster(), jobs);
+        static Shapes of(CourseContent content, Jobs jobs) {
+            return paper -> Shape.of(content.lab(paper.exercise()).orElseThrow().cluster(), jobs);
         }
     }
 

@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.GradedRun;
@@ -29,7 +29,7 @@ import quorumbook.repl.testing.Checkout;
 
 /** Papers of {@code zookeeper/tree}, judged without servers: the text says what becomes of each. */
 public final class Samples {
-    public static final Book BOOK = Checkout.BOOK;
+    public static final CourseContent BOOK = Checkout.BOOK;
     public static final LessonId TREE = LessonId.of("zookeeper/tree");
     public static final GraderVersion VERSION = GraderVersion.of("1.0.0", BOOK);
     public static final Duration LIMIT = Duration.ofMinutes(5);

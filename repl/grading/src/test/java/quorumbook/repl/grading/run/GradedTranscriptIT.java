@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.look.GoldenText;
 import quorumbook.repl.runtime.Program;
@@ -23,7 +23,7 @@ class GradedTranscriptIT {
     void badInputIsTheLearnersAndDoesNotEndTheRun(@TempDir Path folder) throws Exception {
         String submission = "zk create /a b\nget /a\n/goto lock\n/chekc\n/kill\n/start zk9\nzk get /none\n6 * 7\n";
         try (Program program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-                Runner runner = SubmissionRunner.trusting(program, Book.in(HOME))) {
+                Runner runner = SubmissionRunner.trusting(program, CourseContent.in(HOME))) {
             Examined examined = runner.runOnce(LessonId.of("zookeeper/tree"), submission, 1);
 
             assertThat(examined.report().outcome()).isEqualTo(Verdict.Outcome.FAIL);

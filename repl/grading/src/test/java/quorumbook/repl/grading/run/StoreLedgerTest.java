@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
@@ -28,7 +28,7 @@ class StoreLedgerTest {
     @TempDir
     private Path out;
 
-    private final Book book = Checkout.BOOK;
+    private final CourseContent content = Checkout.BOOK;
     private final Pretended pretended = new Pretended();
 
     @Test
@@ -37,7 +37,7 @@ class StoreLedgerTest {
         AttemptResult failed = grade("wrong", "none", USUAL);
 
         try (Store store = Store.open(out)) {
-            StoreLedger ledger = new StoreLedger(store, book, "none", USUAL);
+            StoreLedger ledger = new StoreLedger(store, content, "none", USUAL);
             LessonId tree = LessonId.of("zookeeper/tree");
             assertThat(ledger.finished(Paper.of("ana", tree, "right", 7).withExtended(true)))
                     .isEmpty();
@@ -62,7 +62,7 @@ class StoreLedgerTest {
         assertThat(second).isNotEqualTo(first);
         assertThat(grade("unclear", "none", USUAL)).isEqualTo(second);
         try (Store store = Store.open(out)) {
-            assertThat(new StoreLedger(store, book, "none", USUAL, Optional.of("0"))
+            assertThat(new StoreLedger(store, content, "none", USUAL, Optional.of("0"))
                             .finished(Paper.of("ana", LessonId.of("zookeeper/tree"), "unclear", 7)))
                     .isEmpty();
         }
@@ -76,8 +76,8 @@ class StoreLedgerTest {
         Paper wrong = Paper.of("ana", LessonId.of("zookeeper/tree"), "wrong", 7);
 
         try (Store store = Store.open(out)) {
-            StoreLedger same = new StoreLedger(store, book, "none", USUAL, Optional.of("0"));
-            StoreLedger later = new StoreLedger(store, book, "none", USUAL, Optional.of("1"));
+            StoreLedger same = new StoreLedger(store, content, "none", USUAL, Optional.of("0"));
+            StoreLedger later = new StoreLedger(store, content, "none", USUAL, Optional.of("1"));
 
             assertThat(same.finished(wrong)).contains(failed);
             assertThat(later.finished(wrong)).isEmpty();
@@ -169,8 +169,8 @@ class StoreLedgerTest {
         Paper paper = Paper.of("ana", LessonId.of("zookeeper/tree"), text, 7);
         try (Store store = Store.open(out)) {
             return new Grading(
-                            new StoreLedger(store, book, sandbox, timeLimit),
-                            new Results(book, engine, Clock.systemUTC()),
+                            new StoreLedger(store, content, sandbox, timeLimit),
+                            new Results(content, engine, Clock.systemUTC()),
                             pretended::hire,
                             Duration.ofMinutes(1),
                             pretended)

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.WorkList.Shape;
 import quorumbook.repl.testing.Checkout;
 
 class WorkListTest {
-    private static final Book BOOK = Checkout.BOOK;
+    private static final CourseContent BOOK = Checkout.BOOK;
     private static final List<Paper> CLASS = Stream.of("ana", "ben")
             .flatMap(learner -> Stream.of("zookeeper/tree", "kafka/acks", "zookeeper/install")
                     .map(exercise -> paper(learner, exercise)))

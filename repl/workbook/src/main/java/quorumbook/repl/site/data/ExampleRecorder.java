@@ -18,7 +18,7 @@ import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.command.InputDispatcher;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.proof.MachineNames;
@@ -42,17 +42,18 @@ public final class ExampleRecorder implements AutoCloseable {
 
     private final Program program;
     private final Station station;
-    private final Book book;
+    private final CourseContent content;
     private final List<Translator> languages;
     private final MachineNames names;
     private volatile boolean stopped;
 
-    public ExampleRecorder(Program program, Book book) {
+    public ExampleRecorder(Program program, CourseContent content) {
         this.program = program;
         this.station = program.station();
-        this.book = book;
-        this.languages =
-                book.languages().tags().stream().map(book.languages()::load).toList();
+        this.content = content;
+        this.languages = content.languages().tags().stream()
+                .map(content.languages()::load)
+                .toList();
         this.names = MachineNames.ofThisMachine(program.places());
     }
 
@@ -64,11 +65,11 @@ public final class ExampleRecorder implements AutoCloseable {
      */
     public List<String> record(Lesson lesson) throws IOException, InterruptedException {
         LessonData data = new LessonData(lesson);
-        new FailureExample(book, data).copyFromRecording();
+        new FailureExample(content, data).copyFromRecording();
         OutputScreen screen = new OutputScreen();
         SessionHost host = new SessionHost(
-                station::clusters, Interpreters.of(program, station, screen), screen, book.answerWords());
-        AttemptSession session = new AttemptSession(host, book.servers(lesson.id()), SEED, SessionListener.NONE);
+                station::clusters, Interpreters.of(program, station, screen), screen, content.answerWords());
+        AttemptSession session = new AttemptSession(host, content.servers(lesson.id()), SEED, SessionListener.NONE);
         try (host) {
             try {
                 if (session.hasLab()) {

@@ -8,7 +8,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseException;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.failure.FailurePage;
@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * student edition has no answers. So the author chooses the lines that may be shown, and the text of all other lines is removed from the
  * copied history.
  */
-public record FailureExample(Book book, LessonData data) {
+public record FailureExample(CourseContent content, LessonData data) {
     private static final String RECORDING = "// recording:";
 
     /** @param introduction plain text, which may be empty */
@@ -31,7 +31,7 @@ public record FailureExample(Book book, LessonData data) {
 
     /** In the current language. Empty if the lesson has no example, or if the current checks do not fail on it. */
     public Optional<Shown> shown() {
-        return book.failureExcerpt(data.lesson().id()).flatMap(excerpt -> {
+        return content.failureExcerpt(data.lesson().id()).flatMap(excerpt -> {
             List<String> lines = Translator.current()
                     .comments(excerpt.substring(excerpt.indexOf('\n') + 1))
                     .lines()
@@ -43,7 +43,7 @@ public record FailureExample(Book book, LessonData data) {
             String code =
                     lines.stream().dropWhile(line -> line.startsWith("//")).collect(Collectors.joining("\n"));
             return data.failure()
-                    .flatMap(history -> book.lab(data.lesson().id()).map(lab -> Report.of(lab, history)))
+                    .flatMap(history -> content.lab(data.lesson().id()).map(lab -> Report.of(lab, history)))
                     .flatMap(report -> FailurePage.of(report, List.of(new SourceFile("", code.strip()))))
                     .map(page -> new Shown(introduction, page));
         });
@@ -51,7 +51,7 @@ public record FailureExample(Book book, LessonData data) {
 
     /** Does nothing if the lesson has no such example. */
     void copyFromRecording() throws IOException {
-        Optional<String> source = book.failureExcerpt(data.lesson().id());
+        Optional<String> source = content.failureExcerpt(data.lesson().id());
         if (source.isEmpty()) {
             return;
         }
@@ -59,7 +59,7 @@ public record FailureExample(Book book, LessonData data) {
                 .lines()
                 .findFirst()
                 .filter(line -> line.startsWith(RECORDING))
-                .flatMap(line -> RecordedAnswers.of(book, data.lesson().id())
+                .flatMap(line -> RecordedAnswers.of(content, data.lesson().id())
                         .named(line.substring(RECORDING.length()).strip()))
                 .filter(answer -> !answer.isRight())
                 .flatMap(RecordedAnswers::history)

@@ -19,7 +19,7 @@ import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
@@ -72,27 +72,27 @@ final class CompareCommand implements CommandHandler<Workbook> {
     }
 
     private static Page page(Workbook workbook, LessonId id, Lab lab, int limit) throws IOException {
-        Book book = workbook.book();
+        CourseContent content = workbook.book();
         Optional<String> solution = workbook.solutions().of(id);
         Optional<History> history = workbook.latestPass(lab);
         // Only a drill's answers depend on the seed, and its solution always names it.
         long seed = solution.map(text -> Submission.answeredSeed(lab, text).orElse(0))
                 .or(() -> history.map(passed -> passed.given().seed()))
                 .orElse(0L);
-        RecordedAnswers answers = RecordedAnswers.of(book, id);
+        RecordedAnswers answers = RecordedAnswers.of(content, id);
         Page.Writing page = Page.writing();
-        Optional<String> own = solution.map(text -> passedVersion(workbook, book.lesson(id), lab, text));
+        Optional<String> own = solution.map(text -> passedVersion(workbook, content.lesson(id), lab, text));
         page.line(Span.title("Your solution"));
         own.ifPresentOrElse(
                 code -> page.verbatim(Tone.CODE, code),
                 () -> page.line(
                         Span.faint("It is not stored here, because you solved the exercise outside this prompt.")));
         List<OtherSolution> others = OtherSolution.of(
-                Translator.current().lesson(book.lesson(id)),
+                Translator.current().lesson(content.lesson(id)),
                 lab,
-                book.syllabus().showsAnswers() ? answers.right() : List.of(),
+                content.syllabus().showsAnswers() ? answers.right() : List.of(),
                 seed);
-        page.page(others(others, own, limit, book.syllabus().shortName(id)));
+        page.page(others(others, own, limit, content.syllabus().shortName(id)));
         if (lab.programs() > 0) {
             Optional<History> model =
                     answers.named(OtherSolution.modelName(lab, seed)).flatMap(RecordedAnswers::history);

@@ -7,7 +7,7 @@ import quorumbook.lessons.Syllabus;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
@@ -66,14 +66,14 @@ final class SearchCommand implements CommandHandler<Workbook> {
     }
 
     /** Shows a glossary entry with its lessons, except for those that a teacher's course does not have. */
-    private static void explain(Glossary.Entry entry, Book book, Page.Writing page) {
+    private static void explain(Glossary.Entry entry, CourseContent content, Page.Writing page) {
         page.line(Span.faint(String.join(", ", entry.terms())));
         page.markdown(entry.text(Translator.current()));
         for (LessonId lesson : entry.lessons()) {
-            if (book.syllabus().lessons().contains(lesson)) {
+            if (content.syllabus().lessons().contains(lesson)) {
                 page.line(Span.faint(Message.of(
                         "Lesson: {0} ({1})",
-                        Message.of("/goto {0}", book.syllabus().shortName(lesson)), book.title(lesson))));
+                        Message.of("/goto {0}", content.syllabus().shortName(lesson)), content.title(lesson))));
             }
         }
         page.gap();

@@ -12,6 +12,6 @@ import quorumbook.repl.page.Span;
  */
 public record Contents(LessonLinks links, LessonId open, Map<LessonId, Span> marks) {
     public Syllabus syllabus() {
-        return links.book().syllabus();
+        return links.content().syllabus();
     }
 }

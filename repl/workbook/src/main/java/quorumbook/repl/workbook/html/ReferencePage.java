@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Function;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CommonQuestions;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Translator;
 
@@ -39,8 +39,8 @@ public record ReferencePage(LessonLinks links, List<Entry> entries) {
     /** @param values for the placeholders of each lesson */
     public static ReferencePage glossary(LessonLinks links, Function<LessonId, Map<String, String>> values) {
         ReferencePage page = new ReferencePage(links, new ArrayList<>());
-        Book book = links.book();
-        Terms.of(book.syllabus().lessons().stream().map(book::lesson).toList(), Translator.current()).stream()
+        CourseContent content = links.content();
+        Terms.of(content.syllabus().lessons().stream().map(content::lesson).toList(), Translator.current()).stream()
                 .sorted(Comparator.comparing(Terms.Term::english, String.CASE_INSENSITIVE_ORDER))
                 .forEach(term -> page.add(
                         "terms",

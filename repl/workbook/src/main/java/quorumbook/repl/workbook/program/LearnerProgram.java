@@ -200,7 +200,7 @@ public final class LearnerProgram {
     /** Reads from the Java session the definitions that the program may use. */
     List<ParsedInput> availableHelpers() {
         List<String> predefined = Predefined.importsFor(
-                Connections.ofShape(starter.book().lab(lesson).orElseThrow().cluster()));
+                Connections.ofShape(starter.content().lab(lesson).orElseThrow().cluster()));
         List<ParsedInput> available = loader.helpers(lesson).stream()
                 .filter(each -> !hasRequiredName(each) && !predefined.contains(each.text()))
                 .toList();
@@ -284,7 +284,7 @@ public final class LearnerProgram {
 
     /** See {@link ProgramWarnings}. Any thread may call it. */
     public List<CompileProblem> warnings(String text) {
-        return ProgramWarnings.of(text, starter.book().lab(lesson).orElseThrow()).stream()
+        return ProgramWarnings.of(text, starter.content().lab(lesson).orElseThrow()).stream()
                 .map(each -> each.in(file.name()))
                 .toList();
     }
@@ -308,7 +308,7 @@ public final class LearnerProgram {
     }
 
     public ProgramCompiler compiler() {
-        return host.interpreters().compiler(starter.book().lab(lesson).orElseThrow());
+        return host.interpreters().compiler(starter.content().lab(lesson).orElseThrow());
     }
 
     /** Why a check could not call this text: compile errors, or else wrong signatures. Any thread may call it. */

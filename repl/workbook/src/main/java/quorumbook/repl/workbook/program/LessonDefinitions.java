@@ -13,7 +13,7 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
@@ -29,7 +29,7 @@ import quorumbook.repl.page.Span;
  */
 public final class LessonDefinitions {
     private final Optional<Path> data;
-    private final Book book;
+    private final CourseContent content;
     private final Interpreters interpreters;
     private final Screen screen;
     private final Map<LessonId, Known> byLesson = new HashMap<>();
@@ -49,9 +49,9 @@ public final class LessonDefinitions {
     private record Known(Optional<String> text, List<String> definitions) {}
 
     /** @param data the data folder; empty if nothing is to be stored */
-    public LessonDefinitions(Optional<Path> data, Book book, Interpreters interpreters, Screen screen) {
+    public LessonDefinitions(Optional<Path> data, CourseContent content, Interpreters interpreters, Screen screen) {
         this.data = data;
-        this.book = book;
+        this.content = content;
         this.interpreters = interpreters;
         this.screen = screen;
     }
@@ -66,7 +66,7 @@ public final class LessonDefinitions {
         return byLesson.containsKey(lesson)
                         || file(lesson).filter(Files::exists).isPresent()
                 ? Optional.of(lesson)
-                : book.stageBefore(lesson).flatMap(this::origin);
+                : content.stageBefore(lesson).flatMap(this::origin);
     }
 
     /** Defines the lesson's stored definitions that the session lacks, or that another lesson has replaced. */
@@ -196,7 +196,7 @@ public final class LessonDefinitions {
     /** A programming exercise uses the folder {@code helpers}, because earlier releases stored its whole program in {@code definitions}. */
     private Optional<LessonFiles> files(LessonId lesson) {
         return data.map(
-                folder -> new LessonFiles(folder.resolve(book.asksForProgram(lesson) ? "helpers" : "definitions")));
+                folder -> new LessonFiles(folder.resolve(content.asksForProgram(lesson) ? "helpers" : "definitions")));
     }
 
     private Optional<Path> file(LessonId lesson) {

@@ -16,7 +16,7 @@ import javax.lang.model.element.Modifier;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
@@ -35,7 +35,7 @@ final class ProgramLoader {
 
     private static final int MAX_PARSED = 1000;
 
-    private final Book book;
+    private final CourseContent content;
     private final Interpreters java;
     private final LessonDefinitions definitions;
     private final Map<String, ParsedInput> parsed = new HashMap<>();
@@ -68,8 +68,8 @@ final class ProgramLoader {
         }
     }
 
-    ProgramLoader(Book book, Interpreters java, LessonDefinitions definitions) {
-        this.book = book;
+    ProgramLoader(CourseContent content, Interpreters java, LessonDefinitions definitions) {
+        this.content = content;
         this.java = java;
         this.definitions = definitions;
     }
@@ -94,7 +94,7 @@ final class ProgramLoader {
     }
 
     Set<ParsedInput> fromFile(LessonId lesson) {
-        return fromFile.computeIfAbsent(book.firstStage(lesson), any -> new HashSet<>());
+        return fromFile.computeIfAbsent(content.firstStage(lesson), any -> new HashSet<>());
     }
 
     /** The definitions that the lesson's program may use. Variables come last, because their initializers need the others. */

@@ -9,25 +9,26 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.LabId;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.SessionHost;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.input.InputReader;
 
 /** The programs of all programming exercises, each in {@code programs/TRACK/NAME.jsh}. Thread-safe. */
 public final class ProgramStore {
     private final Path data;
-    private final Book book;
+    private final CourseContent content;
     private final Starter.Tasks tasks;
     private final SessionHost host;
     private final ProgramLoader loader;
     private final Map<LessonId, LearnerProgram> programs = new HashMap<>();
 
-    public ProgramStore(Path data, Book book, SessionHost host, LessonDefinitions definitions, Starter.Tasks tasks) {
+    public ProgramStore(
+            Path data, CourseContent content, SessionHost host, LessonDefinitions definitions, Starter.Tasks tasks) {
         this.tasks = tasks;
         this.data = data;
-        this.book = book;
+        this.content = content;
         this.host = host;
-        this.loader = new ProgramLoader(book, host.interpreters(), definitions);
+        this.loader = new ProgramLoader(content, host.interpreters(), definitions);
     }
 
     /** Empty unless the lesson is a programming exercise. */
@@ -36,11 +37,11 @@ public final class ProgramStore {
     }
 
     public synchronized Optional<LearnerProgram> of(LessonId lesson) {
-        if (!programs.containsKey(lesson) && book.asksForProgram(lesson)) {
-            Starter starter = new Starter(book, lesson, tasks);
+        if (!programs.containsKey(lesson) && content.asksForProgram(lesson)) {
+            Starter starter = new Starter(content, lesson, tasks);
             ProgramOrigin origin = new ProgramOrigin(
                     starter,
-                    book.stageBefore(lesson).flatMap(this::file),
+                    content.stageBefore(lesson).flatMap(this::file),
                     new LessonFiles(data.resolve("definitions")),
                     new InputReader(host.interpreters()::isUnfinished));
             ProgramFile file = new ProgramFile(new LessonFiles(data.resolve("programs")), lesson, origin);
@@ -75,6 +76,6 @@ public final class ProgramStore {
         return of(lesson)
                 .filter(LearnerProgram::hasOwnCode)
                 .map(any -> lesson)
-                .or(() -> book.stageBefore(lesson).flatMap(this::origin));
+                .or(() -> content.stageBefore(lesson).flatMap(this::origin));
     }
 }

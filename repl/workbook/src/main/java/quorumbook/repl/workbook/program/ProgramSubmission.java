@@ -98,8 +98,8 @@ public record ProgramSubmission(
      */
     private List<ParsedInput> typed(ProgramSource code) {
         boolean keepsExamples = program.starter()
-                .book()
-                .course()
+                .content()
+                .customFolder()
                 .flatMap(course -> course.lab(program.starter().lesson()))
                 .isPresent();
         List<ParsedInput> helpers = program.helpersOf(code.inputs());

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
@@ -21,7 +21,7 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 /** The text that an exercise's file begins with: the task as a comment, and the starter's code, in the current language. */
-public record Starter(Book book, LessonId lesson, Tasks tasks) {
+public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
     /** The built-in editor shows this many columns of a window of 80, beside its line numbers. */
     private static final int WIDTH = 71;
 
@@ -32,7 +32,7 @@ public record Starter(Book book, LessonId lesson, Tasks tasks) {
     public record Tasks(Function<Lesson, String> whole, Function<Lesson, String> rules) {}
 
     String code() {
-        return book.starter(book.firstStage(lesson))
+        return content.starter(content.firstStage(lesson))
                 .map(code -> CodeWrapping.of(code, WIDTH) + "\n")
                 .orElse("");
     }
@@ -43,8 +43,8 @@ public record Starter(Book book, LessonId lesson, Tasks tasks) {
 
     /** The names of the methods that the check calls: those that the exercise states, and the starter's whose signature the task gives. */
     Set<String> requiredNames() {
-        String task = tasks.whole().apply(book.lesson(lesson)).replaceAll("\\s+", " ");
-        Set<String> names = new HashSet<>(RequiredMethods.of(book.lab(lesson).orElseThrow()));
+        String task = tasks.whole().apply(content.lesson(lesson)).replaceAll("\\s+", " ");
+        Set<String> names = new HashSet<>(RequiredMethods.of(content.lab(lesson).orElseThrow()));
         declarations().stream()
                 .filter(each -> each.isMethod() && task.contains(each.signature()))
                 .forEach(each -> names.addAll(each.names()));
@@ -62,7 +62,7 @@ public record Starter(Book book, LessonId lesson, Tasks tasks) {
      * The code below this lesson's task, which replaces another stage's task. The first two lines are reserved for a submission's header.
      */
     String withTask(String code) {
-        String rules = tasks.rules().apply(Translator.current().lesson(book.lesson(lesson)));
+        String rules = tasks.rules().apply(Translator.current().lesson(content.lesson(lesson)));
         Page task = Page.writing()
                 .markdown(withoutValues(rules))
                 .gap()

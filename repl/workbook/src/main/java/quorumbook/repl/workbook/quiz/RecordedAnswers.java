@@ -10,7 +10,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.proof.Recordings;
@@ -22,9 +22,9 @@ public record RecordedAnswers(List<Answer> all) {
     }
 
     /** @throws quorumbook.repl.proof.ProofException if a file is not a valid answer */
-    public static RecordedAnswers of(Book book, LessonId lesson) {
-        AnswerFolder folder = new AnswerFolder(book.answers(lesson), book);
-        Optional<Lab> installed = book.lab(lesson).filter(lab -> Files.isDirectory(folder.folder(lab)));
+    public static RecordedAnswers of(CourseContent content, LessonId lesson) {
+        AnswerFolder folder = new AnswerFolder(content.answers(lesson), content);
+        Optional<Lab> installed = content.lab(lesson).filter(lab -> Files.isDirectory(folder.folder(lab)));
         return new RecordedAnswers(installed.map(folder::answers).orElse(List.of()));
     }
 

@@ -16,8 +16,8 @@ import org.commonmark.parser.Parser;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CommonQuestions;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.ErrorText;
@@ -61,11 +61,11 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
     /** The prompt's regular expressions, for the browser. */
     public record Patterns(String errorText, String errorName, String falseTerms) {}
 
-    public static SearchIndex of(Book book, Translator language) {
-        List<CommonQuestions.Entry> questions = book.commonQuestions();
+    public static SearchIndex of(CourseContent content, Translator language) {
+        List<CommonQuestions.Entry> questions = content.commonQuestions();
         return new SearchIndex(
-                book.syllabus().lessons().stream()
-                        .map(id -> document(book.lesson(id), questions, language))
+                content.syllabus().lessons().stream()
+                        .map(id -> document(content.lesson(id), questions, language))
                         .toList(),
                 Glossary.subjects().stream()
                         .map(each -> new Subject(

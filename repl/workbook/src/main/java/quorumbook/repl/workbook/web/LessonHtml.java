@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.figure.FigureView;
@@ -25,8 +25,8 @@ final class LessonHtml {
     private Optional<Lesson> lastLesson = Optional.empty();
     private Map<Block, String> lastHtml = Map.of();
 
-    LessonHtml(Book book) {
-        links = new LessonLinks(book, id -> "#" + id);
+    LessonHtml(CourseContent content) {
+        links = new LessonLinks(content, id -> "#" + id);
     }
 
     LessonLinks links() {
@@ -42,7 +42,8 @@ final class LessonHtml {
         if (!lastLesson.equals(Optional.of(lesson))) {
             Markdown markdown = markdown(lesson.id());
             lastHtml = new HashMap<>();
-            UnaryOperator<String> adapter = WelcomeInPage.adapter(links.book().lesson(lesson.id()));
+            UnaryOperator<String> adapter =
+                    WelcomeInPage.adapter(links.content().lesson(lesson.id()));
             for (Block block : lesson.blocks()) {
                 lastHtml.put(
                         block,
@@ -100,7 +101,7 @@ final class LessonHtml {
 
     /** Renders the search results. It does not use the prompt, so it also works during a quiz or a check. */
     String search(String query) {
-        LessonSearch search = new LessonSearch(SearchIndex.of(links.book(), Translator.current()));
+        LessonSearch search = new LessonSearch(SearchIndex.of(links.content(), Translator.current()));
         return Templates.render("web/search.jte", new SearchView(query, search.find(query), links));
     }
 
@@ -110,7 +111,7 @@ final class LessonHtml {
                 "book/glossary.jte",
                 ReferencePage.glossary(
                         links,
-                        id -> links.book()
+                        id -> links.content()
                                 .lab(id)
                                 .map(lab -> lab.given(0).values())
                                 .orElse(Map.of())));

@@ -18,7 +18,7 @@ public record SearchView(String query, LessonSearch.Results results, LessonLinks
     /** The entry's lessons, without those that a teacher's course does not have. */
     public List<LessonId> lessons(Glossary.Entry entry) {
         return entry.lessons().stream()
-                .filter(links.book().syllabus().lessons()::contains)
+                .filter(links.content().syllabus().lessons()::contains)
                 .toList();
     }
 }

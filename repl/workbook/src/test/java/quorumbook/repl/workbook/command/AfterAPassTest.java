@@ -21,7 +21,7 @@ import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.IdePasses;
@@ -46,7 +46,7 @@ class AfterAPassTest extends AtThePrompt {
     private CapturingScreen start(Path home, int daysLater, String... answers) {
         CapturingScreen attended = new CapturingScreen(answers);
         workbook.close();
-        workbook = new Workbook(program, Book.in(home), attended, Optional.of(journal()), () -> 1, () -> {
+        workbook = new Workbook(program, CourseContent.in(home), attended, Optional.of(journal()), () -> 1, () -> {
             throw new ClusterException("No servers.");
         });
         workbook.useReviewClock(Clock.fixed(TODAY.plus(Duration.ofDays(daysLater)), ZoneOffset.UTC));

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.Workbook;
@@ -19,7 +19,7 @@ class AsTypedIT extends AtThePrompt {
     @Test
     void theSubmissionWaitsWhereThePersonDid() throws Exception {
         CapturingScreen attended = new CapturingScreen("an answer");
-        try (Workbook theirs = Workbook.inMemory(program, Book.in(HOME), attended, () -> 1)) {
+        try (Workbook theirs = Workbook.inMemory(program, CourseContent.in(HOME), attended, () -> 1)) {
             PromptConversation typing = new PromptConversation(theirs);
             theirs.navigator().open(LessonId.of("zookeeper/later-election"));
             typing.submit("/start zk1 zk2 zk3");

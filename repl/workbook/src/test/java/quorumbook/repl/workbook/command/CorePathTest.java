@@ -13,7 +13,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.LessonReader;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Step;
 import quorumbook.repl.workbook.Workbook;
@@ -24,7 +24,7 @@ class CorePathTest extends AtThePrompt {
         workbook.close();
         workbook = new Workbook(
                 program,
-                Book.in(HOME),
+                CourseContent.in(HOME),
                 screen,
                 Optional.of(Journal.at(folder.resolve("progress.journal"))),
                 () -> 1,
@@ -138,20 +138,20 @@ class CorePathTest extends AtThePrompt {
 
     @Test
     void everyChapterOpensAndClosesWithoutAddingAPart() {
-        Book book = workbook.book();
+        CourseContent content = workbook.book();
         LessonReader files = new LessonReader(HOME.resolve("lessons"));
-        assertThat(book.syllabus().chapters())
+        assertThat(content.syllabus().chapters())
                 .filteredOn(chapter -> chapter.title().isPresent())
                 .isNotEmpty()
                 .allSatisfy(chapter -> {
                     LessonId first = chapter.lessons().get(0);
                     LessonId last = chapter.lessons().get(chapter.lessons().size() - 1);
-                    assertThat(book.lesson(first).blocks())
+                    assertThat(content.lesson(first).blocks())
                             .startsWith(new Block.Prose(chapter.opening().orElseThrow(), 1));
-                    assertThat(book.lesson(last).blocks())
+                    assertThat(content.lesson(last).blocks())
                             .endsWith(new Block.Prose(chapter.closing().orElseThrow(), 1));
                     for (LessonId id : List.of(first, last)) {
-                        assertThat(Step.of(book.lesson(id))).hasSameSizeAs(Step.of(files.read(id)));
+                        assertThat(Step.of(content.lesson(id))).hasSameSizeAs(Step.of(files.read(id)));
                     }
                 });
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
@@ -39,7 +39,7 @@ class DefinitionsIT extends AtThePrompt {
                     return Screen.EditResult.SAVED;
                 });
         Optional<Journal> journal = Optional.of(Journal.at(folder.resolve("data/journal")));
-        workbook = new Workbook(program, Book.in(HOME), editing, journal, () -> 1, program::clusters);
+        workbook = new Workbook(program, CourseContent.in(HOME), editing, journal, () -> 1, program::clusters);
         dialogue = new PromptConversation(workbook);
     }
 

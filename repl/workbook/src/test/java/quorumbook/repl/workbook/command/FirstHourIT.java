@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
@@ -18,7 +18,7 @@ class FirstHourIT extends AtThePrompt {
         terminal = new CapturingScreen("y");
         workbook = new Workbook(
                 program,
-                Book.in(HOME),
+                CourseContent.in(HOME),
                 terminal,
                 Optional.of(Journal.at(folder.resolve("data/journal"))),
                 () -> 1,

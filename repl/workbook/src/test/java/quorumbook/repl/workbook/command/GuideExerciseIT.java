@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.workbook.Workbook;
 
 /** A learner solves the Kafka exercise that docs/authoring/kit.md shows. Its Java is read from that page. */
@@ -29,8 +29,8 @@ class GuideExerciseIT extends AtThePrompt {
                 course.resolve("shop/orders.md"), "---\ntitle: Orders\n---\n```predict offset\nWhich offset?\n```\n");
         AtomicFiles.write(course.resolve("syllabus.yaml"), "tracks: [{name: shop, title: Shop, lessons: [orders]}]");
         workbook.close();
-        Book book = Book.of(program.places(), Optional.of(course));
-        workbook = new Workbook(program, book, screen, Optional.empty(), () -> 1, program::clusters);
+        CourseContent content = CourseContent.of(program.places(), Optional.of(course));
+        workbook = new Workbook(program, content, screen, Optional.empty(), () -> 1, program::clusters);
         dialogue = new PromptConversation(workbook);
         workbook.navigator().open(LessonId.of("shop/orders"));
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
@@ -72,7 +72,7 @@ class JobsIT extends AtThePrompt {
     private void sitDownToAnswer(String... answers) {
         workbook.close();
         terminal = new CapturingScreen(answers);
-        workbook = Workbook.inMemory(program, Book.in(HOME), terminal, () -> 1);
+        workbook = Workbook.inMemory(program, CourseContent.in(HOME), terminal, () -> 1);
         dialogue = new PromptConversation(workbook);
         workbook.navigator().open(workbook.book().syllabus().first());
     }

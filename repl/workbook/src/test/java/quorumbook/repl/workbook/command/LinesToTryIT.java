@@ -18,7 +18,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Project;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.LinesToTry;
 
@@ -28,10 +28,10 @@ class LinesToTryIT extends AtThePrompt {
     private static final String FOLLOW = "follow(given(\"price\")) &";
 
     static Stream<String> tasks() {
-        Book book = Book.in(HOME);
-        return book.syllabus().lessons().stream()
-                .filter(id -> book.asksForProgram(id)
-                        && book.lab(id).flatMap(Project::containing).isEmpty())
+        CourseContent content = CourseContent.in(HOME);
+        return content.syllabus().lessons().stream()
+                .filter(id -> content.asksForProgram(id)
+                        && content.lab(id).flatMap(Project::containing).isEmpty())
                 .map(LessonId::toString)
                 .filter(Pattern.compile(System.getProperty("lessons", "")).asPredicate());
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.Workbook;
 
@@ -64,7 +64,7 @@ class PastedAnswersIT extends AtThePrompt {
         String submission = workbook.lesson().submission();
 
         workbook.close();
-        workbook = Workbook.inMemory(program, Book.in(HOME), screen, () -> 1);
+        workbook = Workbook.inMemory(program, CourseContent.in(HOME), screen, () -> 1);
         workbook.navigator().open(exercise);
         PromptConversation grading = new PromptConversation(workbook);
         grading.inputs(submission).forEach(grading::submit);

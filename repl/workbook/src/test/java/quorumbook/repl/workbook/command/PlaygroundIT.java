@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.StandardPort;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
@@ -39,7 +39,7 @@ class PlaygroundIT extends AtThePrompt {
         workbook.close();
         workbook = new Workbook(
                 program,
-                Book.in(HOME),
+                CourseContent.in(HOME),
                 screen,
                 Optional.of(Journal.at(data.resolve("journal"))),
                 () -> 1,

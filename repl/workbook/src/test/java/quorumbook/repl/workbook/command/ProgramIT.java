@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.Conversation.Turn;
@@ -58,7 +58,7 @@ class ProgramIT extends AtThePrompt {
         workbook.close();
         workbook = new Workbook(
                 program,
-                Book.in(HOME),
+                CourseContent.in(HOME),
                 screen,
                 Optional.of(Journal.at(folder.resolve("data/journal"))),
                 () -> 1,

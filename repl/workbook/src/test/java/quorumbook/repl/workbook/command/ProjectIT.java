@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.RunningSystem;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
@@ -63,9 +63,9 @@ class ProjectIT extends AtThePrompt {
                     Files.writeString((Path) arguments[0], BROKEN, StandardOpenOption.APPEND);
                     return Screen.EditResult.SAVED;
                 });
-        Book book = Book.of(program.places(), Optional.of(folder.resolve("course")));
+        CourseContent content = CourseContent.of(program.places(), Optional.of(folder.resolve("course")));
         Optional<Journal> journal = Optional.of(Journal.at(folder.resolve("data/journal")));
-        workbook = new Workbook(program, book, editing, journal, () -> 1, program::clusters);
+        workbook = new Workbook(program, content, editing, journal, () -> 1, program::clusters);
         dialogue = new PromptConversation(workbook);
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Standing;
 import quorumbook.repl.workbook.Workbook;
@@ -26,9 +26,10 @@ class ReleasedProgressTest extends AtThePrompt {
                 HOME.resolve("repl/cli/src/test/resources/released/data/progress.journal"),
                 folder.resolve("progress.journal"));
         workbook.close();
-        workbook = new Workbook(program, Book.in(HOME), screen, Optional.of(Journal.at(journal)), () -> 1, () -> {
-            throw new ClusterException("Moving between lessons needs no servers.");
-        });
+        workbook =
+                new Workbook(program, CourseContent.in(HOME), screen, Optional.of(Journal.at(journal)), () -> 1, () -> {
+                    throw new ClusterException("Moving between lessons needs no servers.");
+                });
         dialogue = new PromptConversation(workbook);
         workbook.navigator().resume();
     }

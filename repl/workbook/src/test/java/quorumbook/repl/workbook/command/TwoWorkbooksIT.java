@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.runtime.Program;
@@ -36,7 +36,7 @@ class TwoWorkbooksIT {
                 RuntimeChoice.PROCESSES);
         final Workbook workbook = new Workbook(
                 program,
-                Book.in(AtThePrompt.HOME),
+                CourseContent.in(AtThePrompt.HOME),
                 screen,
                 Optional.of(Journal.at(folder.resolve("journal"))),
                 seeds::incrementAndGet,

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
@@ -26,7 +26,7 @@ class UnfinishedAttemptIT extends AtThePrompt {
         terminal = new CapturingScreen(answers);
         workbook = new Workbook(
                 program,
-                Book.in(HOME),
+                CourseContent.in(HOME),
                 terminal,
                 Optional.of(Journal.at(folder.resolve("data/journal"))),
                 new AtomicLong()::incrementAndGet,

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.labs.Lab;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.engine.shell.ProgramCompiler;
@@ -37,7 +37,7 @@ import quorumbook.repl.workbook.TaskText;
 @Tag("slow")
 class RandomEditsTest {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
-    private static final Book BOOK = Book.in(HOME);
+    private static final CourseContent BOOK = CourseContent.in(HOME);
     private static final ProgramCompiler.Factory COMPILERS =
             new ProgramCompiler.Factory(() -> LearnerArchive.settings().spec().joinedClassPath());
     private static final int ROUNDS = 2;

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.workbook.TaskText;
 
 @Tag("slow")
 class StarterTest {
-    private static final Book BOOK = Book.in(Path.of(System.getProperty("quorumbook.home")));
+    private static final CourseContent BOOK = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
 
     static Stream<LessonId> exercises() {
         return BOOK.syllabus().lessons().stream().filter(BOOK::asksForProgram);

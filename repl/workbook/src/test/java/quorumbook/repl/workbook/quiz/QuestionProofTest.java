@@ -10,10 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.LessonReader;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 class QuestionProofTest {
-    private static final Book BOOK = Book.in(Path.of(System.getProperty("quorumbook.home")));
+    private static final CourseContent BOOK = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
     private static final LessonId ID = LessonId.of("kafka/min-in-sync");
 
     @ParameterizedTest

@@ -10,12 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.file.Places;
 
 class LessonSearchTest {
-    private static final Book BOOK = Book.in(Places.ofThisUser().home()).withLanguage("zh");
+    private static final CourseContent BOOK =
+            CourseContent.in(Places.ofThisUser().home()).withLanguage("zh");
     private static final LessonSearch SEARCH = new LessonSearch(SearchIndex.of(BOOK, BOOK.translator()));
 
     private static List<String> lessons(String query) {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.zookeeper.KeeperException;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 
 /** Queries of every kind, for comparing two searches. Most come from the course itself, so they follow its wording. */
 public final class SearchQueries {
@@ -60,8 +60,8 @@ public final class SearchQueries {
         }
     }
 
-    public static List<String> of(Book book) {
-        SearchIndex index = SearchIndex.of(book, book.translator());
+    public static List<String> of(CourseContent content) {
+        SearchIndex index = SearchIndex.of(content, content.translator());
         return Stream.of(
                         TYPED.stream(),
                         samples().stream().map(Sample::query),
@@ -74,8 +74,8 @@ public final class SearchQueries {
                         every(3, index.lessons().stream().map(SearchIndex.Document::title)),
                         every(
                                 3,
-                                book.commonQuestions().stream()
-                                        .map(each -> book.translator().lookUp(each.english()))),
+                                content.commonQuestions().stream()
+                                        .map(each -> content.translator().lookUp(each.english()))),
                         every(
                                 2,
                                 index.lessons().stream()

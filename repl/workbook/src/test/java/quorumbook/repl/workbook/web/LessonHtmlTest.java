@@ -7,12 +7,12 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.figure.Figure;
 import quorumbook.lessons.figure.FigureParser;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.workbook.html.Markdown;
 
 class LessonHtmlTest {
     private final Markdown markdown =
-            new LessonHtml(Book.in(WorkbookWithPage.HOME)).markdown(LessonId.of("zookeeper/tree"));
+            new LessonHtml(CourseContent.in(WorkbookWithPage.HOME)).markdown(LessonId.of("zookeeper/tree"));
 
     @Test
     void markdownIsRenderedButHtmlScriptsAndImagesAreNot() {

@@ -8,11 +8,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 
 class PageWordingTest {
-    private final Book book = Book.in(WorkbookWithPage.HOME);
+    private final CourseContent content = CourseContent.in(WorkbookWithPage.HOME);
 
     @Test
     void whatOnlyATerminalNeedsIsLeftOut() {
@@ -27,11 +27,11 @@ class PageWordingTest {
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
     void noLessonNamesTheCommandForAFieldOrTheEditor(String language) {
-        Translator translator = book.languages().load(language);
-        LessonHtml renderer = new LessonHtml(book);
+        Translator translator = content.languages().load(language);
+        LessonHtml renderer = new LessonHtml(content);
         try (var unused = translator.selectForThread()) {
-            for (LessonId id : book.syllabus().lessons()) {
-                renderer.of(translator.lesson(book.lesson(id))).forEach((block, html) -> {
+            for (LessonId id : content.syllabus().lessons()) {
+                renderer.of(translator.lesson(content.lesson(id))).forEach((block, html) -> {
                     if (block instanceof Block.Prose) {
                         assertThat(html).as("%s", id).doesNotContain(">/predict", ">/edit<", ">/web<", "<li></li>");
                     }
@@ -42,7 +42,7 @@ class PageWordingTest {
 
     @Test
     void aMessageNamesAQuestionByItsLabelExceptInACommand() {
-        QuestionNames names = QuestionNames.of(book.lesson(LessonId.of("zookeeper/node-kinds")));
+        QuestionNames names = QuestionNames.of(content.lesson(LessonId.of("zookeeper/node-kinds")));
 
         assertThat(names.in("left-after-close is wrong: /predict left-after-close x"))
                 .isEqualTo("Question 3 is wrong: /predict left-after-close x");

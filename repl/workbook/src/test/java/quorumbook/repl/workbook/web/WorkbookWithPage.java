@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.RuntimeChoice;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
@@ -47,7 +47,7 @@ abstract class WorkbookWithPage {
     @BeforeEach
     void startWorkbook() {
         program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-        workbook = Workbook.inMemory(program, Book.in(HOME), screen, () -> 1);
+        workbook = Workbook.inMemory(program, CourseContent.in(HOME), screen, () -> 1);
 
         dialogue = new PromptConversation(workbook);
     }

@@ -45,7 +45,7 @@ public final class PendingJobs {
         Map<LessonId, String> shapes = new HashMap<>();
         Comparator<Paper> order = Comparator.comparing((Paper paper) -> shapes.computeIfAbsent(
                         paper.exercise(),
-                        id -> ledger.book().lab(id).orElseThrow().cluster().toString()))
+                        id -> ledger.content().lab(id).orElseThrow().cluster().toString()))
                 .thenComparing(paper -> paper.exercise().toString())
                 .thenComparing(Paper::learner);
         for (Paper paper : papers.stream().sorted(order).toList()) {

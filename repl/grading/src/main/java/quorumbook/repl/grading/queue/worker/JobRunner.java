@@ -36,7 +36,7 @@ final class JobRunner implements AutoCloseable {
     Future<GradedRun> judge(Job job) {
         return submit(() -> {
             Paper paper = job.paper();
-            if (!(setup.book().lab(paper.exercise()).orElseThrow().cluster() instanceof HandInstalled)) {
+            if (!(setup.content().lab(paper.exercise()).orElseThrow().cluster() instanceof HandInstalled)) {
                 return judge(paper, job.limit());
             }
             fixedPorts.lockInterruptibly();

@@ -2,7 +2,7 @@ package quorumbook.repl.grading.queue.worker;
 
 import java.time.Duration;
 import java.util.function.Function;
-import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Runner;
@@ -18,6 +18,6 @@ public record WorkerSetup(
         String name,
         int slots,
         GraderVersion version,
-        Book book,
+        CourseContent content,
         Results results,
         Function<Duration, Runner> runners) {}

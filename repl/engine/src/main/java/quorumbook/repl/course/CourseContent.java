@@ -28,33 +28,33 @@ import quorumbook.repl.i18n.Languages;
 import quorumbook.repl.i18n.Translator;
 
 /** The content of a course: its lessons in order, and for each lesson id the exercise, the starter file and the answers. */
-public final class Book {
+public final class CourseContent {
     private final Path home;
-    private final Optional<CourseFolder> course;
+    private final Optional<CourseFolder> customFolder;
     private final Syllabus syllabus;
     private final Translator translator;
     private final AnswerWords answerWords;
 
     /** A cache, because grading a class opens the same lesson hundreds of times. */
-    private final Map<LessonId, Read> lessons = new ConcurrentHashMap<>();
+    private final Map<LessonId, CachedLesson> lessons = new ConcurrentHashMap<>();
 
-    private record Read(Lesson lesson, Instant written) {}
+    private record CachedLesson(Lesson lesson, Instant modified) {}
 
-    private Book(Path home, Optional<CourseFolder> course) {
-        this(home, course, Translator.ENGLISH);
+    private CourseContent(Path home, Optional<CourseFolder> customFolder) {
+        this(home, customFolder, Translator.ENGLISH);
     }
 
-    private Book(Path home, Optional<CourseFolder> course, Translator translator) {
+    private CourseContent(Path home, Optional<CourseFolder> customFolder, Translator translator) {
         this.translator = translator;
         this.home = home;
-        this.course = course;
-        this.syllabus = course.isPresent() ? course.get().syllabus() : Syllabus.in(home.resolve("lessons"));
+        this.customFolder = customFolder;
+        this.syllabus = customFolder.isPresent() ? customFolder.get().syllabus() : Syllabus.in(home.resolve("lessons"));
         this.answerWords = new AnswerWords(languages());
     }
 
     /** The built-in course of the project in {@code home}. Lessons are read when they are opened. */
-    public static Book in(Path home) {
-        return new Book(home, Optional.empty());
+    public static CourseContent in(Path home) {
+        return new CourseContent(home, Optional.empty());
     }
 
     /**
@@ -62,10 +62,10 @@ public final class Book {
      *
      * @throws quorumbook.repl.course.CourseException for a mistake in the course
      */
-    public static Book of(Places places, Optional<Path> folder) {
+    public static CourseContent of(Places places, Optional<Path> folder) {
         return folder.isEmpty()
                 ? in(places.home())
-                : new Book(
+                : new CourseContent(
                         places.home(),
                         Optional.of(CourseFolder.open(
                                 folder.get(),
@@ -75,12 +75,13 @@ public final class Book {
 
     public Languages languages() {
         Path builtIn = home.resolve("lessons");
-        return new Languages(course.isPresent() ? List.of(builtIn, course.get().root()) : List.of(builtIn));
+        return new Languages(
+                customFolder.isPresent() ? List.of(builtIn, customFolder.get().root()) : List.of(builtIn));
     }
 
     /** The same course, for a sub-command that shows results to learners in that language. */
-    public Book withLanguage(String language) {
-        return new Book(home, course, languages().load(language));
+    public CourseContent withLanguage(String language) {
+        return new CourseContent(home, customFolder, languages().load(language));
     }
 
     public AnswerWords answerWords() {
@@ -91,8 +92,8 @@ public final class Book {
         return translator;
     }
 
-    public Optional<CourseFolder> course() {
-        return course;
+    public Optional<CourseFolder> customFolder() {
+        return customFolder;
     }
 
     public List<CommonQuestions.Entry> commonQuestions() {
@@ -120,13 +121,13 @@ public final class Book {
     public Lesson lesson(LessonId id) {
 
         LessonReader reader = new LessonReader(folderWith(id + ".md"));
-        Instant written = Instant.ofEpochMilli(reader.file(id).toFile().lastModified());
-        Read before = lessons.get(id);
-        if (before != null && before.written().equals(written)) {
+        Instant modified = Instant.ofEpochMilli(reader.file(id).toFile().lastModified());
+        CachedLesson before = lessons.get(id);
+        if (before != null && before.modified().equals(modified)) {
             return before.lesson();
         }
         Lesson lesson = syllabus.withChapterText(reader.read(id), any -> true);
-        lessons.put(id, new Read(lesson, written));
+        lessons.put(id, new CachedLesson(lesson, modified));
         return lesson;
     }
 
@@ -148,7 +149,8 @@ public final class Book {
 
     /** The folder that has the file. A course's own file overrides the built-in one. */
     private Path folderWith(String file) {
-        return course.map(CourseFolder::root)
+        return customFolder
+                .map(CourseFolder::root)
                 .filter(root -> Files.exists(root.resolve(file)))
                 .orElseGet(() -> home.resolve("lessons"));
     }
@@ -159,7 +161,7 @@ public final class Book {
 
     /** The lesson's exercise, if it has one. */
     public Optional<Lab> lab(LessonId id) {
-        return course.flatMap(own -> own.lab(id)).or(() -> Catalogue.find(LabId.of(id.toString())));
+        return customFolder.flatMap(own -> own.lab(id)).or(() -> Catalogue.find(LabId.of(id.toString())));
     }
 
     /** Whether the lesson's check runs a program of the learner's. */
@@ -186,7 +188,8 @@ public final class Book {
 
     /** The folder that holds {@code TRACK/NAME} with that exercise's answers. */
     public Path answers(LessonId id) {
-        return course.filter(own -> own.lab(id).isPresent())
+        return customFolder
+                .filter(own -> own.lab(id).isPresent())
                 .map(CourseFolder::root)
                 .orElse(home)
                 .resolve("answers");
@@ -208,7 +211,8 @@ public final class Book {
     /** What {@code /edit} shows before the learner has written anything. */
     public Optional<String> starter(LessonId id) {
         String file = id + ".starter.jsh";
-        Path folder = course.filter(own -> own.lab(id).isPresent())
+        Path folder = customFolder
+                .filter(own -> own.lab(id).isPresent())
                 .map(CourseFolder::root)
                 .orElseGet(() -> folderWith(file));
         return read(folder.resolve(file)).map(Translator.current()::comments);
