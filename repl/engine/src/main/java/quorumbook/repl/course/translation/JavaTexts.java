@@ -135,7 +135,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
     public @Nullable Void visitLiteral(LiteralTree literal, @Nullable Void unused) {
         if (literal.getValue() instanceof String text) {
             TreePath value = getCurrentPath();
-            while (passesOn(value.getParentPath().getLeaf())) {
+            while (forwardsValue(value.getParentPath().getLeaf())) {
                 value = value.getParentPath();
             }
             if (isText(text, value)) {
@@ -152,7 +152,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return null;
     }
 
-    private static boolean passesOn(Tree tree) {
+    private static boolean forwardsValue(Tree tree) {
         return tree instanceof ConditionalExpressionTree
                 || tree instanceof ParenthesizedTree
                 || tree instanceof CaseTree
