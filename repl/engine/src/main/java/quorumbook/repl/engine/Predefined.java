@@ -83,10 +83,11 @@ public final class Predefined {
     private Predefined() {}
 
     /** A variable that is declared early but initialized only when it is first mentioned, since connecting takes time. */
-    public record PredefinedVariable(String name, String declaration, String opening) {
+    public record PredefinedVariable(String name, String declaration, String initializer) {
         /** A variant that opens the client without assigning it, because a program of source files gets the client from the agent. */
         public PredefinedVariable forSourceFilesOnly() {
-            return new PredefinedVariable(name, declaration, "{" + opening.substring(opening.indexOf('=') + 1) + "}");
+            return new PredefinedVariable(
+                    name, declaration, "{" + initializer.substring(initializer.indexOf('=') + 1) + "}");
         }
 
         public boolean isMentionedIn(String source) {

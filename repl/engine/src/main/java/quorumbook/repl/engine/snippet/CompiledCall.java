@@ -67,7 +67,7 @@ public record CompiledCall(
     }
 
     private static Opening open(Shell shell, PredefinedVariable variable) throws NotRunnableException {
-        CapturedCommands opening = shell.capture(variable.opening());
+        CapturedCommands opening = shell.capture(variable.initializer());
         return new Opening(variable.name(), opening.loads(), opening.invocations());
     }
 }

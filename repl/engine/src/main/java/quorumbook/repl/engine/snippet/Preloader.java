@@ -78,7 +78,7 @@ final class Preloader {
         declare(source);
         for (PredefinedVariable variable : Predefined.variables(applied)) {
             if (!opened.contains(variable) && variable.isMentionedIn(source) && shell.hasPreloaded(variable.name())) {
-                Optional<Result> failed = shell.preloadEachTime(variable.opening());
+                Optional<Result> failed = shell.preloadEachTime(variable.initializer());
                 if (failed.isPresent()
                         || current.get().filter(RunningEvaluation::wasAborted).isPresent()) {
                     return failed.or(() -> Optional.of(new Result.Done(source)));
