@@ -124,7 +124,7 @@ public final class Advice {
     }
 
     /** A note on what to do, where the prompt treats correct Java differently from {@code java}. */
-    public Optional<Result> after(Result result) {
+    public Optional<Result> noteFor(Result result) {
         return missingArguments(result)
                 .or(() -> wrongMain(result))
                 .or(() -> result instanceof Result.Declared declared

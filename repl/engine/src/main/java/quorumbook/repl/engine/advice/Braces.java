@@ -88,7 +88,8 @@ final class Braces {
                 char each = line.code().charAt(at);
                 if (each == '{') {
                     open.push(new Block(statement, line));
-                } else if (each == '}' && (open.isEmpty() || (goesOnAfter(open.pop(), line, at) && !lacksClosing))) {
+                } else if (each == '}'
+                        && (open.isEmpty() || (bodyContinuesAfter(open.pop(), line, at) && !lacksClosing))) {
                     return unopened(line, at);
                 }
             }
@@ -104,7 +105,7 @@ final class Braces {
     }
 
     /** Whether the next line is still indented as the body of a block that closes at the end of this line. */
-    private boolean goesOnAfter(Block closed, Line line, int at) {
+    private boolean bodyContinuesAfter(Block closed, Line line, int at) {
         int next = lines.indexOf(line) + 1;
         return at == line.code().length() - 1
                 && next < lines.size()

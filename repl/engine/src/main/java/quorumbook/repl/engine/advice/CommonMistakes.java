@@ -26,7 +26,7 @@ import quorumbook.repl.input.Placeholders;
  */
 record CommonMistakes(CompileProblem problem, String source) {
     private static final int MAX_OVERLOADS = 3;
-    private static final String STAT_IS_NO_BOOLEAN =
+    private static final String STAT_IS_NOT_BOOLEAN =
             "exists returns a Stat, or null if there is no such znode. Compare its result with null.";
 
     Optional<String> advice() {
@@ -40,7 +40,7 @@ record CommonMistakes(CompileProblem problem, String source) {
             return syntax();
         }
         if (found("\\s(Program)\\scannot\\sbe\\sconverted").isPresent()) {
-            return say(
+            return message(
                     "Here \"this\" is your whole program, which implements no interface. Pass one of its methods instead, as in this::process.");
         }
         if (code.startsWith("unreported.exception")) {
@@ -48,48 +48,48 @@ record CommonMistakes(CompileProblem problem, String source) {
         }
         return switch (code) {
             case "incompatible.thrown.types.in.mref" ->
-                say(
+                message(
                         "This method throws a checked exception, which the interface does not allow. Call it in a lambda, inside try and catch.");
             case "override.meth.doesnt.throw" ->
-                say(
+                message(
                         "The interface does not allow this exception. Remove it from throws, and catch it inside the method.");
             case "override.weaker.access" ->
-                say("A method that implements an interface must be public. Write public before it.");
+                message("A method that implements an interface must be public. Write public before it.");
             case "cant.ref.non.effectively.final.var" -> Optional.of(capturedVariable());
             case "non-static.cant.be.ref" -> found("variable\\s(this)\\s").flatMap(any -> thisOutsideAClass());
             case "var.might.not.have.been.initialized", "illegal.self.ref" -> Optional.of(uninitialized());
             case "prob.found.req", "cant.apply.symbol", "cant.apply.diamond.1" -> conversion();
             case "cant.apply.symbols" -> overloads();
             case "missing.ret.stmt" ->
-                say(
+                message(
                         "The method can reach its end without a result. Return a value on every path, also after a catch or a loop.");
             case "unreachable.stmt" ->
                 source.contains("is not written yet")
-                        ? say(
+                        ? message(
                                 "Remove the starter's whole statement, from \"throw new UnsupportedOperationException\" to its semicolon.")
-                        : say(
+                        : message(
                                 "This line can never run, because it follows a return, a throw or an endless loop. Move it or remove it.");
             case "except.already.caught" ->
-                say(
+                message(
                         "An earlier catch already takes this exception. Put the catch of the more specific exception first.");
             case "already.defined" ->
                 found("^variable\\s(\\S+)")
-                        .flatMap(name -> say(
+                        .flatMap(name -> message(
                                 "The name {0} is already in use here. Choose another name, or leave out the type to assign to the existing variable.",
                                 name));
             case "foreach.not.applicable.to.type" ->
                 found("found:.*(Map)<")
-                        .flatMap(any -> say("Loop over the entries of the map: for (var entry : map.entrySet())"));
+                        .flatMap(any -> message("Loop over the entries of the map: for (var entry : map.entrySet())"));
             case "report.access" ->
                 found("^(\\w+)\\s")
                         .flatMap(field ->
                                 found("\\s([\\w.]+)$").flatMap(owner -> LibraryNames.memberMeant(owner, field)));
-            case "operator.cant.be.applied" -> found("\\.(Stat)\\s").flatMap(any -> say(STAT_IS_NO_BOOLEAN));
+            case "operator.cant.be.applied" -> found("\\.(Stat)\\s").flatMap(any -> message(STAT_IS_NOT_BOOLEAN));
             case "missing.meth.body.or.decl.abstract" ->
-                say("Remove the semicolon after the method's header, and write its body in braces.");
+                message("Remove the semicolon after the method's header, and write its body in braces.");
             case "abstract.cant.be.instantiated" ->
                 found("^java\\.util\\.(List|Map|Set)\\s")
-                        .flatMap(type -> say("Did you mean {0}?", (type.equals("List") ? "Array" : "Hash") + type));
+                        .flatMap(type -> message("Did you mean {0}?", (type.equals("List") ? "Array" : "Hash") + type));
             default -> Optional.empty();
         };
     }
@@ -102,19 +102,21 @@ record CommonMistakes(CompileProblem problem, String source) {
             return placeholder.map(Placeholders::advice);
         }
         if (problem.code().equals("unclosed.char.lit")) {
-            return say("A string needs double quotes. Single quotes are for one character.");
+            return message("A string needs double quotes. Single quotes are for one character.");
         }
         if (Language.of(line) == Language.ZK || Language.of(line) == Language.KAFKA) {
-            return say("This is a command, which cannot be part of Java code. Call a method of the client instead.");
+            return message(
+                    "This is a command, which cannot be part of Java code. Call a method of the client instead.");
         }
         if (line.matches("(?!(?:for|catch|try|if|while|switch)\\b)\\w+\\(\\w+\\s\\w.*\\)[\\w\\s,]*\\{")) {
-            return say("A method needs a return type before its name. Write void if it returns nothing.");
+            return message("A method needs a return type before its name. Write void if it returns nothing.");
         }
         boolean isHeader = line.matches("(?!(?:new|else|return)\\b)[\\w<>\\[\\],\\s]+\\s\\w+\\(.*\\)[\\w\\s,]*\\{");
         return isHeader
                         && problem.line() > 1
                         && problem.column() <= problem.lineText().indexOf('(') + 1
-                ? say("A method cannot be declared inside another. Move it below the closing brace of the outer one.")
+                ? message(
+                        "A method cannot be declared inside another. Move it below the closing brace of the outer one.")
                 : Optional.empty();
     }
 
@@ -127,19 +129,19 @@ record CommonMistakes(CompileProblem problem, String source) {
             return Optional.empty();
         }
         if (name.matches("\\$[a-z]\\w*")) {
-            return say(
+            return message(
                     "{0} works only in commands. In Java, write {1} for a value of the task.",
                     name, "given(\"" + name.substring(1) + "\")");
         }
         if (found("symbol:\\s+method\\s([A-Z])").isPresent()) {
-            return say("To create an object, write new before {0}.", name);
+            return message("To create an object, write new before {0}.", name);
         }
         if (found("symbol:\\s+class\\s([a-z])").isPresent()) {
-            return say("The name of a class begins with a capital letter, as String does.");
+            return message("The name of a class begins with a capital letter, as String does.");
         }
         if (name.equals("producer") || name.equals("consumer")) {
             return found("symbol:\\s+(variable)")
-                    .flatMap(any -> say(
+                    .flatMap(any -> message(
                             "There is no variable {0} here. Create the client first: {1}",
                             name,
                             name.equals("producer")
@@ -148,21 +150,21 @@ record CommonMistakes(CompileProblem problem, String source) {
         }
         return LibraryNames.advice(name)
                 .or(() -> found("symbol:\\s+variable\\s([a-z])").isPresent()
-                        ? say(
+                        ? message(
                                 "Check the spelling. A variable exists only after its declaration, and only inside the braces around that.")
                         : Optional.empty());
     }
 
     private String checkedException() {
-        List<Tree> around = around();
-        for (Tree tree : around) {
+        List<Tree> enclosing = enclosingTrees();
+        for (Tree tree : enclosing) {
             if (tree instanceof LambdaExpressionTree) {
                 return Texts.of(
                         "This lambda may not throw a checked exception, and the throws of the method around it does not apply. Catch it inside the lambda: {0}",
                         tryCatch());
             }
             if (tree instanceof MethodTree method) {
-                return mayImplement(method, around)
+                return mayImplement(method, enclosing)
                         ? Texts.of(
                                 "A method that implements an interface cannot add exceptions to it. Catch this one inside the method: {0}",
                                 tryCatch())
@@ -177,16 +179,16 @@ record CommonMistakes(CompileProblem problem, String source) {
         return "try { ... } catch (Exception ex) { ex.printStackTrace(); }";
     }
 
-    private static boolean mayImplement(MethodTree method, List<Tree> around) {
+    private static boolean mayImplement(MethodTree method, List<Tree> enclosing) {
         return method.getModifiers().getFlags().contains(Modifier.PUBLIC)
-                && around.stream()
+                && enclosing.stream()
                         .anyMatch(each -> each instanceof ClassTree type
                                 && (type.getSimpleName().isEmpty()
                                         || !type.getImplementsClause().isEmpty()));
     }
 
     private String capturedVariable() {
-        boolean isAssigned = around().stream()
+        boolean isAssigned = enclosingTrees().stream()
                         .skip(1)
                         .limit(1)
                         .anyMatch(parent -> parent.getKind().name().endsWith("CREMENT"))
@@ -203,27 +205,27 @@ record CommonMistakes(CompileProblem problem, String source) {
     }
 
     private Optional<String> thisOutsideAClass() {
-        if (around().stream()
+        if (enclosingTrees().stream()
                 .anyMatch(each -> each instanceof ClassTree
                         || (each instanceof MethodTree method
                                 && method.getModifiers().getFlags().contains(Modifier.STATIC)))) {
-            return say("A static method has no \"this\". Remove static from the method, or use another object.");
+            return message("A static method has no \"this\". Remove static from the method, or use another object.");
         }
         return problem.lineText().matches(".*synchronized\\s*\\(\\s*this.*")
-                ? say(
+                ? message(
                         "A method outside a class has no \"this\". Write synchronized (lock), and add this line above the method: {0}",
                         "Object lock = new Object();")
-                : say(
+                : message(
                         "A method outside a class has no \"this\", and neither has a lambda in it. A callback that passes itself on must be an anonymous class, such as new Watcher() { ... }.");
     }
 
     private String uninitialized() {
-        List<Tree> around = around();
-        boolean isOwnValue = around.stream()
+        List<Tree> enclosing = enclosingTrees();
+        boolean isOwnValue = enclosing.stream()
                 .anyMatch(each -> each instanceof VariableTree variable
                         && variable.getName().contentEquals(marked()));
         return isOwnValue
-                        && around.stream()
+                        && enclosing.stream()
                                 .anyMatch(each -> each instanceof LambdaExpressionTree || each instanceof NewClassTree)
                 ? Texts.of(
                         "{0} cannot be used inside its own declaration. Move the code into a method that the callback calls, or use an anonymous class and \"this\".",
@@ -234,7 +236,7 @@ record CommonMistakes(CompileProblem problem, String source) {
     private Optional<String> conversion() {
         if (problem.message().contains("parameter types in lambda")
                 && problem.lineText().contains(".send(")) {
-            return say("The callback of send has two parameters: (metadata, error) -> { ... }");
+            return message("The callback of send has two parameters: (metadata, error) -> { ... }");
         }
         return found(problem.summary(), "(\\S+\\scannot\\sbe\\sconverted\\sto\\s[\\w\\[\\]]+)")
                 .map(types -> types.replaceFirst("[<\\s].*\\s", ">"))
@@ -247,14 +249,14 @@ record CommonMistakes(CompileProblem problem, String source) {
                     case "int>String", "long>String" -> convert("String.valueOf(number)");
                     case "Stat>int" -> convert("stat.getVersion()");
                     case "ConsumerRecord>String" -> convert("record.value()");
-                    case "Stat>boolean" -> say(STAT_IS_NO_BOOLEAN);
+                    case "Stat>boolean" -> message(STAT_IS_NOT_BOOLEAN);
                     case "Object>String" ->
-                        say(
+                        message(
                                 "A type may lack its type arguments. Write ConsumerRecord<String, String> or List<String>, for example.");
                     case "String>ProducerRecord" ->
-                        say("send takes a record: {0}", "producer.send(new ProducerRecord<>(topic, key, value));");
+                        message("send takes a record: {0}", "producer.send(new ProducerRecord<>(topic, key, value));");
                     case "Future>RecordMetadata" ->
-                        say("send returns a Future at once. Call its get() to wait for the result.");
+                        message("send returns a Future at once. Call its get() to wait for the result.");
                     default -> Optional.empty();
                 });
     }
@@ -277,10 +279,10 @@ record CommonMistakes(CompileProblem problem, String source) {
         // advice.
         return forms.isEmpty() || problem.summary().contains(",,")
                 ? Optional.empty()
-                : say("The arguments must fit one of its forms, such as {0}.", String.join("; ", forms));
+                : message("The arguments must fit one of its forms, such as {0}.", String.join("; ", forms));
     }
 
-    private List<Tree> around() {
+    private List<Tree> enclosingTrees() {
         ParsedMembers members = ParsedMembers.withoutHeader(source + "\n;");
         // If the source does not parse as class members, it has statements, which parse only inside a block.
         return members.hasErrors()
@@ -305,10 +307,10 @@ record CommonMistakes(CompileProblem problem, String source) {
     }
 
     private static Optional<String> convert(String example) {
-        return say("To convert the value, write something like {0}.", example);
+        return message("To convert the value, write something like {0}.", example);
     }
 
-    private static Optional<String> say(String template, Object... arguments) {
+    private static Optional<String> message(String template, Object... arguments) {
         return Optional.of(Texts.of(template, arguments));
     }
 }

@@ -209,8 +209,8 @@ public final class ProgramWarnings {
         Declaration declared = upper.declaration().orElseThrow();
         return members.subList(members.indexOf(upper) + 1, members.size()).stream()
                 .filter(lower -> lower.declaration().filter(declared::replaces).isPresent()
-                        && competes(upper)
-                        && competes(lower))
+                        && isCallableByCheck(upper)
+                        && isCallableByCheck(lower))
                 .reduce((earlier, later) -> later)
                 .map(lower -> warning(
                         upper,
@@ -222,7 +222,7 @@ public final class ProgramWarnings {
     }
 
     /** Whether a check could call this method: it is outside classes, or is a required method of a class that no other code uses. */
-    private boolean competes(Code method) {
+    private boolean isCallableByCheck(Code method) {
         return method.owner.isEmpty()
                 || (required.contains(method.name())
                         && method.tree instanceof MethodTree tree

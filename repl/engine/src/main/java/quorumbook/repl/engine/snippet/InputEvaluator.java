@@ -33,7 +33,7 @@ record InputEvaluator(Shell shell, Preloader preloader, Optional<RunningCode> ru
                 .map(files -> evaluateFiles(source, files, run))
                 .orElseGet(() -> evaluateSnippets(source, run))
                 .stream()
-                .flatMap(result -> Stream.concat(Stream.of(result), advice.after(result).stream()))
+                .flatMap(result -> Stream.concat(Stream.of(result), advice.noteFor(result).stream()))
                 .toList();
     }
 
