@@ -45,7 +45,7 @@ public final class CompilerPool implements AutoCloseable {
     }
 
     /** Call it when the JVM's shell is closed. */
-    synchronized void giveBack(CompilerJvm compiler) {
+    synchronized void release(CompilerJvm compiler) {
         if (closed || !compiler.isAlive()) {
             compiler.kill(KillReason.CLOSED);
         } else {

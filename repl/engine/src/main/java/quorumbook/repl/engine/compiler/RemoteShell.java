@@ -63,31 +63,33 @@ final class RemoteShell implements Shell {
 
     @Override
     public Piece analyze(String source) {
-        return text(CompilerRequest.ANALYZE, source, ShellCodec::piece)
+        return requestWithText(CompilerRequest.ANALYZE, source, ShellCodec::piece)
                 .orElseGet(() -> new Piece(Completeness.UNKNOWN, Optional.of(source), ""));
     }
 
     /** After a limit is reached, predefined snippets count as accepted, so that only the learner's own snippets report the limit. */
     @Override
     public Optional<Result> preload(String source) {
-        return text(CompilerRequest.PRELOAD, source, in -> Wire.readOptional(in, ShellCodec::result))
+        return requestWithText(CompilerRequest.PRELOAD, source, in -> Wire.readOptional(in, ShellCodec::result))
                 .orElse(Optional.empty());
     }
 
     @Override
     public Optional<Result> preloadEachTime(String source) {
-        return text(CompilerRequest.PRELOAD_EACH_TIME, source, in -> Wire.readOptional(in, ShellCodec::result))
+        return requestWithText(
+                        CompilerRequest.PRELOAD_EACH_TIME, source, in -> Wire.readOptional(in, ShellCodec::result))
                 .orElse(Optional.empty());
     }
 
     @Override
     public boolean hasPreloaded(String name) {
-        return text(CompilerRequest.HAS_PRELOADED, name, in -> in.readBoolean()).orElse(false);
+        return requestWithText(CompilerRequest.HAS_PRELOADED, name, in -> in.readBoolean())
+                .orElse(false);
     }
 
     @Override
     public void drop(String name) {
-        text(CompilerRequest.DROP, name, in -> name);
+        requestWithText(CompilerRequest.DROP, name, in -> name);
     }
 
     @Override
@@ -106,7 +108,7 @@ final class RemoteShell implements Shell {
                 });
         return reply.isPresent()
                 ? read(reply.get(), in -> Wire.readOptional(in, ShellCodec::result))
-                : Optional.of(new Result.Ended(snippetSource.strip(), Cause.COMPILATION, sentence(), false));
+                : Optional.of(new Result.Ended(snippetSource.strip(), Cause.COMPILATION, limitMessage(), false));
     }
 
     @Override
@@ -128,7 +130,7 @@ final class RemoteShell implements Shell {
         Optional<CompilerJvm.Reply> reply =
                 exchange(CompilerRequest.CAPTURE, Payload.encode(out -> Wire.writeText(out, source)));
         if (reply.isEmpty()) {
-            throw new NotRunnableException(sentence());
+            throw new NotRunnableException(limitMessage());
         }
         if (reply.get().response() == CompilerResponse.REFUSED) {
             throw new NotRunnableException(read(reply.get().content(), Wire::readText));
@@ -145,13 +147,13 @@ final class RemoteShell implements Shell {
 
     @Override
     public Optional<String> unfinished(String source) {
-        return text(CompilerRequest.UNFINISHED, source, in -> Wire.readOptional(in, Wire::readText))
+        return requestWithText(CompilerRequest.UNFINISHED, source, in -> Wire.readOptional(in, Wire::readText))
                 .orElse(Optional.empty());
     }
 
     @Override
     public Optional<Result> compileError(String call) {
-        return text(CompilerRequest.COMPILE_ERROR, call, in -> Wire.readOptional(in, ShellCodec::result))
+        return requestWithText(CompilerRequest.COMPILE_ERROR, call, in -> Wire.readOptional(in, ShellCodec::result))
                 .orElse(Optional.empty());
     }
 
@@ -199,16 +201,16 @@ final class RemoteShell implements Shell {
     @Override
     public void close() {
         request(CompilerRequest.CLOSE, out -> {});
-        compilers.giveBack(compiler);
+        compilers.release(compiler);
     }
 
-    private static String sentence() {
+    private static String limitMessage() {
         return Texts.of(
                 "What was to be compiled {0} ({1}); nothing more of this submission is compiled.",
                 ResourceLimit.COMPILATION.description(), ResourceLimit.COMPILATION);
     }
 
-    private <T> Optional<T> text(CompilerRequest request, String text, Wire.Reader<T> reader) {
+    private <T> Optional<T> requestWithText(CompilerRequest request, String text, Wire.Reader<T> reader) {
         Optional<byte[]> reply =
                 text.length() > MAX_SOURCE_LENGTH ? abandon() : request(request, out -> Wire.writeText(out, text));
         return reply.map(content -> read(content, reader));
@@ -223,7 +225,7 @@ final class RemoteShell implements Shell {
             return Optional.empty();
         }
         Optional<CompilerJvm.Reply> reply = compiler.request(request, content, link);
-        boolean spent = compiler.cpu().minus(cpuAtStart).compareTo(MAX_CPU) > 0;
+        boolean isOverCpuLimit = compiler.cpu().minus(cpuAtStart).compareTo(MAX_CPU) > 0;
         boolean broken =
                 reply.filter(each -> each.response() == CompilerResponse.BROKEN).isPresent();
         if (broken) {
@@ -233,7 +235,7 @@ final class RemoteShell implements Shell {
                             new String(reply.orElseThrow().content(), StandardCharsets.UTF_8));
         }
         // Code that crashes the compiler, such as an infinite type, counts as exceeding its limits.
-        if (reply.isEmpty() || broken || spent && request != CompilerRequest.CLOSE) {
+        if (reply.isEmpty() || broken || isOverCpuLimit && request != CompilerRequest.CLOSE) {
             return abandon();
         }
         return reply;
