@@ -14,7 +14,7 @@ public record JavadocEntry(List<String> signatures, String text) {
         signatures = List.copyOf(signatures);
     }
 
-    JavadocEntry and(JavadocEntry other) {
+    JavadocEntry mergedWith(JavadocEntry other) {
         return new JavadocEntry(
                 Stream.concat(signatures.stream(), other.signatures.stream())
                         .distinct()
@@ -22,7 +22,7 @@ public record JavadocEntry(List<String> signatures, String text) {
                 text);
     }
 
-    JavadocEntry within(int room) {
-        return new JavadocEntry(signatures, JavadocText.shortened(text, room));
+    JavadocEntry shortenedTo(int maxLength) {
+        return new JavadocEntry(signatures, JavadocText.shortened(text, maxLength));
     }
 }

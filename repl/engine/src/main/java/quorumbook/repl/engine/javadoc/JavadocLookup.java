@@ -31,27 +31,29 @@ public final class JavadocLookup {
     /** Overloads whose texts have the same first line share one entry, with the text of the first. */
     public List<JavadocEntry> at(String source, int cursor) {
         List<JavadocEntry> each = analysis.documentation(source, cursor, true).stream()
-                .map(this::explanation)
+                .map(this::entryOf)
                 .toList();
         List<JavadocEntry> all = merged(each, text -> text.lines().findFirst().orElse(""));
-        int room = roomForText(all);
-        return merged(all.stream().map(one -> one.within(room)).toList(), text -> text.replace(JavadocText.MORE, ""));
+        int maxLength = maxTextLength(all);
+        return merged(
+                all.stream().map(one -> one.shortenedTo(maxLength)).toList(),
+                text -> text.replace(JavadocText.ELLIPSIS, ""));
     }
 
-    private JavadocEntry explanation(Documentation known) {
+    private JavadocEntry entryOf(Documentation documentation) {
         return new JavadocEntry(
-                List.of(known.signature()),
-                javadoc(known).map(JavadocText::plain).orElse(""));
+                List.of(documentation.signature()),
+                javadoc(documentation).map(JavadocText::plain).orElse(""));
     }
 
     private static List<JavadocEntry> merged(List<JavadocEntry> all, UnaryOperator<String> key) {
         Map<String, JavadocEntry> byKey = new LinkedHashMap<>();
-        all.forEach(each -> byKey.merge(key.apply(each.text()), each, JavadocEntry::and));
+        all.forEach(each -> byKey.merge(key.apply(each.text()), each, JavadocEntry::mergedWith));
         return List.copyOf(byKey.values());
     }
 
     /** The number of characters that each entry's text may have, after the signatures have taken their rows. */
-    private static int roomForText(List<JavadocEntry> all) {
+    private static int maxTextLength(List<JavadocEntry> all) {
         int rows = all.stream()
                 .flatMap(each -> each.signatures().stream())
                 .mapToInt(signature -> signature.length() / COLUMNS + 1)
@@ -60,10 +62,10 @@ public final class JavadocLookup {
     }
 
     /** JShell finds only the JDK's Javadoc, and only if the JDK's sources are installed. */
-    private Optional<String> javadoc(Documentation known) {
-        return Optional.ofNullable(known.javadoc())
-                .or(() -> Signature.of(known.signature())
-                        .map(each -> each.in(fullNames.computeIfAbsent(each.type(), this::fullName)))
+    private Optional<String> javadoc(Documentation documentation) {
+        return Optional.ofNullable(documentation.javadoc())
+                .or(() -> Signature.of(documentation.signature())
+                        .map(each -> each.withType(fullNames.computeIfAbsent(each.type(), this::fullName)))
                         .flatMap(sources::javadoc));
     }
 

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** Converts the description of a Javadoc comment to plain text, without its block tags. */
 final class JavadocText {
     /** The suffix of a text that was shortened. */
-    static final String MORE = " …";
+    static final String ELLIPSIS = " …";
 
     private static final Pattern FIRST_TAG = Pattern.compile("(?m)^\\s*@(?=[a-z])");
     private static final Pattern INLINE_TAG = Pattern.compile("\\{@(\\w+)\\s*((?:[^{}]++|\\{[^{}]*})*+)}");
@@ -27,13 +27,13 @@ final class JavadocText {
         for (int i = 0; i < proseAndExamples.length; i++) {
             text.append(i % 2 == 0 ? prose(proseAndExamples[i]) : "\n\n" + example(proseAndExamples[i]) + "\n\n");
         }
-        return characters(text.toString());
+        return unescapeAndTrim(text.toString());
     }
 
     private static String prose(String html) {
         return INLINE_TAG
                 .matcher(html)
-                .replaceAll(JavadocText::words)
+                .replaceAll(JavadocText::inlineTagText)
                 .replaceAll("\\s+", " ")
                 .replaceAll("(?i) ?<li> ?", "\n- ")
                 .replaceAll("(?i) ?<br ?/?> ?", "\n")
@@ -48,32 +48,32 @@ final class JavadocText {
                 .strip();
     }
 
-    private static String words(MatchResult tag) {
+    private static String inlineTagText(MatchResult tag) {
         String content = tag.group(2);
-        String words = switch (tag.group(1)) {
-            case "link", "linkplain" -> linked(content);
+        String text = switch (tag.group(1)) {
+            case "link", "linkplain" -> linkText(content);
             case "return" -> "Returns " + content + ".";
             default -> content.replace("<", "&lt;").replace(">", "&gt;");
         };
-        return words.replace("\\", "\\\\").replace("$", "\\$");
+        return text.replace("\\", "\\\\").replace("$", "\\$");
     }
 
     /** The link's label, or else its target without the package. */
-    private static String linked(String content) {
+    private static String linkText(String content) {
         Matcher link = LINK.matcher(content);
         if (!link.matches()) {
             return content;
         }
-        String called = link.group(2);
-        return called.isBlank()
+        String label = link.group(2);
+        return label.isBlank()
                 ? link.group(1)
                         .replaceAll("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])", "")
                         .replaceAll("^#", "")
                         .replace('#', '.')
-                : called;
+                : label;
     }
 
-    private static String characters(String text) {
+    private static String unescapeAndTrim(String text) {
         return text.replace("&lt;", "<")
                 .replace("&gt;", ">")
                 .replace("&quot;", "\"")
@@ -84,16 +84,16 @@ final class JavadocText {
                 .strip();
     }
 
-    /** Keeps the whole sentences that fit in {@code room} characters, but at least the first sentence. */
-    static String shortened(String text, int room) {
-        if (text.length() <= room) {
+    /** Keeps the whole sentences that fit in {@code maxLength} characters, but at least the first sentence. */
+    static String shortened(String text, int maxLength) {
+        if (text.length() <= maxLength) {
             return text;
         }
         Matcher next = NEXT_SENTENCE.matcher(text);
         int end = text.length();
-        while (next.find() && (next.start() <= room || end == text.length())) {
+        while (next.find() && (next.start() <= maxLength || end == text.length())) {
             end = next.start();
         }
-        return end == text.length() ? text : text.substring(0, end) + MORE;
+        return end == text.length() ? text : text.substring(0, end) + ELLIPSIS;
     }
 }

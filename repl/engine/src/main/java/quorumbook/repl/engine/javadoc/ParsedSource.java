@@ -26,14 +26,14 @@ record ParsedSource(Trees trees, CompilationUnitTree tree) {
      * @param parameters a method's parameter types, in the form of {@link Signature#parameters}
      */
     Optional<String> javadoc(List<String> names, Optional<List<String>> parameters) {
-        Optional<TreePath> place = Optional.of(new TreePath(tree));
+        Optional<TreePath> path = Optional.of(new TreePath(tree));
         for (String name : names) {
-            place = place.flatMap(in -> members(in.getLeaf()).stream()
+            path = path.flatMap(in -> members(in.getLeaf()).stream()
                     .filter(each -> declares(each, name, parameters))
                     .findFirst()
                     .map(each -> new TreePath(in, each)));
         }
-        return place.flatMap(each -> Optional.ofNullable(trees.getDocComment(each)));
+        return path.flatMap(each -> Optional.ofNullable(trees.getDocComment(each)));
     }
 
     private static List<? extends Tree> members(Tree tree) {

@@ -44,7 +44,7 @@ record Signature(String type, String member, Optional<List<String>> parameters) 
     }
 
     /** The same member with another type name. */
-    Signature in(String otherType) {
+    Signature withType(String otherType) {
         return new Signature(otherType, member, parameters);
     }
 

@@ -18,7 +18,7 @@ final class SourceJars {
     private static final String JAR = ".jar";
 
     private final List<Path> jars;
-    private final Map<String, Optional<ParsedSource>> read = new HashMap<>();
+    private final Map<String, Optional<ParsedSource>> parsedFiles = new HashMap<>();
 
     private SourceJars(List<Path> jars) {
         this.jars = jars;
@@ -28,12 +28,12 @@ final class SourceJars {
     static SourceJars of(List<Path> libraries) {
         return new SourceJars(libraries.stream()
                 .filter(each -> each.toString().endsWith(JAR))
-                .map(SourceJars::beside)
+                .map(SourceJars::sourceJarOf)
                 .filter(Files::isRegularFile)
                 .toList());
     }
 
-    private static Path beside(Path library) {
+    private static Path sourceJarOf(Path library) {
         String name = library.getFileName().toString();
         return library.resolveSibling("../sources")
                 .resolve(name.substring(0, name.length() - JAR.length()) + "-sources" + JAR);
@@ -42,17 +42,18 @@ final class SourceJars {
     /**
      * The Javadoc of a class or a member.
      *
-     * @param what a signature whose type name is fully qualified
+     * @param signature a signature whose type name is fully qualified
      */
-    Optional<String> javadoc(Signature what) {
-        List<String> names = what.names();
+    Optional<String> javadoc(Signature signature) {
+        List<String> names = signature.names();
         int packages = (int) names.stream().takeWhile(SourceJars::isPackage).count();
         if (packages == names.size()) {
             return Optional.empty();
         }
         String file = String.join("/", names.subList(0, packages + 1)) + ".java";
-        return read.computeIfAbsent(file, this::read)
-                .flatMap(each -> each.javadoc(names.subList(packages, names.size()), what.parameters()));
+        return parsedFiles
+                .computeIfAbsent(file, this::read)
+                .flatMap(each -> each.javadoc(names.subList(packages, names.size()), signature.parameters()));
     }
 
     /** By convention, a package's name is in lower case. */
