@@ -112,7 +112,7 @@ public final class ChildJvm implements AutoCloseable {
                 gateway.open(addresses, ensemble);
             } catch (IOException e) {
                 terminate(KillReason.STREAM_FAILED);
-                throw new JvmExitedException(ending());
+                throw new JvmExitedException(awaitExit());
             }
         }
     }
@@ -127,7 +127,7 @@ public final class ChildJvm implements AutoCloseable {
         }
         awaitGreeting();
         CountDownLatch done = new CountDownLatch(1);
-        DaemonThreads.start("child-jvm-reply-timeout", () -> killUnless(done));
+        DaemonThreads.start("child-jvm-reply-timeout", () -> killOnReplyTimeout(done));
         try {
             return command(command);
         } finally {
@@ -135,7 +135,7 @@ public final class ChildJvm implements AutoCloseable {
         }
     }
 
-    private void killUnless(CountDownLatch done) {
+    private void killOnReplyTimeout(CountDownLatch done) {
         try {
             if (!done.await(REPLY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 terminate(KillReason.REPLY_TIMEOUT);
@@ -148,7 +148,7 @@ public final class ChildJvm implements AutoCloseable {
     /** Sends a command and waits for its reply. An interrupt does not end the wait, but the thread's interrupt flag is preserved. */
     public byte[] command(byte[] command) throws JvmExitedException {
         awaitGreeting();
-        return exchange.reply(() -> {
+        return exchange.sendAndAwaitReply(() -> {
             try {
                 frames.write(Channel.COMMAND, command);
             } catch (IOException e) {
@@ -230,8 +230,8 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /** Waits until the JVM has exited, and returns how it exited. */
-    public JvmExit ending() {
-        return exchange.ending();
+    public JvmExit awaitExit() {
+        return exchange.awaitExit();
     }
 
     /** Closes the JVM's standard input, and kills the JVM if it does not exit in time. The listener is not notified. */
@@ -264,12 +264,12 @@ public final class ChildJvm implements AutoCloseable {
     private void awaitGreeting() throws JvmExitedException {
         try {
             if (!exchange.awaitGreeting(limits.startTimeoutSeconds())) {
-                throw new JvmExitedException(ending());
+                throw new JvmExitedException(awaitExit());
             }
         } catch (TimeoutException e) {
             dispatcher.stderr().add(Texts.of("no greeting within {0} s", limits.startTimeoutSeconds()));
             terminate(KillReason.START_TIMEOUT);
-            throw new JvmExitedException(ending());
+            throw new JvmExitedException(awaitExit());
         }
     }
 
@@ -277,18 +277,18 @@ public final class ChildJvm implements AutoCloseable {
         try {
             dispatcher.readFrames();
         } finally {
-            end();
+            handleExit();
         }
     }
 
     private void onShutdown() {
-        DaemonThreads.start("child-jvm-shutdown", this::limitShutdown);
+        DaemonThreads.start("child-jvm-shutdown", this::enforceShutdownTimeout);
     }
 
     /**
      * Kills the JVM if it does not exit in time, because a learner's shutdown hook may never return. {@link #close} has its own timeout.
      */
-    private void limitShutdown() {
+    private void enforceShutdownTimeout() {
         try {
             if (!closing && !jvm.awaitEnd(SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS)) {
                 terminate(KillReason.SHUTDOWN_TIMEOUT);
@@ -298,9 +298,9 @@ public final class ChildJvm implements AutoCloseable {
         }
     }
 
-    private void end() {
+    private void handleExit() {
         requests.cancelInput();
-        limitShutdown();
+        enforceShutdownTimeout();
         SandboxedJvm.End end = new SandboxedJvm.End(-1, Optional.empty(), true);
         try {
             end = jvm.end();
@@ -311,23 +311,23 @@ public final class ChildJvm implements AutoCloseable {
         Optional<ResourceLimit> reached = enforcer.reached().or(end::limit);
         reached.ifPresent(launcher::limitReached);
         boolean killedExternally = !end.observed() && reached.isEmpty();
-        JvmExit ending = new JvmExit(
+        JvmExit exit = new JvmExit(
                 end.status(),
                 exchange.hasGreeted(),
                 dispatcher.isShuttingDown(),
                 dispatcher.stderr().toString(),
                 reached,
                 killedExternally);
-        log.ended(ending.inWords());
-        if (!closing && !ending.orderly() && !ending.stderr().isBlank()) {
+        log.ended(exit.description());
+        if (!closing && !exit.orderly() && !exit.stderr().isBlank()) {
             LoggerFactory.getLogger(ChildJvm.class)
-                    .error("A child JVM ended with status {}:\n{}", end.status(), ending.stderr());
+                    .error("A child JVM ended with status {}:\n{}", end.status(), exit.stderr());
         }
-        if ((killedExternally || !ending.started()) && !closing && !enforcer.isDisabled()) {
-            launcher.failed(ending.inWords());
+        if ((killedExternally || !exit.started()) && !closing && !enforcer.isDisabled()) {
+            launcher.failed(exit.description());
         }
-        if (!exchange.end(ending) && !closing) {
-            listener.ended(ending);
+        if (!exchange.recordExit(exit) && !closing) {
+            listener.ended(exit);
         }
     }
 }

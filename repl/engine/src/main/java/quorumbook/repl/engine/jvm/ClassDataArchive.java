@@ -23,10 +23,10 @@ public final class ClassDataArchive {
             return false;
         }
         Files.createDirectories(archive.toAbsolutePath().getParent());
-        Path draft = archive.resolveSibling(
+        Path temporaryFile = archive.resolveSibling(
                 archive.getFileName() + "." + ProcessHandle.current().pid());
         List<String> options = new ArrayList<>(spec.options());
-        options.add(JvmSpec.writeArchive() + draft);
+        options.add(JvmSpec.writeArchive() + temporaryFile);
         options.add("-D" + Agent.TRAINING + "=true");
         JvmSpec training =
                 new JvmSpec(spec.javaHome(), spec.classPath(), spec.heapMegabytes(), Optional.empty(), options);
@@ -35,15 +35,15 @@ public final class ClassDataArchive {
                 jvm.command(command);
             }
             jvm.closeWithin(WRITE_TIMEOUT_SECONDS);
-            if (!Files.exists(draft)) {
+            if (!Files.exists(temporaryFile)) {
                 return false;
             }
-            Files.move(draft, archive, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporaryFile, archive, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
             return true;
         } catch (JvmExitedException e) {
             return false;
         } finally {
-            Files.deleteIfExists(draft);
+            Files.deleteIfExists(temporaryFile);
         }
     }
 }

@@ -18,9 +18,9 @@ import quorumbook.labs.await.Patient;
 final class CommandExchange {
     private final CompletableFuture<Boolean> greeted = new CompletableFuture<>();
     private final CompletableFuture<JvmExit> ended = new CompletableFuture<>();
-    private volatile Optional<CompletableFuture<byte[]>> awaited = Optional.empty();
+    private volatile Optional<CompletableFuture<byte[]>> pendingReply = Optional.empty();
 
-    void greet() {
+    void recordGreeting() {
         greeted.complete(true);
     }
 
@@ -43,9 +43,9 @@ final class CommandExchange {
      *
      * @param send writes the command, and must not throw if the JVM has exited
      */
-    byte[] reply(Runnable send) throws JvmExitedException {
+    byte[] sendAndAwaitReply(Runnable send) throws JvmExitedException {
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
-        awaited = Optional.of(reply);
+        pendingReply = Optional.of(reply);
         send.run();
         if (ended.isDone()) {
             reply.cancel(false);
@@ -53,14 +53,14 @@ final class CommandExchange {
         try {
             return Patient.get(reply);
         } catch (ExecutionException | CancellationException e) {
-            throw new JvmExitedException(ending());
+            throw new JvmExitedException(awaitExit());
         } finally {
-            awaited = Optional.empty();
+            pendingReply = Optional.empty();
         }
     }
 
     void replied(byte[] reply) {
-        awaited.ifPresent(each -> {
+        pendingReply.ifPresent(each -> {
             logIfBroken(reply);
             each.complete(reply);
         });
@@ -78,10 +78,10 @@ final class CommandExchange {
     }
 
     /** Records the exit. Returns true if a caller was waiting for a reply; that caller gets an exception. */
-    boolean end(JvmExit how) {
-        ended.complete(how);
+    boolean recordExit(JvmExit exit) {
+        ended.complete(exit);
         greeted.complete(false);
-        Optional<CompletableFuture<byte[]>> unanswered = awaited;
+        Optional<CompletableFuture<byte[]>> unanswered = pendingReply;
         unanswered.ifPresent(reply -> reply.cancel(false));
         return unanswered.isPresent();
     }
@@ -91,7 +91,7 @@ final class CommandExchange {
     }
 
     /** Waits until the JVM has exited, and returns how it exited. */
-    JvmExit ending() {
+    JvmExit awaitExit() {
         try {
             return Patient.get(ended);
         } catch (ExecutionException e) {

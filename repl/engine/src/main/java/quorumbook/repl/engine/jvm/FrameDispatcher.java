@@ -65,7 +65,7 @@ final class FrameDispatcher {
         FrameInput in = new FrameInput(jvm.output(), enforcer.limits().maxFrameBytes());
         try {
             in.awaitGreeting(FrameOutput.greeting());
-            exchange.greet();
+            exchange.recordGreeting();
             for (Optional<Frame> next = in.read(); next.isPresent(); next = in.read()) {
                 dispatch(next.get());
             }

@@ -39,7 +39,7 @@ public record JvmExit(
     }
 
     /** Describes the exit as the rest of a sentence whose subject is the JVM, such as "ran out of memory". */
-    public String inWords() {
+    public String description() {
         if (limit.isPresent()) {
             return Texts.of("{0} and was ended ({1})", limit.get().description(), limit.get());
         }

@@ -5,14 +5,14 @@ import quorumbook.labs.text.Texts;
 /** Thrown when a JVM exits instead of replying to a command. */
 @SuppressWarnings("serial")
 public final class JvmExitedException extends Exception {
-    private final transient JvmExit ending;
+    private final transient JvmExit exit;
 
-    JvmExitedException(JvmExit ending) {
-        super(Texts.of("the JVM {0}", ending.inWords()));
-        this.ending = ending;
+    JvmExitedException(JvmExit exit) {
+        super(Texts.of("the JVM {0}", exit.description()));
+        this.exit = exit;
     }
 
-    public JvmExit ending() {
-        return ending;
+    public JvmExit exit() {
+        return exit;
     }
 }

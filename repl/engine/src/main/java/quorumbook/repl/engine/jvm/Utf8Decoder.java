@@ -12,17 +12,17 @@ final class Utf8Decoder {
             .newDecoder()
             .onMalformedInput(CodingErrorAction.REPLACE)
             .onUnmappableCharacter(CodingErrorAction.REPLACE);
-    private byte[] left = new byte[0];
+    private byte[] undecoded = new byte[0];
 
     String decode(byte[] piece) {
-        ByteBuffer bytes = ByteBuffer.allocate(left.length + piece.length)
-                .put(left)
+        ByteBuffer bytes = ByteBuffer.allocate(undecoded.length + piece.length)
+                .put(undecoded)
                 .put(piece)
                 .flip();
         CharBuffer text = CharBuffer.allocate(bytes.remaining());
         decoder.decode(bytes, text, false);
-        left = new byte[bytes.remaining()];
-        bytes.get(left);
+        undecoded = new byte[bytes.remaining()];
+        bytes.get(undecoded);
         return text.flip().toString();
     }
 }

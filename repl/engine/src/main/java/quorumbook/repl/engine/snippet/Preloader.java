@@ -130,7 +130,7 @@ final class Preloader {
             jvm.connect(wanted);
         } catch (JvmExitedException e) {
             // The next JVM gets the addresses when it starts.
-            current.get().ifPresent(run -> run.jvmEnded(e.ending()));
+            current.get().ifPresent(run -> run.jvmEnded(e.exit()));
         }
         if (wanted.hasZooKeeper() && !applied.hasZooKeeper()) {
             preload(Predefined.ZOOKEEPER_IMPORTS);

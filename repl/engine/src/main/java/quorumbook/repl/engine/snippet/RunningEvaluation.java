@@ -75,7 +75,7 @@ final class RunningEvaluation {
                     : "The snippet did not stop when asked, so its JVM was ended.";
             return restarted(source, stopRequest.get(), what);
         }
-        return restarted(source, cause(exit), Texts.of("The learner's JVM {0}.", exit.inWords()));
+        return restarted(source, cause(exit), Texts.of("The learner's JVM {0}.", exit.description()));
     }
 
     private static Result.Ended restarted(String source, Result.Cause cause, String what) {

@@ -274,7 +274,7 @@ final class SnippetJvm implements AutoCloseable {
         @Override
         public void ended(JvmExit ending) {
             if (ending.started()) {
-                output.event(Texts.of("the learner's JVM {0}. {1}", ending.inWords(), DEFINITIONS_ARE_BACK));
+                output.event(Texts.of("the learner's JVM {0}. {1}", ending.description(), DEFINITIONS_ARE_BACK));
                 start();
             }
         }

@@ -26,7 +26,7 @@ record SnippetJvmLink(SnippetJvm jvm, Supplier<Optional<RunningEvaluation>> curr
             }
             return reply;
         } catch (JvmExitedException e) {
-            run.ifPresent(each -> each.jvmEnded(e.ending()));
+            run.ifPresent(each -> each.jvmEnded(e.exit()));
             return STOPPED;
         }
     }

@@ -73,7 +73,7 @@ final class DedicatedWorker extends Worker {
                 if (killed) {
                     currentCall().complete(KILLED);
                 } else {
-                    exited(e.ending());
+                    exited(e.exit());
                 }
             } catch (IOException | RuntimeException e) {
                 fail(Texts.of("{0} could not be told its program: {1}", client(), e.getMessage()), e);

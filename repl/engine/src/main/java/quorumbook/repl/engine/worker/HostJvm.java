@@ -47,7 +47,7 @@ final class HostJvm {
         HostJvm host = new HostJvm(warm);
         warm.sendReportsTo(report -> host.route(report.instance(), worker -> worker.reported(report)));
         warm.sendResultsTo(result -> host.route(result.instance(), worker -> worker.ended(result.reply())));
-        DaemonThreads.start("quorumbook-host-exit", () -> host.exited(warm.jvm().ending()));
+        DaemonThreads.start("quorumbook-host-exit", () -> host.exited(warm.jvm().awaitExit()));
         return host;
     }
 
@@ -134,7 +134,7 @@ final class HostJvm {
             jvm().allowAddresses(addresses(Connections::addresses), addresses(Connections::ensemble));
             return Optional.of(jvm().commandWithTimeout(command));
         } catch (JvmExitedException e) {
-            exited(e.ending());
+            exited(e.exit());
             return Optional.empty();
         }
     }

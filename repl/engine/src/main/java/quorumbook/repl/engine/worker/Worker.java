@@ -129,10 +129,10 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     /** Ends the call because its JVM has ended. */
     final void exited(JvmExit exit) {
         if (exit.started() && (exit.orderly() || !exit.killedExternally())) {
-            current.complete(new End.JvmGone(exit.inWords()));
+            current.complete(new End.JvmGone(exit.description()));
         } else {
             String template = exit.killed() ? "The JVM of {0} {1}. Is memory short?" : "The JVM of {0} {1}.";
-            current.completeExceptionally(new ClusterException(Texts.of(template, client, exit.inWords())));
+            current.completeExceptionally(new ClusterException(Texts.of(template, client, exit.description())));
         }
     }
 

@@ -24,7 +24,7 @@ class ChildJvmTest {
             assertThat(ProcessHandle.of(jvm.pid()).orElseThrow().destroyForcibly())
                     .isTrue();
 
-            assertThat(jvm.ending().started()).isTrue();
+            assertThat(jvm.awaitExit().started()).isTrue();
             assertThat(launcher.trouble()).contains("was killed from outside (SIGKILL)");
         }
     }
@@ -34,7 +34,7 @@ class ChildJvmTest {
         try (ChildJvm jvm = running()) {
             jvm.kill(KillReason.CLOSED);
 
-            assertThat(jvm.ending().killed()).isTrue();
+            assertThat(jvm.awaitExit().killed()).isTrue();
             assertThat(launcher.trouble()).isEmpty();
         }
     }

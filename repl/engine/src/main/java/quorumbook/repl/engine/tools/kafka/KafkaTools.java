@@ -269,7 +269,7 @@ public final class KafkaTools implements AutoCloseable {
             output.err(Texts.of("{0} could not be run: {1}\n", tool.name(), Wire.readText(in)));
             return 1;
         } catch (JvmExitedException e) {
-            return ended(tool, e.ending());
+            return ended(tool, e.exit());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -306,7 +306,7 @@ public final class KafkaTools implements AutoCloseable {
             output.err(Texts.of("{0} was ended.\n", tool.name()));
             return INTERRUPTED;
         }
-        output.err(Texts.of("The JVM of {0} {1}. The next tool gets a new one.\n", tool.name(), ending.inWords()));
+        output.err(Texts.of("The JVM of {0} {1}. The next tool gets a new one.\n", tool.name(), ending.description()));
         return 1;
     }
 
