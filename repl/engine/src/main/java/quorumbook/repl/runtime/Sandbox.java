@@ -54,7 +54,7 @@ public final class Sandbox {
      * @throws ClusterException with the container engine's reason, if that fails
      */
     public void tryOut() {
-        ground.tryOut(settings.spec());
+        ground.verifyStartup(settings.spec());
     }
 
     /**

@@ -26,7 +26,7 @@ public final class ClassDataArchive {
         Path temporaryFile = archive.resolveSibling(
                 archive.getFileName() + "." + ProcessHandle.current().pid());
         List<String> options = new ArrayList<>(spec.options());
-        options.add(JvmSpec.writeArchive() + temporaryFile);
+        options.add(JvmSpec.writeArchiveOption() + temporaryFile);
         options.add("-D" + Agent.TRAINING + "=true");
         JvmSpec training =
                 new JvmSpec(spec.javaHome(), spec.classPath(), spec.heapMegabytes(), Optional.empty(), options);

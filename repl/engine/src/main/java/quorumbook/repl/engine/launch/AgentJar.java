@@ -27,12 +27,12 @@ final class AgentJar {
     static synchronized Path of(Path folder, Path source) throws IOException {
         Path jar = folder.resolve(NAME);
         if (!Files.exists(jar)) {
-            Path draft = Files.createTempFile(folder, NAME, ".part");
+            Path temporaryFile = Files.createTempFile(folder, NAME, ".part");
             try {
-                copy(source, draft);
-                Files.move(draft, jar, StandardCopyOption.ATOMIC_MOVE);
+                copy(source, temporaryFile);
+                Files.move(temporaryFile, jar, StandardCopyOption.ATOMIC_MOVE);
             } finally {
-                Files.deleteIfExists(draft);
+                Files.deleteIfExists(temporaryFile);
             }
         }
         return jar;

@@ -31,7 +31,7 @@ public record JvmSpec(
         Optional<Path> archive,
         List<String> options,
         JvmLauncher launcher) {
-    private static final int CACHES_SINCE = 25;
+    private static final int AOT_CACHE_SINCE = 25;
     /** The first release that prints a warning about native access. */
     private static final int NATIVE_ACCESS_WARNING_SINCE = 24;
     /** The first release that warns when the agent replaces a final field of ZooKeeper's client (JEP 500). */
@@ -42,7 +42,7 @@ public record JvmSpec(
      * it is not zero, and so that {@code CompletableFuture} starts a thread for each task. Blocking tasks then cannot exhaust the common
      * pool.
      */
-    private static final List<String> SAME_EVERYWHERE = List.of(
+    private static final List<String> REPRODUCIBILITY_OPTIONS = List.of(
             "-Duser.timezone=UTC",
             "-XX:ActiveProcessorCount=2",
             "-XX:MaxDirectMemorySize=" + SandboxSpec.DIRECT_MEGABYTES + "m");
@@ -72,7 +72,7 @@ public record JvmSpec(
         this(javaHome, classPath, heapMegabytes, archive, options, new ProcessLauncher());
     }
 
-    public JvmSpec on(JvmLauncher other) {
+    public JvmSpec withLauncher(JvmLauncher other) {
         return new JvmSpec(javaHome, classPath, heapMegabytes, archive, options, other);
     }
 
@@ -104,17 +104,17 @@ public record JvmSpec(
     }
 
     /** The option that loads an archive. From JDK 25 on the archive is an AOT cache, since a CDS archive conflicts with native access. */
-    private static String useArchive() {
-        return writesCaches() ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
+    private static String useArchiveOption() {
+        return usesAotCache() ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
     }
 
     /** The option that makes a JVM write an archive. The archive's path must be appended. */
-    public static String writeArchive() {
-        return writesCaches() ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
+    public static String writeArchiveOption() {
+        return usesAotCache() ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
     }
 
-    private static boolean writesCaches() {
-        return Runtime.version().feature() >= CACHES_SINCE;
+    private static boolean usesAotCache() {
+        return Runtime.version().feature() >= AOT_CACHE_SINCE;
     }
 
     public List<String> command() {
@@ -122,7 +122,7 @@ public record JvmSpec(
         command.add(javaHome.resolve("bin").resolve("java").toString());
         command.add("-Xmx" + heapMegabytes + "m");
         command.addAll(agentOptions(Runtime.version().feature() >= NATIVE_ACCESS_WARNING_SINCE));
-        archive.filter(Files::isReadable).ifPresent(path -> command.add(useArchive() + path));
+        archive.filter(Files::isReadable).ifPresent(path -> command.add(useArchiveOption() + path));
         // Maps the archive at the address that it was written for. To relocate it, the JVM would first read and patch
         // all of it.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
@@ -147,16 +147,16 @@ public record JvmSpec(
         return sandboxOptions;
     }
 
-    private static List<String> agentOptions(boolean warns) {
+    private static List<String> agentOptions(boolean warnsAboutNativeAccess) {
         List<String> command = new ArrayList<>(COMMON_OPTIONS);
-        if (warns) {
+        if (warnsAboutNativeAccess) {
             // On earlier releases, the option would only slow the start.
             command.add("--enable-native-access=ALL-UNNAMED");
         }
         // Makes System.console() return null on JDK 22 and later, as it does on earlier releases.
         command.add("-Djdk.console=java.base");
         command.addAll(FixedLocale.OPTIONS);
-        command.addAll(SAME_EVERYWHERE);
+        command.addAll(REPRODUCIBILITY_OPTIONS);
         return command;
     }
 }

@@ -24,7 +24,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
     private static final long MAX_TRAFFIC = (long) Lab.TRAFFIC_MEGABYTES << 20;
     private static final long HARMLESS_TRAFFIC = MAX_TRAFFIC / 8;
     /** The timeout is long because the first start also copies the jars. */
-    private static final long TRY_OUT_SECONDS = 180;
+    private static final long VERIFY_TIMEOUT_SECONDS = 180;
 
     private final SandboxProvider provider;
     private final Run run;
@@ -32,7 +32,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
     private final AtomicLong traffic = new AtomicLong();
     private final AtomicLong lastPid = new AtomicLong(1_000);
     private volatile long maxTraffic = MAX_TRAFFIC;
-    private volatile Optional<Shelf> shelf = Optional.empty();
+    private volatile Optional<Shelf> sharedFolder = Optional.empty();
 
     public SandboxLauncher(SandboxProvider provider, Run run) {
         this.provider = provider;
@@ -49,12 +49,12 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
      *
      * @throws ClusterException with the reason that the engine or the JVM gives
      */
-    public void tryOut(JvmSpec spec) {
+    public void verifyStartup(JvmSpec spec) {
         try {
             SandboxedJvm jvm = start(spec, List.of("--dry-run"));
-            if (!jvm.awaitEnd(TRY_OUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!jvm.awaitEnd(VERIFY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 jvm.kill();
-                throw new ClusterException(Texts.of("The sandbox did not start within {0} s.", TRY_OUT_SECONDS));
+                throw new ClusterException(Texts.of("The sandbox did not start within {0} s.", VERIFY_TIMEOUT_SECONDS));
             }
             if (jvm.end().status() != 0) {
                 // A JVM that cannot be created prints the reason on its standard output.
@@ -75,7 +75,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
         List<String> options = new ArrayList<>(spec.sandboxOptions());
         options.addAll(moreOptions);
         options.add("-D" + PortableCalls.PID + "=" + lastPid.incrementAndGet());
-        SandboxSpec sandbox = new SandboxSpec(jars, options, spec.mainClass(), spec.heapMegabytes()).with(shelf);
+        SandboxSpec sandbox = new SandboxSpec(jars, options, spec.mainClass(), spec.heapMegabytes()).with(sharedFolder);
         return provider.open(sandbox, run);
     }
 
@@ -83,15 +83,15 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
     public Shelf share(Path folder) {
         close();
         Shelf shared = provider.createSharedFolder(folder, run);
-        shelf = Optional.of(shared);
+        sharedFolder = Optional.of(shared);
         return shared;
     }
 
     /** Removes the shared folder. Call it after the JVMs have ended. */
     @Override
     public void close() {
-        shelf.ifPresent(Shelf::close);
-        shelf = Optional.empty();
+        sharedFolder.ifPresent(Shelf::close);
+        sharedFolder = Optional.empty();
     }
 
     @Override

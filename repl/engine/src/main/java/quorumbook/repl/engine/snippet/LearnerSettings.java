@@ -53,12 +53,12 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
     }
 
     public LearnerSettings on(JvmLauncher launcher) {
-        return new LearnerSettings(spec.on(launcher), snippetLimit, release);
+        return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, release);
     }
 
     /** For a launcher whose JVMs run that release of Java. */
     public LearnerSettings on(JvmLauncher launcher, int java) {
-        return new LearnerSettings(spec.on(launcher), snippetLimit, OptionalInt.of(java));
+        return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, OptionalInt.of(java));
     }
 
     /** None, unless the JVM that will load the classes is older than the compiler. */

@@ -93,7 +93,8 @@ public final class KafkaTools implements AutoCloseable {
      * Creates tools whose JVM the launcher starts. In a sandbox, the files and addresses that a submission names are then the sandbox's.
      */
     public static KafkaTools open(Supplier<List<Path>> classPath, JvmLauncher launcher, Output output) {
-        return new KafkaTools(() -> spec(classPath.get(), Optional.empty()).on(launcher), WarmTools.none(), output);
+        return new KafkaTools(
+                () -> spec(classPath.get(), Optional.empty()).withLauncher(launcher), WarmTools.none(), output);
     }
 
     /** Writes the tools' CDS archive, which takes a few seconds, and returns whether that succeeded. */
