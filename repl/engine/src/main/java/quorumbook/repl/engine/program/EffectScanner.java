@@ -93,11 +93,11 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
                     path,
                     receiverOf(path),
                     call.getArguments().stream()
-                            .map(each -> fieldsBehind(new TreePath(path, each)))
+                            .map(each -> fieldsReferencedBy(new TreePath(path, each)))
                             .toList());
         } else if (tree instanceof MemberReferenceTree) {
             // In threads.forEach(Thread::start), each element is the receiver.
-            boolean isUnbound = inner(path).map(trees::getElement).orElse(null) instanceof TypeElement;
+            boolean isUnbound = valueSource(path).map(trees::getElement).orElse(null) instanceof TypeElement;
             noteCall(path, receiverOf(isUnbound ? parent : path), List.of(receiverOf(parent)));
         } else if (tree instanceof LambdaExpressionTree lambda) {
             lambda.getParameters()
@@ -110,9 +110,9 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         Element variable = trees.getElement(target);
         notePredefined(target);
         if (variable != null && isFieldOfProgram(variable)) {
-            ResolvedCode.memberAround(variable).ifPresent(effects.changed::add);
+            ResolvedCode.enclosingMember(variable).ifPresent(effects.changed::add);
         } else if (!isLocalVariable(variable)) {
-            effects.changed.addAll(fieldsBehind(target));
+            effects.changed.addAll(fieldsReferencedBy(target));
         }
     }
 
@@ -131,7 +131,8 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
     private boolean isStoredCallback(Tree tree, TreePath parent) {
         boolean isCallback = tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree;
         return isCallback
-                && !(trees.getElement(parent) instanceof ExecutableElement method && is(method, RUNS_CALLBACK));
+                && !(trees.getElement(parent) instanceof ExecutableElement method
+                        && nameMatches(method, RUNS_CALLBACK));
     }
 
     private static boolean isLocalVariable(@Nullable Element element) {
@@ -139,7 +140,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
     }
 
     private Set<String> receiverOf(TreePath call) {
-        return inner(call).map(this::fieldsBehind).orElse(Set.of());
+        return valueSource(call).map(this::fieldsReferencedBy).orElse(Set.of());
     }
 
     private void noteCall(TreePath call, Set<String> receiver, List<Set<String>> passed) {
@@ -149,7 +150,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         boolean isOwn = trees.getTree(method) != null;
         if (isOwn && isTaskMethod.test(method.getSimpleName().toString())) {
             effects.callsTask = true;
-        } else if (is(method, CLOSES)) {
+        } else if (nameMatches(method, CLOSES)) {
             // Set-up code may close a stream that it has opened itself, so a library's close counts only if it is
             // called on a field.
             if (isOwn || !receiver.isEmpty()) {
@@ -190,13 +191,13 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
 
     private void noteLibraryCall(
             TreePath call, ExecutableElement method, Set<String> receiver, List<Set<String>> passed) {
-        if (is(method, PREPARES_CLIENT)) {
-            inner(call).flatMap(EffectScanner::inner).ifPresent(this::notePredefined);
+        if (nameMatches(method, PREPARES_CLIENT)) {
+            valueSource(call).flatMap(EffectScanner::valueSource).ifPresent(this::notePredefined);
         }
         if (isRequest(method)) {
             effects.requests.add(
                     methodOfClient(call).orElse(method).getSimpleName().toString());
-        } else if (is(method, UNDOES)) {
+        } else if (nameMatches(method, UNDOES)) {
             if (effects.undone.addAll(receiver)) {
                 effects.endings.add(method.getSimpleName().toString());
             }
@@ -204,7 +205,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
             effects.startsWork = true;
             effects.started.addAll(receiver);
             // A thread changes when it starts, but an executor stays as it is.
-            if (is(method, PREPARES_CLIENT)) {
+            if (nameMatches(method, PREPARES_CLIENT)) {
                 effects.changed.addAll(receiver);
             }
         } else if (changesObject(method)) {
@@ -217,11 +218,11 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
     private Optional<Element> methodOfClient(TreePath call) {
         return trees.getElement(call) instanceof ExecutableElement method && isOfClient(method)
                 ? Optional.of(method)
-                : inner(call).flatMap(this::methodOfClient);
+                : valueSource(call).flatMap(this::methodOfClient);
     }
 
     private boolean isOfClient(ExecutableElement method) {
-        return ResolvedCode.isAmong(owner(method).asType(), Predefined.CLIENT_TYPES, types);
+        return ResolvedCode.isSubtypeOfAny(owner(method).asType(), Predefined.CLIENT_TYPES, types);
     }
 
     private boolean isRequest(ExecutableElement method) {
@@ -230,7 +231,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         boolean reachesServer = (isOfClient(method) && (owner.startsWith("org.apache.kafka.") || isVoid(method)))
                 || (CLIENT_LIBRARY.matcher(owner).matches()
                         && !method.getThrownTypes().isEmpty());
-        return (reachesServer && !isStatic(method) && !is(method, PREPARES_CLIENT))
+        return (reachesServer && !isStatic(method) && !nameMatches(method, PREPARES_CLIENT))
                 || Effect.REPORTS.isCausedBy(method, types);
     }
 
@@ -239,15 +240,15 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
                 && types.isSameType(method.getReturnType(), owner(method).asType());
         boolean isOfValue = owner(method).toString().matches("java\\.lang\\.String|java\\.math\\..*");
         return isOfBuilder
-                || (is(method, Effects.MUTATOR) && !isOfValue)
-                || (isVoid(method) && !is(method, ONLY_READS));
+                || (nameMatches(method, Effects.MUTATOR) && !isOfValue)
+                || (isVoid(method) && !nameMatches(method, ONLY_READS));
     }
 
     /** The fields that refer to the expression's value, or to an object that contains it. */
-    private Set<String> fieldsBehind(TreePath expression) {
+    private Set<String> fieldsReferencedBy(TreePath expression) {
         Element element = trees.getElement(expression);
-        Set<String> fields =
-                new HashSet<>(inner(expression).map(this::fieldsBehind).orElse(Set.of()));
+        Set<String> fields = new HashSet<>(
+                valueSource(expression).map(this::fieldsReferencedBy).orElse(Set.of()));
         if (element instanceof VariableElement || element instanceof ExecutableElement) {
             if (expression.getLeaf() instanceof IdentifierTree && !isLocalVariable(element)) {
                 fields.addAll(aliases.getOrDefault(owner(element), Set.of()));
@@ -260,8 +261,8 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         }
         if (expression.getLeaf() instanceof MethodInvocationTree call
                 && element != null
-                && is(element, LISTS_ARGUMENTS)) {
-            call.getArguments().forEach(each -> fields.addAll(fieldsBehind(new TreePath(expression, each))));
+                && nameMatches(element, LISTS_ARGUMENTS)) {
+            call.getArguments().forEach(each -> fields.addAll(fieldsReferencedBy(new TreePath(expression, each))));
         }
         return fields;
     }
@@ -275,17 +276,17 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         Set<String> fields = new HashSet<>();
         aliases.put(element, fields);
         if (isFieldOfProgram(element)) {
-            ResolvedCode.memberAround(element).ifPresent(fields::add);
+            ResolvedCode.enclosingMember(element).ifPresent(fields::add);
         }
         Optional.ofNullable(trees.getPath(element))
-                .flatMap(EffectScanner::inner)
-                .map(this::fieldsBehind)
+                .flatMap(EffectScanner::valueSource)
+                .map(this::fieldsReferencedBy)
                 .ifPresent(fields::addAll);
         return fields;
     }
 
     /** The subtree that provides the tree's value, such as a call's receiver or a variable's initializer. */
-    private static Optional<TreePath> inner(TreePath path) {
+    private static Optional<TreePath> valueSource(TreePath path) {
         Tree tree = path.getLeaf();
         Tree inner = switch (tree.getKind()) {
             case METHOD_INVOCATION -> ((MethodInvocationTree) tree).getMethodSelect();
@@ -314,7 +315,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         return Objects.requireNonNull(element.getEnclosingElement());
     }
 
-    private static boolean is(Element method, Pattern names) {
+    private static boolean nameMatches(Element method, Pattern names) {
         return names.matcher(method.getSimpleName()).matches();
     }
 

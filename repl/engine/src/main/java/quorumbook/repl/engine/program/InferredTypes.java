@@ -70,7 +70,7 @@ final class InferredTypes {
                         TypeMirror type = trees.getTypeMirror(trees.getPath(unit, local));
                         if (local instanceof VariableTree variable && isKnown(type)) {
                             currentField = variable.getName().toString();
-                            byField.put(currentField, written(type));
+                            byField.put(currentField, sourceOf(type));
                         }
                     }
                 }
@@ -83,26 +83,26 @@ final class InferredTypes {
         return type != null && type.getKind() != TypeKind.ERROR && type.getKind() != TypeKind.NONE;
     }
 
-    private String written(TypeMirror type) {
+    private String sourceOf(TypeMirror type) {
         return switch (type.getKind()) {
-            case DECLARED -> written((DeclaredType) type);
-            case ARRAY -> written(((ArrayType) type).getComponentType()) + "[]";
-            case WILDCARD -> written((WildcardType) type);
+            case DECLARED -> sourceOf((DeclaredType) type);
+            case ARRAY -> sourceOf(((ArrayType) type).getComponentType()) + "[]";
+            case WILDCARD -> sourceOf((WildcardType) type);
             case INTERSECTION -> approximate(((IntersectionType) type).getBounds());
             default -> type.getKind().isPrimitive() ? type.toString() : approximate(List.of());
         };
     }
 
-    private String written(WildcardType wildcard) {
+    private String sourceOf(WildcardType wildcard) {
         TypeMirror upper = wildcard.getExtendsBound();
         TypeMirror lower = wildcard.getSuperBound();
         if (upper != null) {
-            return "? extends " + written(upper);
+            return "? extends " + sourceOf(upper);
         }
-        return lower == null ? "?" : "? super " + written(lower);
+        return lower == null ? "?" : "? super " + sourceOf(lower);
     }
 
-    private String written(DeclaredType type) {
+    private String sourceOf(DeclaredType type) {
         TypeElement element = (TypeElement) type.asElement();
         if (element.getNestingKind() == NestingKind.ANONYMOUS) {
             return approximate(
@@ -111,7 +111,9 @@ final class InferredTypes {
         String name = GeneratedNames.removedFrom(element.getQualifiedName().toString());
         return type.getTypeArguments().isEmpty()
                 ? name
-                : type.getTypeArguments().stream().map(this::written).collect(Collectors.joining(",", name + "<", ">"));
+                : type.getTypeArguments().stream()
+                        .map(this::sourceOf)
+                        .collect(Collectors.joining(",", name + "<", ">"));
     }
 
     private String approximate(List<? extends TypeMirror> supertypes) {
@@ -119,7 +121,7 @@ final class InferredTypes {
         return supertypes.stream()
                 .filter(each -> !each.toString().equals(Object.class.getName()))
                 .findFirst()
-                .map(this::written)
+                .map(this::sourceOf)
                 .orElse(Object.class.getName());
     }
 }

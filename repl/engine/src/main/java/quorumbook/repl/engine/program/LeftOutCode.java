@@ -42,7 +42,7 @@ public final class LeftOutCode {
      *
      * @param typed see {@link #changes}
      */
-    public static List<String> before(Report report, String text, List<TrialLine> trialLines, List<String> typed) {
+    public static List<String> notes(Report report, String text, List<TrialLine> trialLines, List<String> typed) {
         if (report.outcome() != Verdict.Outcome.FAIL) {
             return changes(text, trialLines, typed);
         }

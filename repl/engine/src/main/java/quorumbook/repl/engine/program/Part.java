@@ -45,7 +45,7 @@ public final class Part {
     }
 
     /** Whether the snippet has this part's text. JShell may have added a missing semicolon. */
-    public boolean is(String snippet) {
+    public boolean hasText(String snippet) {
         String stripped = snippet.strip();
         return stripped.equals(text()) || stripped.equals(text() + ";");
     }

@@ -84,7 +84,7 @@ public final class ProgramClass {
     }
 
     /** The parts whose errors prevent the call. Empty if the class has the methods that the call needs. */
-    public List<Part> brokenPartsBehind(String call) {
+    public List<Part> brokenPartsNeededBy(String call) {
         Set<String> missing = new JavaWords(call).names().collect(Collectors.toSet());
         members.forEach(each -> missing.removeAll(each.input().methods()));
         List<Part> called = excluded.stream()

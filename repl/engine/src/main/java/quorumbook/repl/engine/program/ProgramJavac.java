@@ -101,7 +101,7 @@ public final class ProgramJavac {
 
     public Outcome compile() {
         try {
-            decision = TrialLines.among(parts, this::resolve);
+            decision = TrialLines.decide(parts, this::resolve);
             members.clear();
             members.addAll(parts.members(decision));
             isAllStatic = members.stream().anyMatch(this::setsUpStaticState) && canAllBeStatic();

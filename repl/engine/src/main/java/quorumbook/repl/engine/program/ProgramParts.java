@@ -32,7 +32,7 @@ public final class ProgramParts {
     private final List<Part> replaced = new ArrayList<>();
 
     /** The declarations that a statement has used so far. */
-    private final List<Part> tried = new ArrayList<>();
+    private final List<Part> usedByStatements = new ArrayList<>();
 
     /** The text outside the class that may declare a variable. */
     private final List<String> outside = new ArrayList<>();
@@ -104,7 +104,7 @@ public final class ProgramParts {
 
     private boolean isRecreation(Part part) {
         return part.input().isVariable()
-                && Recreation.isOne(
+                && Recreation.isRecreation(
                         part.input(), inOrder.stream().map(Part::input).toList());
     }
 
@@ -125,7 +125,7 @@ public final class ProgramParts {
             }
         }
         if (!input.isDeclaration() || isBelowAStatement(part)) {
-            declarations.stream().filter(part::needs).forEach(tried::add);
+            declarations.stream().filter(part::needs).forEach(usedByStatements::add);
         }
     }
 
@@ -141,7 +141,7 @@ public final class ProgramParts {
         parts.removeAll(earlier);
         earlier.stream().filter(each -> each.input().isVariable()).forEach(statements::add);
         earlier.stream()
-                .filter(each -> each.canBeInAClass() && !each.input().isVariable() && !tried.contains(each))
+                .filter(each -> each.canBeInAClass() && !each.input().isVariable() && !usedByStatements.contains(each))
                 .forEach(replaced::add);
     }
 

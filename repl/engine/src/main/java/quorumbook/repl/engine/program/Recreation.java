@@ -21,7 +21,7 @@ public final class Recreation {
      *
      * @param earlier the inputs before it, in their order
      */
-    public static boolean isOne(ParsedInput variable, List<ParsedInput> earlier) {
+    public static boolean isRecreation(ParsedInput variable, List<ParsedInput> earlier) {
         Optional<ParsedInput> previous =
                 earlier.stream().filter(variable::redefines).reduce((upper, lower) -> lower);
         List<ParsedInput> users = previous

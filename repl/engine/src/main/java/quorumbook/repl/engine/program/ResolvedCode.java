@@ -94,7 +94,7 @@ final class ResolvedCode {
         boolean isCausedBy(Element used, Types types) {
             return members.contains(used.getSimpleName().toString())
                     && used.getEnclosingElement() instanceof TypeElement owner
-                    && isAmong(owner.asType(), OWNERS, types);
+                    && isSubtypeOfAny(owner.asType(), OWNERS, types);
         }
     }
 
@@ -188,22 +188,22 @@ final class ResolvedCode {
     }
 
     /** The member of the program that is this element, or the type that declares it. Empty for local variables and libraries. */
-    static Optional<String> memberAround(Element element) {
+    static Optional<String> enclosingMember(Element element) {
         if (!(element.getEnclosingElement() instanceof TypeElement owner)) {
             return Optional.empty();
         }
         return GeneratedNames.isProgram(owner.getQualifiedName().toString())
                 ? Optional.of(element.getSimpleName() + (element.getKind() == ElementKind.METHOD ? "(" : ""))
-                : memberAround(owner);
+                : enclosingMember(owner);
     }
 
     /** Whether the type is one of the named types, or a subtype of one. */
-    static boolean isAmong(@Nullable TypeMirror type, Set<String> names, Types types) {
+    static boolean isSubtypeOfAny(@Nullable TypeMirror type, Set<String> names, Types types) {
         return type != null
                 && type.getKind() == TypeKind.DECLARED
                 && (names.contains(types.asElement(type).toString())
                         || types.directSupertypes(types.erasure(type)).stream()
-                                .anyMatch(each -> isAmong(each, names, types)));
+                                .anyMatch(each -> isSubtypeOfAny(each, names, types)));
     }
 
     private final class Scanner extends TreeScanner<@Nullable Void, TreePath> {
@@ -260,8 +260,10 @@ final class ResolvedCode {
             if (variable != null && variable.getKind().isField()) {
                 TypeMirror type = variable.asType();
                 boolean isValue = type.getKind().isPrimitive()
-                        || isAmong(type, Set.of("java.lang.String", "java.time.Duration"), types);
-                if (!isValue && !isAmong(type, Predefined.CLIENT_TYPES, types) && !isAmong(type, EXECUTORS, types)) {
+                        || isSubtypeOfAny(type, Set.of("java.lang.String", "java.time.Duration"), types);
+                if (!isValue
+                        && !isSubtypeOfAny(type, Predefined.CLIENT_TYPES, types)
+                        && !isSubtypeOfAny(type, EXECUTORS, types)) {
                     add(Effect.HOLDS_OBJECT);
                 }
             }
@@ -271,7 +273,7 @@ final class ResolvedCode {
             if (element == null) {
                 return;
             }
-            Optional<String> member = memberAround(element);
+            Optional<String> member = enclosingMember(element);
             boolean isAssigned =
                     Assignments.target(path.getParentPath().getLeaf()).equals(Optional.of(path.getLeaf()));
             for (Facts each : targets) {
@@ -280,7 +282,7 @@ final class ResolvedCode {
             }
             member.filter(any -> isSettings(path)).ifPresent(settings::add);
             if (!(element instanceof TypeElement)
-                    && isAmong(trees.getTypeMirror(path), Predefined.CLIENT_TYPES, types)) {
+                    && isSubtypeOfAny(trees.getTypeMirror(path), Predefined.CLIENT_TYPES, types)) {
                 add(Effect.USES_CLIENT);
             }
             Stream.of(Effect.values())
@@ -298,8 +300,9 @@ final class ResolvedCode {
         }
 
         private boolean isSettings(TreePath use) {
-            boolean createsClient = isAmong(trees.getTypeMirror(use.getParentPath()), Predefined.CLIENT_TYPES, types);
-            return isAmong(
+            boolean createsClient =
+                    isSubtypeOfAny(trees.getTypeMirror(use.getParentPath()), Predefined.CLIENT_TYPES, types);
+            return isSubtypeOfAny(
                     trees.getTypeMirror(use), Set.of(createsClient ? "java.util.Map" : "java.util.Properties"), types);
         }
 

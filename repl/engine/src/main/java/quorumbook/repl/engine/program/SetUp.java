@@ -85,7 +85,7 @@ final class SetUp {
     }
 
     private boolean isSetUp(Part line, Set<Part> needed) {
-        return isInPlace(line, needed) && objection(line, needed).isEmpty();
+        return isInPlace(line, needed) && disqualification(line, needed).isEmpty();
     }
 
     /** Explains why a line is not set-up. Its position is given as the reason only if there is no other, so that moving the line helps. */
@@ -94,12 +94,14 @@ final class SetUp {
         if (!prepares && line.input().isVariable()) {
             return new SkipReason(Kind.NO_FIELD, firstName(line));
         }
-        Optional<SkipReason> objection = candidates.contains(line) ? objection(line, needed) : Optional.empty();
-        if (objection.isPresent()) {
-            boolean isMixed = objection.get().kind() == Kind.REQUEST && isInPlace(line, needed);
+        Optional<SkipReason> disqualification =
+                candidates.contains(line) ? disqualification(line, needed) : Optional.empty();
+        if (disqualification.isPresent()) {
+            boolean isMixed = disqualification.get().kind() == Kind.REQUEST && isInPlace(line, needed);
             return isMixed
-                    ? new SkipReason(Kind.SET_UP_WITH_REQUEST, objection.get().name())
-                    : objection.get();
+                    ? new SkipReason(
+                            Kind.SET_UP_WITH_REQUEST, disqualification.get().name())
+                    : disqualification.get();
         }
         if (!prepares) {
             return new SkipReason(Kind.NO_CHANGE, "");
@@ -123,18 +125,18 @@ final class SetUp {
     }
 
     /** The reason why the line cannot be set-up, wherever it is in the file. Empty if there is none. */
-    private Optional<SkipReason> objection(Part line, Set<Part> needed) {
+    private Optional<SkipReason> disqualification(Part line, Set<Part> needed) {
         LineEffects effects = code.effects(line);
-        boolean onlyAsksHelper = !changedBy(line, needed).isEmpty()
+        boolean onlyCallsHelperForResult = !changedBy(line, needed).isEmpty()
                 && effects.changedAsSideEffect.containsAll(effects.changed)
-                && !givesOnlyValue(line);
+                && !isOnlyAssignment(line);
         return experimentIn(line)
                 .or(() -> reachedFrom(List.of(line)).stream()
                         .filter(each ->
                                 candidates.contains(each) && experimentIn(each).isPresent())
                         .min(Comparator.comparingInt(inOrder::indexOf))
                         .map(used -> new SkipReason(Kind.USES_EXPERIMENT, firstName(used))))
-                .or(() -> reasonIf(onlyAsksHelper, Kind.ASKS_FOR_RESULT))
+                .or(() -> reasonIf(onlyCallsHelperForResult, Kind.ASKS_FOR_RESULT))
                 .or(() -> reasonIf(isUndoneAboveTask(line), Kind.UNDONE))
                 .or(() -> reasonIf(!compilesInClass(line), Kind.NOT_IN_PLACE));
     }
@@ -260,12 +262,12 @@ final class SetUp {
                 .or(() -> effects.endings.stream().findFirst().map(name -> new SkipReason(Kind.ENDS_SOMETHING, name)))
                 .or(() -> effects.requests.stream()
                         .findFirst()
-                        .filter(any -> !givesOnlyValue(line))
+                        .filter(any -> !isOnlyAssignment(line))
                         .map(name -> new SkipReason(Kind.REQUEST, name)));
     }
 
     /** Whether a field of the task would have no value at all without this line. */
-    private boolean givesOnlyValue(Part line) {
+    private boolean isOnlyAssignment(Part line) {
         return ofTask.stream()
                 .flatMap(Part::variables)
                 .anyMatch(field -> isLeftUnassigned(field) && assigns(line, field));

@@ -30,7 +30,7 @@ import quorumbook.repl.input.ParsedInput;
  */
 public final class TrialLines {
     /** The modifiers that only a field can have. */
-    private static final Set<Modifier> OF_FIELDS =
+    private static final Set<Modifier> FIELD_MODIFIERS =
             EnumSet.of(Modifier.PRIVATE, Modifier.PROTECTED, Modifier.PUBLIC, Modifier.VOLATILE, Modifier.TRANSIENT);
 
     /** The JDK calls these, although no code names them. */
@@ -73,7 +73,7 @@ public final class TrialLines {
     }
 
     /** @param code runs javac, so it is called only if there is something to decide */
-    static Decision among(ProgramParts parts, Supplier<ResolvedCode> code) {
+    static Decision decide(ProgramParts parts, Supplier<ResolvedCode> code) {
         return parts.withStatements().stream().anyMatch(each -> each.isInitializer() || each.isStatement())
                 ? new TrialLines(parts, code.get()).find()
                 : Decision.NONE;
@@ -87,7 +87,7 @@ public final class TrialLines {
     private static boolean isAlwaysAMember(Part part) {
         return part.input().usesThis()
                 || (part.isBlock() && part.isStatic())
-                || (!part.isHelper() && modifiers(part).anyMatch(OF_FIELDS::contains));
+                || (!part.isHelper() && modifiers(part).anyMatch(FIELD_MODIFIERS::contains));
     }
 
     private Decision find() {
@@ -99,11 +99,11 @@ public final class TrialLines {
                 || (servesTask(each)
                         && (each.isBlock() || startsBackgroundWork(each) || sendsRequest(each, codeRunBy(each))))));
         Set<Part> inUse = new HashSet<>(usedByMethods);
-        inUse.removeAll(trialLinesBeside(members));
+        inUse.removeAll(trialLinesExcluding(members));
         inUse.addAll(members);
         SetUp statements = new SetUp(parts, code, members, this::sharedWithBackground);
         Map<Part, Set<String>> setUp = statements.of(inUse);
-        Set<Part> trialLines = trialLinesBeside(reachedFrom(
+        Set<Part> trialLines = trialLinesExcluding(reachedFrom(
                 Stream.concat(members.stream(), setUp.keySet().stream()).toList()));
         Set<Part> needed = statements.neededByTask();
         return new Decision(
@@ -117,9 +117,9 @@ public final class TrialLines {
                 line -> statements.whySkipped(line, needed));
     }
 
-    private Set<Part> trialLinesBeside(Set<Part> members) {
+    private Set<Part> trialLinesExcluding(Set<Part> members) {
         return Dependencies.withUsers(
-                select(each -> each.isInitializer() && !members.contains(each) && onlyTries(each)), all, this::uses);
+                select(each -> each.isInitializer() && !members.contains(each) && isExperiment(each)), all, this::uses);
     }
 
     private boolean mayBeAConstant(Part field) {
@@ -192,7 +192,7 @@ public final class TrialLines {
                 : fieldsOfTask(run).findAny().isPresent();
     }
 
-    private boolean onlyTries(Part line) {
+    private boolean isExperiment(Part line) {
         List<Facts> run = codeRunBy(line);
         boolean looksLikeAMember =
                 usedByMethods.contains(line) || modifiers(line).findAny().isPresent();

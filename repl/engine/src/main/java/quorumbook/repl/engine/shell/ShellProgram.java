@@ -180,11 +180,11 @@ final class ShellProgram {
     /** A variable or statement matches only once. If it is entered again, JShell must get it, so that it runs again. */
     private Optional<Part> find(String snippet) {
         return currentMembers()
-                .filter(each -> each.is(snippet))
+                .filter(each -> each.hasText(snippet))
                 .filter(each -> pending.contains(each)
                         || (members.contains(each) && !each.input().isVariable() && !each.isStatement()))
                 .findFirst()
-                .or(() -> pending.stream().filter(each -> each.is(snippet)).findAny());
+                .or(() -> pending.stream().filter(each -> each.hasText(snippet)).findAny());
     }
 
     /**
@@ -223,7 +223,7 @@ final class ShellProgram {
      */
     Optional<Result> errorBehind(String call, List<CallTarget> declarations) {
         return latest.compiled().stream()
-                .flatMap(compiled -> compiled.brokenPartsBehind(call).stream()
+                .flatMap(compiled -> compiled.brokenPartsNeededBy(call).stream()
                         .flatMap(part -> Optional.<Result>ofNullable(
                                 compiled.rejections().get(part))
                                 .or(() -> syntaxError(part, declarations))

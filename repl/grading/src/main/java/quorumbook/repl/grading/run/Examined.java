@@ -39,7 +39,7 @@ public record Examined(
     /** Warnings about code in the submission that the check has not run. They are shown before every verdict, even a pass. */
     public List<String> warnings(String submission, Lab lab) {
         List<String> leftOut =
-                lab.programs() > 0 ? LeftOutCode.before(report, submission, trialLines, List.of()) : List.of();
+                lab.programs() > 0 ? LeftOutCode.notes(report, submission, trialLines, List.of()) : List.of();
         return Stream.concat(leftOut.stream(), ProgramWarnings.notes(submission, lab).stream())
                 .toList();
     }

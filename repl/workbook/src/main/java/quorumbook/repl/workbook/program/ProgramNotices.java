@@ -68,7 +68,7 @@ public final class ProgramNotices {
         warnedLines.clear();
         newLeftOutCode(saved);
         List<TrialLine> trialLines = program.layout(saved).trialLines();
-        return page(LeftOutCode.before(report, saved.text(), trialLines, script.leftOut(saved)))
+        return page(LeftOutCode.notes(report, saved.text(), trialLines, script.leftOut(saved)))
                 .then(newCompilerWarnings(saved));
     }
 

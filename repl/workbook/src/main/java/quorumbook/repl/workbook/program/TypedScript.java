@@ -73,7 +73,7 @@ final class TypedScript {
     boolean addVariable(ParsedInput variable, boolean isForFile) {
         List<ParsedInput> earlier = new ArrayList<>(program.saved().inputs());
         lines.stream().filter(each -> !each.isInFile).forEach(each -> earlier.add(each.forFile()));
-        Line line = new Line(variable, Recreation.isOne(variable, earlier));
+        Line line = new Line(variable, Recreation.isRecreation(variable, earlier));
         if (!line.isRecreation) {
             forget(variable.names());
             line.isInFile = isForFile;
