@@ -23,7 +23,7 @@ final class CompileErrorsTest {
     private static CompileProblem atWrong(String line) {
         int from = line.indexOf("wrong");
         return CompileProblem.at(line, from, from + "wrong".length(), "cannot find symbol", true)
-                .in("a.jsh");
+                .withFile("a.jsh");
     }
 
     @ParameterizedTest

@@ -60,7 +60,7 @@ public final class Advice {
                 .filter(CompileProblem::isError)
                 .findFirst()
                 .filter(CompileProblem::isSyntaxError)
-                .map(first -> List.of(unbalancedBrace(source).orElse(first).in(first.file())))
+                .map(first -> List.of(unbalancedBrace(source).orElse(first).withFile(first.file())))
                 .orElse(problems);
     }
 

@@ -69,7 +69,7 @@ public record TrialLine(
     }
 
     private static String note(int line, List<String> variables) {
-        return markOfVariables("", line, variables).in("", line).withLineAndAdvice();
+        return markOfVariables("", line, variables).withFile("", line).withLineAndAdvice();
     }
 
     private static CompileProblem markOfVariables(String text, int line, List<String> variables) {

@@ -141,16 +141,16 @@ public record CompileProblem(
         return lineText.stripLeading().startsWith("import ");
     }
 
-    public CompileProblem in(String sourceFile) {
-        return in(sourceFile, line);
+    public CompileProblem withFile(String sourceFile) {
+        return withFile(sourceFile, line);
     }
 
-    public CompileProblem in(String sourceFile, int lineOfFile) {
+    public CompileProblem withFile(String sourceFile, int lineOfFile) {
         return new CompileProblem(message, isError, from, to, lineOfFile, column, lineText, sourceFile, code, advice);
     }
 
     /** The first error on one line: {@code "cannot find symbol: method increment(String)"}. */
-    public static String inAClause(List<CompileProblem> problems) {
+    public static String firstErrorOnOneLine(List<CompileProblem> problems) {
         return problems.stream()
                 .filter(CompileProblem::isError)
                 .findFirst()

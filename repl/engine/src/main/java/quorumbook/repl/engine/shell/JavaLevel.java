@@ -75,7 +75,8 @@ public final class JavaLevel {
     }
 
     private static Refusal refusal(CompileProblem error, int needs) {
-        return new Refusal(error.line(), error.lineText().strip(), needs, CompileProblem.inAClause(List.of(error)));
+        return new Refusal(
+                error.line(), error.lineText().strip(), needs, CompileProblem.firstErrorOnOneLine(List.of(error)));
     }
 
     /** @param errorsIn gives the first error of each line, for a release */

@@ -251,8 +251,9 @@ final class LocalShell implements Shell {
         try {
             for (SnippetEvent event : shell.eval(source)) {
                 if (event.status() == Status.REJECTED) {
-                    String error = CompileProblem.inAClause(new ResultMapper(shell, new UnresolvedReferences(shell))
-                            .problems(event.snippet(), source, 0));
+                    String error =
+                            CompileProblem.firstErrorOnOneLine(new ResultMapper(shell, new UnresolvedReferences(shell))
+                                    .problems(event.snippet(), source, 0));
                     throw new NotRunnableException(learnerCode.unusable(error).orElse(error));
                 }
                 if (event.causeSnippet() == null && event.snippet() instanceof VarSnippet temporary) {

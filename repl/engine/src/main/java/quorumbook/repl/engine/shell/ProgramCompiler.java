@@ -129,7 +129,7 @@ public final class ProgramCompiler {
 
     private List<CompileProblem> in(String fileName, Function<DryShell, List<CompileProblem>> work) {
         return factory.submit(cluster, work).join().stream()
-                .map(each -> each.in(fileName))
+                .map(each -> each.withFile(fileName))
                 .toList();
     }
 

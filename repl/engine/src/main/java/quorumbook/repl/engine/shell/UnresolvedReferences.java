@@ -35,7 +35,7 @@ record UnresolvedReferences(JShell shell) {
         }
         List<CompileProblem> errors =
                 new ResultMapper(shell, this).problems(snippet, SnippetEdits.written(snippet.source()), 0);
-        return Texts.of("{0} no longer compiles: {1}", snippet.name(), CompileProblem.inAClause(errors));
+        return Texts.of("{0} no longer compiles: {1}", snippet.name(), CompileProblem.firstErrorOnOneLine(errors));
     }
 
     static String inWords(DeclarationSnippet snippet, List<String> missing) {

@@ -58,7 +58,7 @@ public final class OpenedFiles {
     /** The first error of a declaration, with its file and line where those are known. */
     String describe(Result.Rejected broken) {
         CompileProblem first = locate(broken.source(), broken.problems().get(0));
-        String error = Advice.appended(CompileProblem.inAClause(List.of(first)), first.advice());
+        String error = Advice.appended(CompileProblem.firstErrorOnOneLine(List.of(first)), first.advice());
         return first.file().isEmpty()
                 ? Message.of(
                         "the line \"{0}\" does not compile: {1}",
@@ -76,7 +76,7 @@ public final class OpenedFiles {
                         .lastIndexOf(problem.lineText().strip())
                 : problem.line() - 1;
         return find(new SnippetLine(source, Math.max(0, index)))
-                .map(position -> problem.in(position.file(), position.line()))
+                .map(position -> problem.withFile(position.file(), position.line()))
                 .orElse(problem);
     }
 

@@ -208,7 +208,7 @@ public final class SourceClasses {
                         .notes()
                         .accept(Texts.of(
                                 "{0} was removed, because it does not compile with the new classes ({1}). Open it again to use it.",
-                                set.first().name(), CompileProblem.inAClause(outcome.errors())));
+                                set.first().name(), CompileProblem.firstErrorOnOneLine(outcome.errors())));
             }
         }
         return joined;

@@ -50,7 +50,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
     List<ClassFile> compileWorkbookClass() {
         Outcome outcome = run(List.of(new Unit(Predefined.workbookClass(), List.of())));
         if (!outcome.errors().isEmpty()) {
-            throw new IllegalStateException(CompileProblem.inAClause(outcome.errors()));
+            throw new IllegalStateException(CompileProblem.firstErrorOnOneLine(outcome.errors()));
         }
         return outcome.classes();
     }
@@ -165,7 +165,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
 
             CompileProblem problem = CompileProblem.at(
                     file.text(), offset(error.getPosition()), offset(error.getEndPosition()), message, true);
-            return Advice.explain(problem, error.getCode(), file.text()).in(file.name());
+            return Advice.explain(problem, error.getCode(), file.text()).withFile(file.name());
         }
 
         private int offset(long position) {

@@ -285,7 +285,7 @@ public final class LearnerProgram {
     /** See {@link ProgramWarnings}. Any thread may call it. */
     public List<CompileProblem> warnings(String text) {
         return ProgramWarnings.of(text, starter.content().lab(lesson).orElseThrow()).stream()
-                .map(each -> each.in(file.name()))
+                .map(each -> each.withFile(file.name()))
                 .toList();
     }
 
