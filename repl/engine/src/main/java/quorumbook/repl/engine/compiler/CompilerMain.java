@@ -84,7 +84,8 @@ public final class CompilerMain implements AgentLink {
             case RETRY_WAITING -> Wire.writeList(reply, shell().retryWaiting(), ShellCodec::result);
             case CAPTURE -> ShellCodec.capture(reply, shell().capture(Wire.readText(arguments)));
             case INITIALIZERS -> Wire.writeList(reply, shell().initializers(), Wire::writeBytes);
-            case UNFINISHED -> Wire.writeOptional(reply, shell().unfinished(Wire.readText(arguments)), Wire::writeText);
+            case UNFINISHED ->
+                Wire.writeOptional(reply, shell().describeUnusableMethod(Wire.readText(arguments)), Wire::writeText);
             case COMPILE_ERROR ->
                 Wire.writeOptional(reply, shell().compileError(Wire.readText(arguments)), ShellCodec::result);
             case VARIABLES -> Wire.writeList(reply, shell().variables(), ShellCodec::variable);

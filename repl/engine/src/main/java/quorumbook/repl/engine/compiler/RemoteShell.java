@@ -146,7 +146,7 @@ final class RemoteShell implements Shell {
     }
 
     @Override
-    public Optional<String> unfinished(String source) {
+    public Optional<String> describeUnusableMethod(String source) {
         return requestWithText(CompilerRequest.UNFINISHED, source, in -> Wire.readOptional(in, Wire::readText))
                 .orElse(Optional.empty());
     }

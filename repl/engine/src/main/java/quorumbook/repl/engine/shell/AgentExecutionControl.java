@@ -143,13 +143,13 @@ final class AgentExecutionControl extends LocalExecutionControl {
     }
 
     private void load(CommandType type, List<ClassBytecodes> classes) {
-        loader.op = type;
+        loader.loadCommand = type;
         try {
             send(classes);
         } catch (ExecutionControlException e) {
             throw new IllegalStateException("The compiled classes could not be loaded.", e);
         } finally {
-            loader.op = CommandType.LOAD;
+            loader.loadCommand = CommandType.LOAD;
         }
     }
 
@@ -240,7 +240,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
     private static final class RemoteLoader implements LoaderDelegate {
         private final AgentLink link;
         private volatile Optional<CapturedCommands> capturing = Optional.empty();
-        private volatile CommandType op = CommandType.LOAD;
+        private volatile CommandType loadCommand = CommandType.LOAD;
 
         RemoteLoader(AgentLink link) {
             this.link = link;
@@ -259,7 +259,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
         private byte[] command(ClassBytecodes[] classes) {
             Map<String, byte[]> byName = new LinkedHashMap<>();
             Arrays.stream(classes).forEach(each -> byName.put(each.name(), each.bytecodes()));
-            return Payload.of(op, out -> Wire.writeClasses(out, byName));
+            return Payload.of(loadCommand, out -> Wire.writeClasses(out, byName));
         }
 
         private void send(byte[] load, int count) throws ClassInstallException {

@@ -26,7 +26,7 @@ final class DryShell implements AutoCloseable {
     /** JShell retains even dropped snippets, so a shell with more snippets than this is replaced with a new one. */
     private static final int MAX_SNIPPETS = 1500;
 
-    private final Supplier<LocalShell> opening;
+    private final Supplier<LocalShell> shellFactory;
     private final List<Step> steps = new ArrayList<>();
     private LocalShell shell;
     private Optional<ProgramDraft> program = Optional.empty();
@@ -46,12 +46,12 @@ final class DryShell implements AutoCloseable {
 
     /** @param cluster decides which imports and predefined names there are */
     DryShell(String classPath, Connections cluster, List<String> options) {
-        this.opening = () -> {
+        this.shellFactory = () -> {
             LocalShell opened = LocalShell.open(new NoJvm(), classPath, options);
             Predefined.declarations(cluster).forEach(opened::preload);
             return opened;
         };
-        this.shell = opening.get();
+        this.shell = shellFactory.get();
     }
 
     static boolean isJava(String input) {
@@ -152,7 +152,7 @@ final class DryShell implements AutoCloseable {
         steps.subList(Math.max(0, kept), steps.size()).clear();
         if (kept < 0) {
             LocalShell old = shell;
-            shell = opening.get();
+            shell = shellFactory.get();
             old.close();
         }
     }

@@ -28,12 +28,12 @@ import quorumbook.repl.input.JavaWords;
 final class Initializers {
     private static final Pattern USES_A_CLIENT = Pattern.compile("\\b(zk|admin|producer|consumer|report)\\s*[.(]");
 
-    private final List<Kept> kept = new ArrayList<>();
+    private final List<SavedInvocation> saved = new ArrayList<>();
 
     /** The program's set-up that has not been evaluated yet. */
     private final List<String> expectedSetUp = new ArrayList<>();
 
-    private record Kept(Snippet snippet, byte[] invocation) {
+    private record SavedInvocation(Snippet snippet, byte[] invocation) {
         boolean isSetUp() {
             return snippet.subKind() != SubKind.VAR_DECLARATION_WITH_INITIALIZER_SUBKIND;
         }
@@ -41,13 +41,13 @@ final class Initializers {
 
     /** Registers the set-up statements of a new version of the program, and forgets those of the earlier version. */
     void expectSetUp(List<String> statements) {
-        kept.removeIf(Kept::isSetUp);
+        saved.removeIf(SavedInvocation::isSetUp);
         expectedSetUp.clear();
         expectedSetUp.addAll(statements);
     }
 
     /** Saves the invocations of an evaluation's variables and set-up statements. The two lists must be in the same order. */
-    void keep(List<SnippetEvent> events, List<byte[]> invoked) {
+    void save(List<SnippetEvent> events, List<byte[]> invoked) {
         List<SnippetEvent> own =
                 events.stream().filter(each -> each.causeSnippet() == null).toList();
         if (own.size() != invoked.size()) {
@@ -55,12 +55,12 @@ final class Initializers {
         }
         for (int i = 0; i < own.size(); i++) {
             SnippetEvent event = own.get(i);
-            Kept next = new Kept(event.snippet(), invoked.get(i));
+            SavedInvocation next = new SavedInvocation(event.snippet(), invoked.get(i));
             String source = LearnerCode.written(event.snippet().source());
             if (event.status() == Status.VALID
                     && event.exception() == null
                     && (!next.isSetUp() || expectedSetUp.remove(source))) {
-                kept.add(next);
+                saved.add(next);
             }
         }
     }
@@ -92,8 +92,8 @@ final class Initializers {
      * @param recompile compiles a callback's assignment again, because JShell binds a callback to the first versions of the methods it
      *     calls
      */
-    List<byte[]> of(Predicate<VarSnippet> selected, Function<String, Optional<CapturedCommands>> recompile) {
-        return kept.stream()
+    List<byte[]> commandsFor(Predicate<VarSnippet> selected, Function<String, Optional<CapturedCommands>> recompile) {
+        return saved.stream()
                 .filter(each -> each.isSetUp() || selected.test((VarSnippet) each.snippet()))
                 .flatMap(each -> CallbackVariable.of(each.snippet().source())
                         .map(CallbackVariable::assignment)
@@ -104,7 +104,7 @@ final class Initializers {
     }
 
     /** Whether the initializer uses neither a client nor one of these methods, which may act on the cluster. */
-    static boolean isHarmless(String declaration, Collection<String> methods) {
+    static boolean isSafeToRepeat(String declaration, Collection<String> methods) {
         String source = new JavaWords(CallbackVariable.of(declaration)
                         .map(CallbackVariable::eagerCode)
                         .orElse(declaration))

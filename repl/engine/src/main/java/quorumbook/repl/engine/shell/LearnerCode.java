@@ -155,21 +155,21 @@ record LearnerCode(
      * The learner's methods that may act on the cluster. Another JVM may call the others again to initialize a
      * variable.
      */
-    List<String> actingMethods() {
-        Set<String> acting = Initializers.namesThatUseAClient(Stream.concat(
+    List<String> methodsThatUseCluster() {
+        Set<String> clusterMethods = Initializers.namesThatUseAClient(Stream.concat(
                         active().filter(DeclarationSnippet.class::isInstance).map(LearnerCode::definition),
                         members().map(LearnerCode::definition))
                 .toList());
         return Stream.concat(
                         shell.methods().map(MethodSnippet::name),
                         members().filter(ParsedInput::isMethod).flatMap(each -> each.names().stream()))
-                .filter(acting::contains)
+                .filter(clusterMethods::contains)
                 .toList();
     }
 
     /** Variables come last, because something that they use may have been redeclared after them. */
     List<Definition> definitions() {
-        List<String> methods = actingMethods();
+        List<String> methods = methodsThatUseCluster();
         List<Definition> all = new ArrayList<>();
         sources.inputs().forEach(input -> all.add(new Definition(input, sources.names(input))));
         snippets()
@@ -182,13 +182,13 @@ record LearnerCode(
                 .forEach(all::add);
         all.sort(Comparator.comparing(Definition::source, log.oldestFirst()));
         members()
-                .filter(each -> each.isVariable() && Initializers.isHarmless(each.text(), methods))
+                .filter(each -> each.isVariable() && Initializers.isSafeToRepeat(each.text(), methods))
                 .map(LearnerCode::definition)
                 .forEach(all::add);
         snippets()
                 .filter(each -> each instanceof VarSnippet
                         && each.subKind() != Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND
-                        && Initializers.isHarmless(each.source(), methods))
+                        && Initializers.isSafeToRepeat(each.source(), methods))
                 .map(LearnerCode::definition)
                 .forEach(all::add);
         return all;
@@ -223,12 +223,12 @@ record LearnerCode(
         Stream<String> undefined = shell.types()
                 .filter(each ->
                         shell.status(each) == Snippet.Status.RECOVERABLE_NOT_DEFINED && words.contain(each.name()))
-                .map(new UnresolvedReferences(shell)::inWords);
+                .map(new UnresolvedReferences(shell)::describe);
         Stream<String> waits = waiting.all().stream()
                 .filter(each -> words.contain(each.snippet().name()))
                 // Of several overloads, the one with the mistake comes first.
                 .sorted(Comparator.comparing(waiting::needsOnlyWaitingOnes))
-                .map(each -> UnresolvedReferences.inWords(each.snippet(), each.missing()));
+                .map(each -> UnresolvedReferences.describe(each.snippet(), each.missing()));
         return Stream.concat(waits, undefined).findFirst();
     }
 }

@@ -49,8 +49,8 @@ final class LocalShell implements Shell {
     private final Initializers initializers = new Initializers();
     private final List<String> notes = new ArrayList<>();
     private boolean preloading;
-    private int preloaded;
-    private int typed;
+    private int preloadedSnippetCount;
+    private int learnerSnippetCount;
 
     private LocalShell(AgentExecutionControl control, LibraryFiles libraries, List<String> compilerOptions) {
         this.control = control;
@@ -58,7 +58,8 @@ final class LocalShell implements Shell {
         this.shell = JShell.builder()
                 .executionEngine(new Provider(control), Map.of())
                 .idGenerator((snippet, number) -> nextId())
-                .tempVariableNameGenerator(() -> preloading ? "$s" + (preloaded + 1) : "$" + (typed + 1))
+                .tempVariableNameGenerator(
+                        () -> preloading ? "$s" + (preloadedSnippetCount + 1) : "$" + (learnerSnippetCount + 1))
                 .compilerOptions(compilerOptions.toArray(String[]::new))
                 .fileManager(unused -> libraries)
                 .build();
@@ -84,7 +85,9 @@ final class LocalShell implements Shell {
     }
 
     private String nextId() {
-        return preloading ? Predefined.SNIPPET_ID_PREFIX + ++preloaded : Integer.toString(++typed);
+        return preloading
+                ? Predefined.SNIPPET_ID_PREFIX + ++preloadedSnippetCount
+                : Integer.toString(++learnerSnippetCount);
     }
 
     static boolean isPreloaded(Snippet snippet) {
@@ -233,7 +236,7 @@ final class LocalShell implements Shell {
     @Override
     public Optional<Result> compileError(String call) {
         CallTargets targets = learnerCode.targets();
-        return targets.compileError(call).or(() -> program.errorBehind(call, targets.declarations()));
+        return targets.compileError(call).or(() -> program.errorThatPrevents(call, targets.declarations()));
     }
 
     private Optional<CapturedCommands> tryToCapture(String source) {
@@ -274,16 +277,17 @@ final class LocalShell implements Shell {
             // workers do not need.
             return List.of();
         }
-        List<String> acting = learnerCode.actingMethods();
-        return initializers.of(
+        List<String> clusterMethods = learnerCode.methodsThatUseCluster();
+        return initializers.commandsFor(
                 each -> shell.status(each).isActive()
                         && !isPreloaded(each)
-                        && program.isField(each.name()).orElseGet(() -> Initializers.isHarmless(each.source(), acting)),
+                        && program.isField(each.name())
+                                .orElseGet(() -> Initializers.isSafeToRepeat(each.source(), clusterMethods)),
                 this::tryToCapture);
     }
 
     @Override
-    public Optional<String> unfinished(String source) {
+    public Optional<String> describeUnusableMethod(String source) {
         UnresolvedReferences unresolved = new UnresolvedReferences(shell);
         return shell.methods()
                 .filter(each -> !isPreloaded(each) && !unresolved.missing(each).isEmpty())
@@ -291,7 +295,7 @@ final class LocalShell implements Shell {
                 .filter(each -> Pattern.compile("\\b" + each.name() + "\\b")
                         .matcher(source)
                         .find())
-                .map(unresolved::inWords)
+                .map(unresolved::describe)
                 .findFirst();
     }
 

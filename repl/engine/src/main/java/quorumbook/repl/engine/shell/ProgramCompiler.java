@@ -61,12 +61,12 @@ public final class ProgramCompiler {
 
     /** The errors in text order, without those that another error causes. If there is a syntax error, only that is returned. */
     public List<CompileProblem> errors(String fileName, String text, List<String> helpers) {
-        return in(fileName, shell -> errors(shell, ProgramText.of(text, shell.reader()), helpers));
+        return problemsIn(fileName, shell -> errors(shell, ProgramText.of(text, shell.reader()), helpers));
     }
 
     /** The errors of each declaration, even if another declaration has a syntax error. */
     public List<CompileProblem> allErrors(String text, List<String> helpers) {
-        return in("", shell -> allErrors(shell, ProgramText.of(text, shell.reader()), helpers));
+        return problemsIn("", shell -> allErrors(shell, ProgramText.of(text, shell.reader()), helpers));
     }
 
     /** The Java of the text that no worker runs. */
@@ -78,10 +78,10 @@ public final class ProgramCompiler {
         return afterDeclaring(text, helpers, DryShell::setUpLines);
     }
 
-    private <T> List<T> afterDeclaring(String text, List<String> helpers, Function<DryShell, List<T>> question) {
+    private <T> List<T> afterDeclaring(String text, List<String> helpers, Function<DryShell, List<T>> query) {
         return factory.submit(cluster, shell -> {
                     load(shell::declare, ProgramText.of(text, shell.reader()), helpers);
-                    return question.apply(shell);
+                    return query.apply(shell);
                 })
                 .join();
     }
@@ -90,7 +90,7 @@ public final class ProgramCompiler {
     public List<CompileProblem> snippetWarnings(String fileName, String text, List<String> helpers) {
         String advice = Texts.of(
                 "A Java class cannot have this code. Your program still runs, but by the rules of JShell, which ignores modifiers and has no \"this\".");
-        return in(fileName, shell -> {
+        return problemsIn(fileName, shell -> {
             ProgramText program = ProgramText.of(text, shell.reader());
             int first = load(shell::load, program, helpers);
             return located(shell.refusals(), program, first).stream()
@@ -101,7 +101,7 @@ public final class ProgramCompiler {
 
     /** An error for each method of the starter that the check needs but could not call. Empty while there are other {@link #errors}. */
     public List<CompileProblem> signatureErrors(String fileName, String text, String starter, List<String> helpers) {
-        return in(fileName, shell -> {
+        return problemsIn(fileName, shell -> {
             ProgramText program = ProgramText.of(text, shell.reader());
             return errors(shell, program, helpers).isEmpty()
                     ? Signatures.errors(shell.shell(), program, ProgramText.of(starter, shell.reader()), required)
@@ -127,7 +127,7 @@ public final class ProgramCompiler {
         return atCursor(text, cursor, helpers, (shell, source) -> shell.explain(source, source.length()));
     }
 
-    private List<CompileProblem> in(String fileName, Function<DryShell, List<CompileProblem>> work) {
+    private List<CompileProblem> problemsIn(String fileName, Function<DryShell, List<CompileProblem>> work) {
         return factory.submit(cluster, work).join().stream()
                 .map(each -> each.withFile(fileName))
                 .toList();
@@ -187,9 +187,9 @@ public final class ProgramCompiler {
                 .orElseGet(() -> errors.isEmpty() ? errors : Advice.causes(errors, program.names()));
     }
 
-    /** @param question gets an unfinished class that has all other members, and then the edited one up to the cursor */
+    /** @param query gets an unfinished class that has all other members, and then the edited one up to the cursor */
     private <T> List<T> atCursor(
-            String text, int cursor, List<String> helpers, BiFunction<Shell, String, List<T>> question) {
+            String text, int cursor, List<String> helpers, BiFunction<Shell, String, List<T>> query) {
         String before = text.substring(0, cursor);
         int lineStart = before.lastIndexOf('\n') + 1;
         String word = before.substring(lineStart).replaceFirst("^.*[^\\w$]", "");
@@ -209,7 +209,7 @@ public final class ProgramCompiler {
                     String opening = "class " + GeneratedNames.simpleNameOfProgram(0) + " {"
                             + shell.classBody(draft(others, used))
                             + (isMember ? "\n" : "\nvoid $statements() throws Throwable {\n");
-                    return question.apply(
+                    return query.apply(
                             shell.shell(),
                             before.startsWith("import ", lineStart) ? before.substring(lineStart) : opening + typed);
                 })

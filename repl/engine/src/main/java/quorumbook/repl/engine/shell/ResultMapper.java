@@ -67,7 +67,7 @@ final class ResultMapper {
         Optional<String> message = Optional.ofNullable(thrown.getMessage());
         if (thrown instanceof UnresolvedReferenceException reference) {
             name = "call of what is not complete yet";
-            message = Optional.of(unresolved.inWords(reference.getSnippet()));
+            message = Optional.of(unresolved.describe(reference.getSnippet()));
         }
         Optional<ExceptionInfo> cause = Optional.ofNullable(thrown.getCause())
                 .filter(JShellException.class::isInstance)

@@ -105,7 +105,7 @@ public final class SessionState {
         }
         List<String> named = new ArrayList<>(dropVariables(lost));
         for (ParsedInput helper : code.program().removeReplacedClasses()) {
-            if (!helper.isVariable() || Initializers.isHarmless(helper.text(), code.actingMethods())) {
+            if (!helper.isVariable() || Initializers.isSafeToRepeat(helper.text(), code.methodsThatUseCluster())) {
                 evaluate.accept(helper.terminated());
             } else {
                 named.addAll(helper.names());

@@ -106,7 +106,7 @@ public interface Shell extends AutoCloseable {
     List<byte[]> initializers();
 
     /** Describes the first of the learner's methods that {@code source} mentions and that cannot run yet. */
-    Optional<String> unfinished(String source);
+    Optional<String> describeUnusableMethod(String source);
 
     /** The compile errors in the latest version of the learner's code that the call would run. Empty if that code compiled. */
     Optional<Result> compileError(String call);

@@ -221,7 +221,7 @@ final class ShellProgram {
      *
      * @param declarations include JShell's errors for the declarations that could not be parsed
      */
-    Optional<Result> errorBehind(String call, List<CallTarget> declarations) {
+    Optional<Result> errorThatPrevents(String call, List<CallTarget> declarations) {
         return latest.compiled().stream()
                 .flatMap(compiled -> compiled.brokenPartsNeededBy(call).stream()
                         .flatMap(part -> Optional.<Result>ofNullable(

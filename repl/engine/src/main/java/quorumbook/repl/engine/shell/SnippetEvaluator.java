@@ -109,13 +109,13 @@ final class SnippetEvaluator {
         List<byte[]> invoked = new ArrayList<>();
         control.observeInvocations(invoked::add);
         List<SnippetEvent> events = overloads.eval(snippetSource);
-        initializers.keep(events, invoked);
+        initializers.save(events, invoked);
         // The other events are about snippets that changed because of this one.
         Optional<SnippetEvent> own =
                 events.stream().filter(event -> event.causeSnippet() == null).findFirst();
         Optional<Result> waits =
                 own.flatMap(event -> waiting.update(event.snippet())).map(results::waiting);
-        needsRetry |= waiting.mayBeHelpedBy(events);
+        needsRetry |= waiting.mayBeResolvedBy(events);
         Optional<Result> result = waits.or(() -> own.map(event -> results.of(event, events, whole, offset)));
         if (result.orElse(null) instanceof Result.Rejected rejected) {
             boolean mayWorkNow = waiting.suspendOverloadsThatCaused(rejected);

@@ -28,17 +28,17 @@ record UnresolvedReferences(JShell shell) {
     /**
      * Explains why the declaration cannot be used. If no name is missing, a change to something that it uses has caused a compile error.
      */
-    String inWords(DeclarationSnippet snippet) {
+    String describe(DeclarationSnippet snippet) {
         List<String> missing = missing(snippet);
         if (!missing.isEmpty()) {
-            return inWords(snippet, missing);
+            return describe(snippet, missing);
         }
         List<CompileProblem> errors =
                 new ResultMapper(shell, this).problems(snippet, SnippetEdits.written(snippet.source()), 0);
         return Texts.of("{0} no longer compiles: {1}", snippet.name(), CompileProblem.firstErrorOnOneLine(errors));
     }
 
-    static String inWords(DeclarationSnippet snippet, List<String> missing) {
+    static String describe(DeclarationSnippet snippet, List<String> missing) {
         String clause =
                 Texts.of("{0} cannot be used until {1} is declared", snippet.name(), Texts.join(", and ", missing));
         return Advice.appended(clause, Advice.aboutMissing(missing).orElse(""));

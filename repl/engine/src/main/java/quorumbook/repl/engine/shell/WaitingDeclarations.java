@@ -83,7 +83,7 @@ final class WaitingDeclarations {
     /** The names that a rejected snippet lacks, which JShell does not list. Empty if it has an error that no later declaration can fix. */
     private List<String> missing(DeclarationSnippet snippet) {
         List<String> missing = new ArrayList<>();
-        boolean isBeyondJShell = snippet instanceof VarSnippet;
+        boolean mustWaitOutsideJShell = snippet instanceof VarSnippet;
         for (Diag error : shell.diagnostics(snippet).filter(Diag::isError).toList()) {
             String message = error.getMessage(Locale.ROOT);
             Matcher type = NAME_TAKEN_FOR_A_PACKAGE.matcher(message);
@@ -91,16 +91,16 @@ final class WaitingDeclarations {
             Optional<String> overload = overloads.awaitedBy(snippet, error);
             if (error.getCode().equals("compiler.err.doesnt.exist") && type.lookingAt()) {
                 missing.add((Character.isUpperCase(type.group(1).charAt(0)) ? "class " : "variable ") + type.group(1));
-                isBeyondJShell = true;
+                mustWaitOutsideJShell = true;
             } else if (overload.isPresent()) {
                 missing.add(overload.get());
-                isBeyondJShell = true;
+                mustWaitOutsideJShell = true;
             } else if (Advice.AFTER_UNRESOLVED.contains(error.getCode().replace("compiler.err.", ""))) {
-                isBeyondJShell = true;
+                mustWaitOutsideJShell = true;
             } else if (error.getCode().startsWith("compiler.err.unreported.exception")
                     && missing.stream().anyMatch(each -> each.contains("->") || each.startsWith("class "))) {
                 // Which exceptions a lambda may throw depends on the method or interface that is not declared yet.
-                isBeyondJShell = true;
+                mustWaitOutsideJShell = true;
             } else if (error.getCode().startsWith("compiler.err.cant.resolve")
                     && !message.contains("location: variable")
                     && symbol.find()) {
@@ -109,7 +109,7 @@ final class WaitingDeclarations {
                 return List.of();
             }
         }
-        return isBeyondJShell ? missing.stream().distinct().toList() : List.of();
+        return mustWaitOutsideJShell ? missing.stream().distinct().toList() : List.of();
     }
 
     /**
@@ -130,7 +130,7 @@ final class WaitingDeclarations {
      * Whether an evaluation may have declared something that a waiting declaration lacks. A needless retry recompiles an overload's
      * callers.
      */
-    boolean mayBeHelpedBy(List<SnippetEvent> events) {
+    boolean mayBeResolvedBy(List<SnippetEvent> events) {
         return events.stream()
                 .map(SnippetEvent::snippet)
                 .anyMatch(changed -> changed instanceof VarSnippet variable

@@ -40,7 +40,7 @@ public record CompiledCall(
             Collection<CompiledCall> earlier)
             throws NotRunnableException {
         CapturedCommands called = shell.capture(call);
-        Optional<String> unfinished = shell.unfinished(call);
+        Optional<String> unfinished = shell.describeUnusableMethod(call);
         if (unfinished.isPresent()) {
             throw new NotRunnableException(unfinished.get());
         }
