@@ -106,7 +106,7 @@ public final class Interpreters implements AutoCloseable {
         return new Interpreters(
                 output,
                 station.warmPool(),
-                () -> LearnerJava.open(LearnerArchive.settings().on(launcher), output),
+                () -> LearnerJava.open(LearnerArchive.settings().withLauncher(launcher), output),
                 launcher::trouble,
                 new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), output),
                 Optional.empty(),
@@ -200,7 +200,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** The total time spent waiting for the agent JVM so far. */
     public Duration waitedForJava() {
-        return java.map(LearnerJava::waited).orElse(Duration.ZERO);
+        return java.map(LearnerJava::startupWaitTime).orElse(Duration.ZERO);
     }
 
     /** The CPU time that the learner's running JVMs have used so far, as far as the operating system reports it. */

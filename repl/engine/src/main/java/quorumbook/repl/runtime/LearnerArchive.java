@@ -37,6 +37,6 @@ public record LearnerArchive(Path place) {
 
     /** Creates the archive with a training run, which takes a few seconds. */
     public void make() throws IOException {
-        SnippetTraining.of(LearnerSettings.of(ClassPaths.learner()), place);
+        SnippetTraining.writeArchive(LearnerSettings.of(ClassPaths.learner()), place);
     }
 }

@@ -37,7 +37,7 @@ public final class Sandbox {
 
     Sandbox(SandboxProvider provider, Run run) {
         this.ground = new SandboxLauncher(provider, run);
-        this.settings = LearnerSettings.of(ClassPaths.learner()).on(ground, provider.javaRelease(run));
+        this.settings = LearnerSettings.of(ClassPaths.learner()).withLauncher(ground, provider.javaRelease(run));
     }
 
     public SandboxLauncher ground() {

@@ -15,7 +15,7 @@ public final class Station implements AutoCloseable {
     private final Run run;
     private final ProcessLauncher workers = new ProcessLauncher();
     private final WorkerJvmPool warmPool =
-            WorkerJvmPool.of(LearnerArchive.settings().on(workers));
+            WorkerJvmPool.of(LearnerArchive.settings().withLauncher(workers));
     private final WarmTools warmTools = new WarmTools();
     private Optional<Clusters> clusters = Optional.empty();
     private boolean closed;

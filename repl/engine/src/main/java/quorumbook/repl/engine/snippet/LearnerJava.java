@@ -58,7 +58,7 @@ public final class LearnerJava implements AutoCloseable {
     private final ShellLock lock = new ShellLock();
     private final Shell shell;
     private final Preloader preloader;
-    private final Optional<RunningCode> running;
+    private final Optional<RunningCode> runningCode;
     /** Calls that were compiled since the learner's last snippet. */
     private final Map<String, CompiledCall> compiled = new HashMap<>();
 
@@ -78,7 +78,7 @@ public final class LearnerJava implements AutoCloseable {
         this.stopper = new EvaluationStopper(jvm);
         this.shell = openShell.apply(new SnippetJvmLink(jvm, () -> current));
         this.preloader = new Preloader(jvm, shell, () -> current, compiled::clear);
-        this.running = shell.state().map(state -> new RunningCode(jvm, state));
+        this.runningCode = shell.state().map(state -> new RunningCode(jvm, state));
     }
 
     /** Opens an evaluator for untrusted code, which is compiled in a compiler JVM from the pool. */
@@ -115,7 +115,7 @@ public final class LearnerJava implements AutoCloseable {
     public Evaluation evaluate(String source) {
         return stoppable(settings.snippetLimit(), run -> {
             compiled.clear();
-            Evaluation evaluation = new InputEvaluator(shell, preloader, running).evaluate(source, run);
+            Evaluation evaluation = new InputEvaluator(shell, preloader, runningCode).evaluate(source, run);
             mayHaveCompileErrors |= !evaluation.isFullyCompiled();
             return evaluation;
         });
@@ -127,7 +127,7 @@ public final class LearnerJava implements AutoCloseable {
             compiled.clear();
             preloader.declare(program.text());
             DeclaredProgram declared = shell.declareProgram(program);
-            running.ifPresent(RunningCode::endEarlierVersion);
+            runningCode.ifPresent(RunningCode::endEarlierVersion);
             // If a client cannot be opened, the error is reported for the first input that mentions the client.
             Optional<Result> unused = preloader.prepare(String.join("\n", declared.members()));
             return declared;
@@ -148,7 +148,7 @@ public final class LearnerJava implements AutoCloseable {
             } finally {
                 current = Optional.empty();
                 run.finish();
-                if (run.ending().isPresent()) {
+                if (run.jvmExit().isPresent()) {
                     // Start a new JVM at once, so that it is ready when the next line is typed.
                     jvm.start();
                 }
@@ -224,7 +224,7 @@ public final class LearnerJava implements AutoCloseable {
         interrupt();
         connect(Connections.none());
         locked(() -> {
-            running.ifPresent(RunningCode::endAttempt);
+            runningCode.ifPresent(RunningCode::endAttempt);
             restart();
             return true;
         });
@@ -301,8 +301,8 @@ public final class LearnerJava implements AutoCloseable {
     }
 
     /** The total time spent waiting for JVMs to start. */
-    public Duration waited() {
-        return jvm.waited();
+    public Duration startupWaitTime() {
+        return jvm.startupWaitTime();
     }
 
     /** The CPU time that the learner's JVM has used so far, or zero if it cannot be read on this machine. */
@@ -313,17 +313,17 @@ public final class LearnerJava implements AutoCloseable {
     /** Whether the last snippet has left a ZooKeeper client open. It is known only with {@link #stopEndsProgram}. */
     public boolean hasLeftSessionOpen() {
         return jvm.stopEndsProgram()
-                && locked(() -> Boolean.parseBoolean(jvm.ask(Payload.of(CommandType.LEFT_SESSION))));
+                && locked(() -> Boolean.parseBoolean(jvm.query(Payload.of(CommandType.LEFT_SESSION))));
     }
 
     /** Whether threads that earlier snippets have started still run. */
     public boolean hasThreads() {
-        return locked(() -> Boolean.parseBoolean(jvm.ask(Payload.of(CommandType.HAS_THREADS))));
+        return locked(() -> Boolean.parseBoolean(jvm.query(Payload.of(CommandType.HAS_THREADS))));
     }
 
     /** Stops the threads that earlier snippets have started, and closes the clients of those snippets. */
     public void stopThreads() {
-        locked(() -> jvm.ask(Payload.of(CommandType.STOP_THREADS)));
+        locked(() -> jvm.query(Payload.of(CommandType.STOP_THREADS)));
     }
 
     /** The declarations of the learner's variables that have run in this attempt. */
@@ -333,7 +333,7 @@ public final class LearnerJava implements AutoCloseable {
 
     /** See {@link SessionState#copyOf}. */
     public Optional<String> copyOf(String variable) {
-        UnaryOperator<String> serialize = className -> jvm.ask(Payload.of(CommandType.COPY, out -> {
+        UnaryOperator<String> serialize = className -> jvm.query(Payload.of(CommandType.COPY, out -> {
             Wire.writeText(out, className);
             Wire.writeText(out, variable);
         }));

@@ -52,12 +52,12 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
         return new LearnerSettings(spec, Optional.of(limit), release);
     }
 
-    public LearnerSettings on(JvmLauncher launcher) {
+    public LearnerSettings withLauncher(JvmLauncher launcher) {
         return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, release);
     }
 
     /** For a launcher whose JVMs run that release of Java. */
-    public LearnerSettings on(JvmLauncher launcher, int java) {
+    public LearnerSettings withLauncher(JvmLauncher launcher, int java) {
         return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, OptionalInt.of(java));
     }
 

@@ -25,7 +25,7 @@ final class Preloader {
     private final Supplier<Optional<RunningEvaluation>> current;
     private final Runnable reconnected;
     private final List<PredefinedVariable> opened = new ArrayList<>();
-    private Connections applied = Connections.none();
+    private Connections connectedCluster = Connections.none();
     private final Set<List<String>> declared = new HashSet<>();
 
     private volatile Connections connections = Connections.none();
@@ -53,7 +53,7 @@ final class Preloader {
 
     /** If the cluster has changed, keeps the next JVM from opening clients of the previous one. */
     void forgetPreviousCluster() {
-        if (!connections.equals(applied)) {
+        if (!connections.equals(connectedCluster)) {
             opened.clear();
             jvm.forgetRepeatedInvocations();
         }
@@ -62,7 +62,7 @@ final class Preloader {
     /** The predefined variables that the inputs mention. A learner's variable of the same name hides one only from snippets. */
     List<PredefinedVariable> mentionedIn(List<String> inputs) {
         List<PredefinedVariable> mentioned = new ArrayList<>();
-        for (PredefinedVariable variable : Predefined.variables(applied)) {
+        for (PredefinedVariable variable : Predefined.variables(connectedCluster)) {
             List<String> users = inputs.stream().filter(variable::isMentionedIn).toList();
             if (!users.isEmpty() && shell.hasPreloaded(variable.name())) {
                 mentioned.add(variable);
@@ -76,7 +76,7 @@ final class Preloader {
     /** Declares what the source needs, and opens the predefined clients that it mentions. Returns a result only if that fails. */
     Optional<Result> prepare(String source) {
         declare(source);
-        for (PredefinedVariable variable : Predefined.variables(applied)) {
+        for (PredefinedVariable variable : Predefined.variables(connectedCluster)) {
             if (!opened.contains(variable) && variable.isMentionedIn(source) && shell.hasPreloaded(variable.name())) {
                 Optional<Result> failed = shell.preloadEachTime(variable.initializer());
                 if (failed.isPresent()
@@ -94,7 +94,7 @@ final class Preloader {
         preloadOnce(Predefined.IMPORTS);
         Connections wanted = connections;
         // The cluster's imports come before any method, because each import recompiles all earlier definitions.
-        if (!wanted.equals(applied)) {
+        if (!wanted.equals(connectedCluster)) {
             apply(wanted);
         }
         if (!wanted.given().isEmpty() || source.contains("given")) {
@@ -111,7 +111,7 @@ final class Preloader {
     /** Restores a predefined name or import, after the learner's own definition of it has been dropped. */
     void declareAgain(String name) {
         opened.removeIf(variable -> variable.name().equals(name));
-        preload(Predefined.declarations(applied).stream()
+        preload(Predefined.declarations(connectedCluster).stream()
                 .filter(each ->
                         each.contains(name) && ParsedInput.of(each).names().contains(name))
                 .toList());
@@ -132,20 +132,20 @@ final class Preloader {
             // The next JVM gets the addresses when it starts.
             current.get().ifPresent(run -> run.jvmEnded(e.exit()));
         }
-        if (wanted.hasZooKeeper() && !applied.hasZooKeeper()) {
+        if (wanted.hasZooKeeper() && !connectedCluster.hasZooKeeper()) {
             preload(Predefined.ZOOKEEPER_IMPORTS);
             preload(List.of(Predefined.ZK.declaration()));
         } else if (!wanted.hasZooKeeper()) {
             shell.drop(Predefined.ZK.name());
         }
-        if (wanted.hasKafka() && !applied.hasKafka()) {
+        if (wanted.hasKafka() && !connectedCluster.hasKafka()) {
             preload(Predefined.KAFKA_IMPORTS);
             preload(List.of(Predefined.ADMIN.declaration()));
             preload(Predefined.KAFKA_METHODS);
         } else if (!wanted.hasKafka()) {
             shell.drop(Predefined.ADMIN.name());
         }
-        applied = wanted;
+        connectedCluster = wanted;
     }
 
     private void preload(List<String> sources) {

@@ -39,7 +39,7 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
 
     /** Stops all code outside the current classes, and returns the names of the variables that hold an object of the stopped code. */
     private List<String> endAllBut(Set<String> current, List<String> kept) {
-        return List.of(jvm.ask(Payload.of(CommandType.END_VERSION, out -> {
+        return List.of(jvm.query(Payload.of(CommandType.END_VERSION, out -> {
                     Wire.writeList(out, current, Wire::writeText);
                     Wire.writeList(out, kept, Wire::writeText);
                 }))
@@ -55,7 +55,8 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
         List<String> classes = file.qualifiedTypeNames().stream()
                 .map(name -> name.contains(".") ? name : SourceCompiler.SNIPPET_PACKAGE + "." + name)
                 .toList();
-        var unused = jvm.ask(Payload.of(CommandType.END_SOURCES, out -> Wire.writeList(out, classes, Wire::writeText)));
+        var unused =
+                jvm.query(Payload.of(CommandType.END_SOURCES, out -> Wire.writeList(out, classes, Wire::writeText)));
     }
 
     /** Reports the variables that have lost their values. It uses an event, because loading a program shows no results. */

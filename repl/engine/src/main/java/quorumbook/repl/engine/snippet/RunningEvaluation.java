@@ -9,7 +9,7 @@ import quorumbook.repl.engine.result.Result;
 final class RunningEvaluation {
     // All guarded by this.
     private Optional<Result.Cause> stopRequest = Optional.empty();
-    private Optional<JvmExit> ending = Optional.empty();
+    private Optional<JvmExit> jvmExit = Optional.empty();
     private boolean stopped;
     private boolean finished;
     private Runnable onFinish = () -> {};
@@ -29,17 +29,17 @@ final class RunningEvaluation {
         stopped = true;
     }
 
-    synchronized void jvmEnded(JvmExit how) {
-        ending = Optional.of(how);
+    synchronized void jvmEnded(JvmExit exit) {
+        jvmExit = Optional.of(exit);
     }
 
-    synchronized Optional<JvmExit> ending() {
-        return ending;
+    synchronized Optional<JvmExit> jvmExit() {
+        return jvmExit;
     }
 
     /** Whether a snippet was stopped, or its JVM ended. */
     synchronized boolean wasAborted() {
-        return stopped || ending.isPresent();
+        return stopped || jvmExit.isPresent();
     }
 
     synchronized void finish() {
@@ -61,14 +61,14 @@ final class RunningEvaluation {
 
     /** The result of the snippet that was aborted. */
     synchronized Result.Ended aborted(String source) {
-        if (ending.isEmpty()) {
+        if (jvmExit.isEmpty()) {
             Result.Cause cause = stopRequest.orElse(Result.Cause.INTERRUPTED);
             String sentence = cause == Result.Cause.TIME_LIMIT
                     ? "Stopped: it ran longer than a snippet may."
                     : "Stopped. Everything defined so far is as it was.";
             return new Result.Ended(source, cause, sentence, false);
         }
-        JvmExit exit = ending.get();
+        JvmExit exit = jvmExit.get();
         if (exit.limit().isEmpty() && stopRequest.isPresent() && exit.killed()) {
             String what = stopRequest.get() == Result.Cause.TIME_LIMIT
                     ? "The snippet ran longer than a snippet may and did not stop when asked, so its JVM was ended."
@@ -79,7 +79,7 @@ final class RunningEvaluation {
     }
 
     private static Result.Ended restarted(String source, Result.Cause cause, String what) {
-        return new Result.Ended(source, cause, Texts.of("{0} {1}", what, SnippetJvm.DEFINITIONS_ARE_BACK), true);
+        return new Result.Ended(source, cause, Texts.of("{0} {1}", what, SnippetJvm.RESTART_MESSAGE), true);
     }
 
     private static Result.Cause cause(JvmExit exit) {

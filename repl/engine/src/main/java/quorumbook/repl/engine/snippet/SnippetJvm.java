@@ -33,7 +33,7 @@ import quorumbook.repl.engine.launch.LifecycleLog;
  * lost.
  */
 final class SnippetJvm implements AutoCloseable {
-    static final String DEFINITIONS_ARE_BACK =
+    static final String RESTART_MESSAGE =
             "A new one runs: imports, methods and classes are back, variables have their default values.";
 
     private final JvmSpec spec;
@@ -48,7 +48,7 @@ final class SnippetJvm implements AutoCloseable {
     private boolean closed;
 
     private volatile Optional<ChildJvm> jvm = Optional.empty();
-    private volatile Duration waited = Duration.ZERO;
+    private volatile Duration startupWaitTime = Duration.ZERO;
     private volatile boolean stopEndsProgram;
 
     SnippetJvm(JvmSpec spec, Output output) {
@@ -81,8 +81,8 @@ final class SnippetJvm implements AutoCloseable {
     }
 
     /** The total time spent waiting for JVMs to start. Never blocks. */
-    Duration waited() {
-        return waited;
+    Duration startupWaitTime() {
+        return startupWaitTime;
     }
 
     /** The CPU time of the current JVM, or zero if there is none. */
@@ -97,7 +97,7 @@ final class SnippetJvm implements AutoCloseable {
         if (stopEndsProgram && sent[0] == CommandType.INVOKE.ordinal()) {
             sent[0] = (byte) CommandType.INVOKE_PROGRAM.ordinal();
         }
-        return ready().command(sent);
+        return readyJvm().command(sent);
     }
 
     void stopEndsProgram(boolean ends) {
@@ -111,7 +111,7 @@ final class SnippetJvm implements AutoCloseable {
     /** Defines classes in this JVM and in each later one. */
     byte[] load(byte[] load) throws JvmExitedException {
         observer.accept(load);
-        byte[] reply = ready().commandWithTimeout(Instrumenter.forSnippets(load));
+        byte[] reply = readyJvm().commandWithTimeout(Instrumenter.forSnippets(load));
         if (reply.length > 0 && reply[0] == ReplyType.DONE.ordinal()) {
             synchronized (this) {
                 loaded.add(load);
@@ -133,7 +133,7 @@ final class SnippetJvm implements AutoCloseable {
     }
 
     /** Sends a command only if the JVM has been used, since a new JVM has nothing to do for it. Returns the reply's value, or "". */
-    String ask(byte[] command) {
+    String query(byte[] command) {
         Optional<ChildJvm> running;
         synchronized (this) {
             running = jvm.filter(each -> restored && each.isAlive());
@@ -164,7 +164,7 @@ final class SnippetJvm implements AutoCloseable {
         }
         byte[] connection = connection(connections);
         observer.accept(connection);
-        ChildJvm ready = ready();
+        ChildJvm ready = readyJvm();
         ready.beginAttempt();
         ready.allowAddresses(connections.addresses(), connections.ensemble());
         ready.commandWithTimeout(connection);
@@ -175,9 +175,9 @@ final class SnippetJvm implements AutoCloseable {
         if (jvm.filter(ChildJvm::isAlive).isEmpty()) {
             return 0;
         }
-        byte[] question = Payload.of(CommandType.SESSION);
-        observer.accept(question);
-        try (DataInputStream in = Payload.open(ready().commandWithTimeout(question))) {
+        byte[] command = Payload.of(CommandType.SESSION);
+        observer.accept(command);
+        try (DataInputStream in = Payload.open(readyJvm().commandWithTimeout(command))) {
             in.readByte();
             return Long.parseLong(Wire.readText(in));
         } catch (IOException | NumberFormatException e) {
@@ -196,17 +196,17 @@ final class SnippetJvm implements AutoCloseable {
 
     /** Shuts this JVM down normally, and starts another. */
     synchronized void restart() {
-        end();
+        shutDown();
         start();
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        end();
+        shutDown();
     }
 
-    private void end() {
+    private void shutDown() {
         Optional<ChildJvm> ending = jvm.filter(ChildJvm::isAlive);
         if (ending.isEmpty()) {
             return;
@@ -222,7 +222,7 @@ final class SnippetJvm implements AutoCloseable {
         ending.get().close();
     }
 
-    private synchronized ChildJvm ready() throws JvmExitedException {
+    private synchronized ChildJvm readyJvm() throws JvmExitedException {
         start();
         ChildJvm ready = jvm.orElseThrow(() -> new IllegalStateException("the learner's Java is closed"));
         if (!restored) {
@@ -230,7 +230,7 @@ final class SnippetJvm implements AutoCloseable {
             long begun = System.nanoTime();
             ready.allowAddresses(connected.addresses(), connected.ensemble());
             ready.commandWithTimeout(connection(connected));
-            waited = waited.plusNanos(System.nanoTime() - begun);
+            startupWaitTime = startupWaitTime.plusNanos(System.nanoTime() - begun);
             for (byte[] each : loaded.all()) {
                 ready.commandWithTimeout(Instrumenter.forSnippets(each));
             }
@@ -274,7 +274,7 @@ final class SnippetJvm implements AutoCloseable {
         @Override
         public void ended(JvmExit ending) {
             if (ending.started()) {
-                output.event(Texts.of("the learner's JVM {0}. {1}", ending.description(), DEFINITIONS_ARE_BACK));
+                output.event(Texts.of("the learner's JVM {0}. {1}", ending.description(), RESTART_MESSAGE));
                 start();
             }
         }

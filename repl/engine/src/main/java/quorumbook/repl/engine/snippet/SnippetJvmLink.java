@@ -38,7 +38,7 @@ record SnippetJvmLink(SnippetJvm jvm, Supplier<Optional<RunningEvaluation>> curr
     @Override
     public byte[] load(byte[] load) {
         try {
-            return loaded(load);
+            return loadWithRetry(load);
         } catch (JvmExitedException e) {
             return Payload.of(ReplyType.NOT_INSTALLED, out -> {
                 Wire.writeText(out, String.valueOf(e.getMessage()));
@@ -47,7 +47,7 @@ record SnippetJvmLink(SnippetJvm jvm, Supplier<Optional<RunningEvaluation>> curr
         }
     }
 
-    private byte[] loaded(byte[] load) throws JvmExitedException {
+    private byte[] loadWithRetry(byte[] load) throws JvmExitedException {
         try {
             return jvm.load(load);
         } catch (JvmExitedException e) {

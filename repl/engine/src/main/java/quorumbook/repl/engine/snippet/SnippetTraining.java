@@ -44,7 +44,7 @@ public final class SnippetTraining {
     private SnippetTraining() {}
 
     /** Writes the archive atomically, which takes a few seconds, and returns whether that succeeded. */
-    public static boolean of(LearnerSettings settings, Path archive) throws IOException {
+    public static boolean writeArchive(LearnerSettings settings, Path archive) throws IOException {
         List<byte[]> sent = new ArrayList<>();
         SnippetJvm jvm = new SnippetJvm(settings.spec(), new Discarded(), sent::add);
         try (LearnerJava java = new LearnerJava(settings, jvm)) {

@@ -46,7 +46,7 @@ final class CompilerPoolIT {
 
     private static LearnerJava java() {
         LearnerSettings settings = LearnerSettings.of(List.of())
-                .on(new Watched(), Runtime.version().feature());
+                .withLauncher(new Watched(), Runtime.version().feature());
         return LearnerJava.open(settings, HEARD, compilers);
     }
 

@@ -60,7 +60,7 @@ final class LearnerJavaTest {
     void aJvmThatDoesNotStartIsRemembered() {
         ProcessLauncher launcher = new ProcessLauncher();
         // With so little memory none starts.
-        LearnerSettings settings = LearnerSettings.of(List.of()).withHeap(1).on(launcher);
+        LearnerSettings settings = LearnerSettings.of(List.of()).withHeap(1).withLauncher(launcher);
         try (LearnerJava none = LearnerJava.open(settings, HEARD)) {
             assertThat(none.evaluate("2 + 3").succeeded()).isFalse();
         }

@@ -17,7 +17,7 @@ import quorumbook.repl.engine.launch.ProcessLauncher;
 class SandboxWarningsTest {
     private final ProcessLauncher launcher = new ProcessLauncher();
     private final LearnerJava java =
-            LearnerJava.open(LearnerSettings.of(List.of()).on(launcher), new Heard());
+            LearnerJava.open(LearnerSettings.of(List.of()).withLauncher(launcher), new Heard());
 
     @AfterEach
     void close() {
