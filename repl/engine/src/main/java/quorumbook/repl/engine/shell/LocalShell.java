@@ -80,7 +80,7 @@ final class LocalShell implements Shell {
 
     /** @param classPath the compiler's class path, as one string */
     static LocalShell open(AgentLink link, String classPath, List<String> compilerOptions) {
-        LibraryFiles libraries = LibraryFiles.take(new LibraryFiles.Key(classPath, compilerOptions));
+        LibraryFiles libraries = LibraryFiles.acquire(new LibraryFiles.Key(classPath, compilerOptions));
         return new LocalShell(AgentExecutionControl.of(link), libraries, compilerOptions);
     }
 
@@ -361,7 +361,7 @@ final class LocalShell implements Shell {
     @Override
     public void close() {
         shell.close();
-        libraries.giveBack();
+        libraries.release();
     }
 
     /** Gives JShell the existing {@link AgentExecutionControl} as its execution engine. */

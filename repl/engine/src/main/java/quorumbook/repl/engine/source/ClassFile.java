@@ -64,7 +64,9 @@ public final class ClassFile extends SimpleJavaFileObject {
         return new ByteArrayOutputStream() {
             @Override
             public void close() {
-                bytes = binaryName.startsWith(GeneratedNames.PROGRAM_PREFIX) ? toByteArray() : opened(toByteArray());
+                bytes = binaryName.startsWith(GeneratedNames.PROGRAM_PREFIX)
+                        ? toByteArray()
+                        : madePublic(toByteArray());
             }
         };
     }
@@ -73,7 +75,7 @@ public final class ClassFile extends SimpleJavaFileObject {
      * Makes everything public that is not private, because snippets and a check's calls may be in another package. JShell also treats a
      * class that is not public as inaccessible when it infers the type of a {@code var}.
      */
-    private static byte[] opened(byte[] classFile) {
+    private static byte[] madePublic(byte[] classFile) {
         try {
             ClassWriter writer = new ClassWriter(0);
             new ClassReader(classFile).accept(new MakePublic(writer), 0);

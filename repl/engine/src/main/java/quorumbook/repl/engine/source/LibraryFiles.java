@@ -67,7 +67,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     }
 
     /** Returns an idle file manager with that key, or opens a new one. */
-    public static LibraryFiles take(Key key) {
+    public static LibraryFiles acquire(Key key) {
         synchronized (IDLE) {
             Optional<LibraryFiles> open =
                     IDLE.stream().filter(each -> each.key.equals(key)).findFirst();
@@ -84,7 +84,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     }
 
     /** Releases the file manager for reuse, unless it may be damaged. Call it once, when the shell closes. */
-    public void giveBack() {
+    public void release() {
         learnersClasses = List.of();
         programClasses.clear();
         if (!corrupted && canBeRead()) {
@@ -99,13 +99,15 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
 
     /** Whether all jars are still readable. An interrupt during a read closes the jar's channel for all later readers. */
     private boolean canBeRead() {
-        Map<FileSystem, Path> oneOfEach = new HashMap<>();
+        Map<FileSystem, Path> sampleFileByJar = new HashMap<>();
         listed.forEach((from, files) -> {
             if (from.location() == StandardLocation.CLASS_PATH) {
-                files.stream().map(fileManager::asPath).forEach(path -> oneOfEach.put(path.getFileSystem(), path));
+                files.stream()
+                        .map(fileManager::asPath)
+                        .forEach(path -> sampleFileByJar.put(path.getFileSystem(), path));
             }
         });
-        for (Path each : oneOfEach.values()) {
+        for (Path each : sampleFileByJar.values()) {
             try (InputStream in = Files.newInputStream(each)) {
                 in.read();
             } catch (IOException e) {

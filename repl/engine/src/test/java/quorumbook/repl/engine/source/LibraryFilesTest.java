@@ -16,7 +16,7 @@ final class LibraryFilesTest {
             Test.class.getProtectionDomain().getCodeSource().getLocation().getPath();
 
     private static LibraryFiles take(String classPath, String... options) {
-        return LibraryFiles.take(new LibraryFiles.Key(classPath, List.of(options)));
+        return LibraryFiles.acquire(new LibraryFiles.Key(classPath, List.of(options)));
     }
 
     private static JavaFileObject aClass(LibraryFiles libraries) throws IOException {
@@ -30,7 +30,7 @@ final class LibraryFilesTest {
     void areHandedOnToTheNextSessionAndNeverUsedByTwo() {
         LibraryFiles first = take(JAR);
         LibraryFiles beside = take(JAR);
-        first.giveBack();
+        first.release();
 
         assertThat(beside).isNotSameAs(first);
         assertThat(take(JAR)).isSameAs(first);
@@ -39,7 +39,7 @@ final class LibraryFilesTest {
     @Test
     void areNotThoseOfAnotherClassPathOrRelease() {
         LibraryFiles some = take(JAR, "-source", "17");
-        some.giveBack();
+        some.release();
 
         assertThat(take(JAR, "-source", "21")).isNotSameAs(some);
         assertThat(take("other.jar", "-source", "17")).isNotSameAs(some);
@@ -57,7 +57,7 @@ final class LibraryFilesTest {
         }
         assertThat(Thread.interrupted()).isTrue();
 
-        libraries.giveBack();
+        libraries.release();
 
         LibraryFiles next = take(JAR, "-source", "interrupted");
         assertThat(next).isNotSameAs(libraries);
