@@ -96,7 +96,7 @@ public final class Interpreters implements AutoCloseable {
 
         ScreenOutput output = new ScreenOutput(screen);
         ProcessLauncher launcher = new ProcessLauncher();
-        Pipes pipes = new Pipes(output, new ToolFiles.OfThisMachine());
+        Pipes pipes = new Pipes(output, new ToolFiles.OnDisk());
         KafkaTools kafka = KafkaTools.open(
                 () -> ClassPaths.kafkaTools(program.places().home()),
                 ToolsArchive.ofThisStart(),

@@ -11,7 +11,7 @@ import quorumbook.repl.engine.Output;
 final class BackgroundJob {
     private static final long BETWEEN_INTERRUPTS_MILLIS = 100;
 
-    private static final long BETWEEN_LOOKS_MILLIS = 300;
+    private static final long EDIT_POLL_MILLIS = 300;
 
     private final int number;
     private final String command;
@@ -20,12 +20,12 @@ final class BackgroundJob {
     private final JobProcess process;
     private final Thread thread = DaemonThreads.factory("background-job").newThread(this::run);
 
-    BackgroundJob(int number, String command, Output screen, Function<Output, JobProcess> opening) {
+    BackgroundJob(int number, String command, Output screen, Function<Output, JobProcess> processFactory) {
         this.number = number;
         this.command = command;
         this.screen = screen;
         this.output = new JobOutput(number, screen, System::nanoTime);
-        this.process = opening.apply(output);
+        this.process = processFactory.apply(output);
     }
 
     void start() {
@@ -37,7 +37,7 @@ final class BackgroundJob {
     private void stopAfterEdit() {
         try {
             while (thread.isAlive() && !process.isOutdated()) {
-                thread.join(BETWEEN_LOOKS_MILLIS);
+                thread.join(EDIT_POLL_MILLIS);
             }
             stop();
         } catch (InterruptedException e) {

@@ -13,7 +13,7 @@ import quorumbook.repl.engine.Output;
 /** The consumers and programs that were started with {@code &}, by their numbers. */
 public final class BackgroundJobs implements AutoCloseable {
     /** The limit is low because each job has its own JVM. */
-    private static final int MOST = 4;
+    private static final int MAX_JOBS = 4;
 
     private static final Duration WAIT_AFTER_SCRIPT = Duration.ofSeconds(10);
 
@@ -33,13 +33,13 @@ public final class BackgroundJobs implements AutoCloseable {
      *
      * @throws IllegalArgumentException if it cannot be started; the message is for the learner
      */
-    public synchronized int start(String command, Function<Output, JobProcess> opening) {
-        if (running().size() == MOST) {
-            throw new IllegalArgumentException(
-                    Message.of("At most {0} jobs can run at once. /jobs lists them, and /jobs stop ends them.", MOST));
+    public synchronized int start(String command, Function<Output, JobProcess> processFactory) {
+        if (running().size() == MAX_JOBS) {
+            throw new IllegalArgumentException(Message.of(
+                    "At most {0} jobs can run at once. /jobs lists them, and /jobs stop ends them.", MAX_JOBS));
         }
         jobs.values().removeIf(job -> !job.isRunning() && !job.output().hasHiddenLines());
-        BackgroundJob job = new BackgroundJob(lastNumber + 1, command, screen, opening);
+        BackgroundJob job = new BackgroundJob(lastNumber + 1, command, screen, processFactory);
         jobs.put(++lastNumber, job);
         job.start();
         return lastNumber;

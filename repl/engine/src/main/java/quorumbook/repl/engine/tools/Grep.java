@@ -20,7 +20,7 @@ import quorumbook.repl.input.Pipeline;
 /** The filter {@code grep [-c] [-i] [-v] [-w] [-A|-B|-C N] [-E|-F] [-e] PATTERN}. It translates the pattern to a Java regex. */
 final class Grep implements LineFilter {
     /** In grep's basic syntax these are operators only after a backslash, which is the reverse of Java's rule. */
-    private static final Pattern REVERSED = Pattern.compile("\\\\([|+?(){}])|\\\\.|([|+?(){}])");
+    private static final Pattern BASIC_SYNTAX_OPERATOR = Pattern.compile("\\\\([|+?(){}])|\\\\.|([|+?(){}])");
 
     private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\w)(\\w+):]");
 
@@ -59,7 +59,8 @@ final class Grep implements LineFilter {
                 throw Pipeline.unsupported("grep takes one pattern and no file");
             }
             Optional.ofNullable(options.getOptionValues("e")).map(List::of).ifPresent(patterns::addAll);
-            String any = patterns.stream().map(each -> inJava(each, options)).collect(Collectors.joining("|"));
+            String any =
+                    patterns.stream().map(each -> toJavaRegex(each, options)).collect(Collectors.joining("|"));
             String whole = options.hasOption("w") ? "(?<!\\w)(?:" + any + ")(?!\\w)" : any;
             return new Grep(Pattern.compile(whole, options.hasOption("i") ? Pattern.CASE_INSENSITIVE : 0), options);
         } catch (ParseException e) {
@@ -69,19 +70,21 @@ final class Grep implements LineFilter {
         }
     }
 
-    private static String inJava(String pattern, CommandLine options) {
+    private static String toJavaRegex(String pattern, CommandLine options) {
         if (options.hasOption("F")) {
             return Pattern.quote(pattern);
         }
         String extended = options.hasOption("E")
                 ? pattern
-                : REVERSED.matcher(pattern).replaceAll(found -> Matcher.quoteReplacement(reversed(found)));
+                : BASIC_SYNTAX_OPERATOR
+                        .matcher(pattern)
+                        .replaceAll(found -> Matcher.quoteReplacement(toggleBackslash(found)));
         return POSIX_CLASS
                 .matcher(extended)
                 .replaceAll(name -> "\\\\p{" + name.group(1).toUpperCase(Locale.ROOT) + name.group(2) + "}");
     }
 
-    private static String reversed(MatchResult found) {
+    private static String toggleBackslash(MatchResult found) {
         if (found.group(1) != null) {
             return found.group(1);
         }
@@ -100,7 +103,7 @@ final class Grep implements LineFilter {
 
     private boolean matches(String line) {
         try {
-            return pattern.matcher(new Metered(line)).find();
+            return pattern.matcher(new StepLimitedLine(line)).find();
         } catch (StackOverflowError e) {
             throw tooExpensive();
         }
@@ -116,10 +119,10 @@ final class Grep implements LineFilter {
     }
 
     /** Counts each character that the matcher reads. */
-    private final class Metered implements CharSequence {
+    private final class StepLimitedLine implements CharSequence {
         private final String line;
 
-        Metered(String line) {
+        StepLimitedLine(String line) {
             this.line = line;
         }
 

@@ -43,7 +43,7 @@ final class JobOutput implements Output {
     private final StringBuilder partialErr = new StringBuilder();
     private final Map<String, Seen> recent = new HashMap<>();
     private final Deque<String> latest = new ArrayDeque<>();
-    private boolean isFolding;
+    private boolean isSuppressingRepeats;
     private int input;
     private int freeRows = ROWS_PER_INPUT;
     private boolean hasOverflowed;
@@ -88,7 +88,7 @@ final class JobOutput implements Output {
     @Override
     public synchronized void event(String sentence) {
         followInputs();
-        if (!ONLY_FOR_THE_PROMPT.contains(sentence) && !folds(sentence)) {
+        if (!ONLY_FOR_THE_PROMPT.contains(sentence) && !suppressesAsRepeat(sentence)) {
             screen.event(Texts.of("[{0}] {1}", number, sentence));
         }
     }
@@ -131,7 +131,7 @@ final class JobOutput implements Output {
         }
         if (freeRows <= 0) {
             overflow();
-        } else if (!folds(line)) {
+        } else if (!suppressesAsRepeat(line)) {
             freeRows -= 1 + numbered.length() / COLUMNS;
             stream.accept(numbered);
         }
@@ -156,7 +156,7 @@ final class JobOutput implements Output {
             input = screen.inputCount();
             freeRows = hasOverflowed ? ROWS_AFTER_OVERFLOW : ROWS_PER_INPUT;
             hasOverflowed = false;
-            if (!isFolding) {
+            if (!isSuppressingRepeats) {
                 recent.clear();
             }
         }
@@ -165,7 +165,7 @@ final class JobOutput implements Output {
     /**
      * Whether the line is a repeat to suppress. A leader reports the same token ten times a second, and a lock's user the same three steps.
      */
-    private boolean folds(String line) {
+    private boolean suppressesAsRepeat(String line) {
         long now = nanoTime.getAsLong();
         recent.values().removeIf(seen -> now - seen.nanos() > REPEAT_NANOS);
         if (recent.size() > LONGEST_CYCLE) {
@@ -178,11 +178,11 @@ final class JobOutput implements Output {
         }
         long times = recent.getOrDefault(line, new Seen(0, now)).times() + 1;
         recent.put(line, new Seen(times, now));
-        if (times > MAX_REPEATS && !isFolding) {
+        if (times > MAX_REPEATS && !isSuppressingRepeats) {
             screen.event(Texts.of("[{0}] Further repeats are not shown.", number));
         }
-        isFolding = times > MAX_REPEATS;
-        return isFolding;
+        isSuppressingRepeats = times > MAX_REPEATS;
+        return isSuppressingRepeats;
     }
 
     /** Blocks until the job is stopped, because many programs read a line only to keep running. */

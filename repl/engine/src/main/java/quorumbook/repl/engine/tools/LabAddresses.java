@@ -36,18 +36,18 @@ public final class LabAddresses {
      * Replaces the addresses in a Kafka tool's arguments. A controller's usual address becomes the brokers', which forward its requests,
      * because its listener cannot be reached from outside a container or from the sandbox.
      *
-     * @param tell receives a sentence for each change that the learner could notice
+     * @param notes receives a sentence for each change that the learner could notice
      */
-    public static List<String> inKafkaArguments(List<String> typed, String brokers, Consumer<String> tell) {
+    public static List<String> inKafkaArguments(List<String> typed, String brokers, Consumer<String> notes) {
         List<String> arguments = new ArrayList<>();
         for (int at = 0; at < typed.size(); at++) {
             Matcher joined = OPTION_WITH_VALUE.matcher(typed.get(at));
             if (joined.matches()) {
-                arguments.add(String.join("", mapped(joined.group(1), joined.group(2), brokers, tell)));
+                arguments.add(String.join("", mapped(joined.group(1), joined.group(2), brokers, notes)));
             } else if (OPTION.matcher(typed.get(at)).matches()
                     && at + 1 < typed.size()
                     && isAddress(typed.get(at + 1))) {
-                arguments.addAll(mapped(typed.get(at), typed.get(++at), brokers, tell));
+                arguments.addAll(mapped(typed.get(at), typed.get(++at), brokers, notes));
             } else {
                 arguments.add(typed.get(at));
             }
@@ -59,13 +59,13 @@ public final class LabAddresses {
         return value.contains(":") && !value.startsWith("-");
     }
 
-    private static List<String> mapped(String option, String typed, String brokers, Consumer<String> tell) {
+    private static List<String> mapped(String option, String typed, String brokers, Consumer<String> notes) {
         String addresses = isAddress(typed) ? replace(typed, brokers) : typed;
         if (addresses.equals(typed)) {
             return List.of(option, typed);
         }
         if (CONTROLLER_OPTION.matcher(option).matches()) {
-            tell.accept("Here the brokers forward requests to the controller, so this runs with --bootstrap-server.");
+            notes.accept("Here the brokers forward requests to the controller, so this runs with --bootstrap-server.");
             return List.of(
                     option.equals("-C") ? "-b" : option.replaceFirst("[a-z-]+", "--bootstrap-server"), addresses);
         }
@@ -74,23 +74,23 @@ public final class LabAddresses {
                 && TutorialAddress.of(first)
                         .filter(TutorialAddress::isOfZooKeeper)
                         .isPresent()) {
-            tell.accept(Message.of(
+            notes.accept(Message.of(
                     "{0} is an address of ZooKeeper, but this tool needs a broker. It runs with the brokers of this lab.",
                     first));
         }
         return List.of(option, addresses);
     }
 
-    private static String replace(String addresses, String ofTheLab) {
-        List<String> servers = List.of(ofTheLab.split(","));
+    private static String replace(String addresses, String labAddresses) {
+        List<String> servers = List.of(labAddresses.split(","));
         return Stream.of(addresses.split(",", -1))
-                .flatMap(address -> meant(address, servers))
+                .flatMap(address -> resolve(address, servers))
                 .distinct()
                 .collect(Collectors.joining(","));
     }
 
     /** Resolves one address. A server's real port or a numbered host name means that server. Any other usual address means all servers. */
-    private static Stream<String> meant(String address, List<String> servers) {
+    private static Stream<String> resolve(String address, List<String> servers) {
         Optional<TutorialAddress> found = TutorialAddress.of(address);
         if (found.isEmpty()) {
             return Stream.of(address);
@@ -99,8 +99,8 @@ public final class LabAddresses {
         String local = "127.0.0.1:" + usual.port();
         // The playground's first server listens on the usual port. That port means the whole cluster, unless the
         // server's address is typed exactly.
-        boolean isDrawn = usual.isLocal() && usual.port() >= PortRange.ANY.first();
-        if (servers.contains(address) || (isDrawn && servers.contains(local))) {
+        boolean isRandomPort = usual.isLocal() && usual.port() >= PortRange.ANY.first();
+        if (servers.contains(address) || (isRandomPort && servers.contains(local))) {
             return Stream.of(local);
         }
         int number = usual.number();

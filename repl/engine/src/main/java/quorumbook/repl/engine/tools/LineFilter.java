@@ -54,23 +54,23 @@ interface LineFilter {
 
     /** {@code head -n N}. */
     final class Head implements LineFilter {
-        private int left;
+        private int remainingLines;
 
         private Head(int lines) {
-            left = lines;
+            remainingLines = lines;
         }
 
         @Override
         public void accept(String line, Consumer<String> next) {
-            if (left > 0) {
-                left--;
+            if (remainingLines > 0) {
+                remainingLines--;
                 next.accept(line);
             }
         }
 
         @Override
         public boolean isSatisfied() {
-            return left == 0;
+            return remainingLines == 0;
         }
     }
 

@@ -17,7 +17,7 @@ import quorumbook.repl.input.Pipeline;
 public final class Pipes implements Output {
     private final Output screen;
     private final ToolFiles files;
-    private volatile Optional<Flow> flow = Optional.empty();
+    private volatile Optional<FilterChain> filterChain = Optional.empty();
 
     /** Runs a tool to its end, and returns its exit status. */
     @FunctionalInterface
@@ -44,7 +44,8 @@ public final class Pipes implements Output {
         try {
             return files.read(name).lines().toList();
         } catch (IOException e) {
-            throw new IllegalArgumentException(Texts.of("Cannot read {0} ({1}), so nothing was run.", name, why(e)), e);
+            throw new IllegalArgumentException(
+                    Texts.of("Cannot read {0} ({1}), so nothing was run.", name, reasonOf(e)), e);
         }
     }
 
@@ -58,28 +59,28 @@ public final class Pipes implements Output {
         List<LineFilter> filters =
                 pipeline.filters().stream().map(LineFilter::of).toList();
         if (pipeline.outputFile().isEmpty()) {
-            return filters.isEmpty() ? tool.run() : run(new Flow(filters, screen::out, whenSatisfied), tool);
+            return filters.isEmpty() ? tool.run() : run(new FilterChain(filters, screen::out, whenSatisfied), tool);
         }
         String name = pipeline.outputFile().get().name();
         try (Writer file = name.equals("/dev/null")
                 ? Writer.nullWriter()
                 : files.write(pipeline.outputFile().get())) {
-            return run(new Flow(filters, text -> write(file, text), whenSatisfied), tool);
+            return run(new FilterChain(filters, text -> write(file, text), whenSatisfied), tool);
         } catch (IOException e) {
-            throw new IllegalArgumentException(Texts.of("Cannot write {0} ({1}).", name, why(e)), e);
+            throw new IllegalArgumentException(Texts.of("Cannot write {0} ({1}).", name, reasonOf(e)), e);
         } catch (UncheckedIOException e) {
             throw new IllegalArgumentException(Texts.of("Cannot write {0} ({1}).", name, e.getMessage()), e);
         }
     }
 
-    private int run(Flow started, Tool tool) throws InterruptedException {
-        flow = Optional.of(started);
+    private int run(FilterChain started, Tool tool) throws InterruptedException {
+        filterChain = Optional.of(started);
         try {
             int status = tool.run();
             started.end();
             return status;
         } finally {
-            flow = Optional.empty();
+            filterChain = Optional.empty();
         }
     }
 
@@ -89,11 +90,11 @@ public final class Pipes implements Output {
             // Flush, because the learner may read a background job's file while the job runs.
             file.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException(why(e), e);
+            throw new UncheckedIOException(reasonOf(e), e);
         }
     }
 
-    private static String why(IOException e) {
+    private static String reasonOf(IOException e) {
         if (e instanceof NoSuchFileException) {
             return "no such file or folder";
         }
@@ -105,7 +106,7 @@ public final class Pipes implements Output {
 
     @Override
     public void out(String text) {
-        flow.ifPresentOrElse(running -> running.accept(text), () -> screen.out(text));
+        filterChain.ifPresentOrElse(running -> running.accept(text), () -> screen.out(text));
     }
 
     @Override
@@ -139,7 +140,7 @@ public final class Pipes implements Output {
     }
 
     /** One pipeline's filters. Text arrives on the thread that reads from the tool's JVM, so a failure is saved and thrown at the end. */
-    private static final class Flow {
+    private static final class FilterChain {
         private final List<LineFilter> filters;
         private final Consumer<String> sink;
         private final Runnable whenSatisfied;
@@ -149,7 +150,7 @@ public final class Pipes implements Output {
         private Optional<RuntimeException> failure = Optional.empty();
         private boolean satisfied;
 
-        Flow(List<LineFilter> filters, Consumer<String> sink, Runnable whenSatisfied) {
+        FilterChain(List<LineFilter> filters, Consumer<String> sink, Runnable whenSatisfied) {
             this.filters = filters;
             this.sink = sink;
             this.whenSatisfied = whenSatisfied;
@@ -161,7 +162,7 @@ public final class Pipes implements Output {
             String lines = partialLine.substring(0, end);
             partialLine.delete(0, end);
             try {
-                lines.lines().filter(line -> failure.isEmpty()).forEach(into(0));
+                lines.lines().filter(line -> failure.isEmpty()).forEach(inputOfFilter(0));
             } catch (IllegalArgumentException | UncheckedIOException e) {
                 failure = Optional.of(e);
             }
@@ -171,10 +172,10 @@ public final class Pipes implements Output {
             }
         }
 
-        private Consumer<String> into(int filter) {
+        private Consumer<String> inputOfFilter(int filter) {
             return filter == filters.size()
                     ? line -> sink.accept(line + "\n")
-                    : line -> filters.get(filter).accept(line, into(filter + 1));
+                    : line -> filters.get(filter).accept(line, inputOfFilter(filter + 1));
         }
 
         synchronized void end() {
@@ -185,7 +186,7 @@ public final class Pipes implements Output {
                 throw failure.get();
             }
             for (int filter = 0; filter < filters.size(); filter++) {
-                filters.get(filter).end(into(filter + 1));
+                filters.get(filter).end(inputOfFilter(filter + 1));
             }
         }
     }

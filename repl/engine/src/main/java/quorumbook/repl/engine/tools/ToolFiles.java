@@ -23,11 +23,11 @@ public interface ToolFiles {
     Writer write(OutputFile file) throws IOException;
 
     /** Real files, relative to the folder in which the workbook was started. */
-    final class OfThisMachine implements ToolFiles {
+    final class OnDisk implements ToolFiles {
         private static final int MAX_MEGABYTES = 16;
 
         /** Use it only for trusted code. */
-        public OfThisMachine() {}
+        public OnDisk() {}
 
         @Override
         public String read(String name) throws IOException {

@@ -19,7 +19,7 @@ public record ConsumerJob(Pipeline line, Pipes pipes, KafkaTools tools) implemen
             throw new IllegalArgumentException(
                     "Only a consumer can run in the background. Type this line without the &. To keep writing while you type, put a Java producer in a file, and type /open FILE &");
         }
-        Pipes pipes = new Pipes(output, new ToolFiles.OfThisMachine());
+        Pipes pipes = new Pipes(output, new ToolFiles.OnDisk());
         KafkaTools tools = foreground.inAnotherJvm(pipes);
         tools.connect(brokers);
         return new ConsumerJob(line, pipes, tools);
