@@ -6,7 +6,7 @@ import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
 import quorumbook.repl.engine.launch.ProcessLauncher;
-import quorumbook.repl.engine.tools.kafka.WarmTools;
+import quorumbook.repl.engine.tools.kafka.ToolsJvmCache;
 import quorumbook.repl.engine.worker.WorkerJvmPool;
 
 /** The cluster and the pre-started JVMs of one prompt, playground or grading job. Its attempts use them in turn. */
@@ -16,7 +16,7 @@ public final class Station implements AutoCloseable {
     private final ProcessLauncher workers = new ProcessLauncher();
     private final WorkerJvmPool warmPool =
             WorkerJvmPool.of(LearnerArchive.settings().withLauncher(workers));
-    private final WarmTools warmTools = new WarmTools();
+    private final ToolsJvmCache toolsJvms = new ToolsJvmCache();
     private Optional<Clusters> clusters = Optional.empty();
     private boolean closed;
 
@@ -47,8 +47,8 @@ public final class Station implements AutoCloseable {
     }
 
     /** The JVM of Kafka's tools. */
-    public WarmTools warmTools() {
-        return warmTools;
+    public ToolsJvmCache warmTools() {
+        return toolsJvms;
     }
 
     @Override
@@ -57,7 +57,7 @@ public final class Station implements AutoCloseable {
             closed = true;
         }
         warmPool.close();
-        warmTools.close();
+        toolsJvms.close();
         clusters.ifPresent(Clusters::end);
     }
 }

@@ -18,7 +18,7 @@ public final class ToolsArchive {
     public static void make(Path home) throws IOException {
         Optional<Path> place = ofThisStart();
         if (place.isPresent()) {
-            KafkaTools.rehearse(ClassPaths.kafkaTools(home), place.get());
+            KafkaTools.writeArchive(ClassPaths.kafkaTools(home), place.get());
         }
     }
 }

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  *
  * @param name the name of its script, without the extension
  * @param mainClass the class that the script runs
- * @param address the option that takes the brokers' addresses; empty if the tool works on files
+ * @param addressOption the option that takes the brokers' addresses; empty if the tool works on files
  */
-record KafkaTool(String name, String mainClass, String address) {
+record KafkaTool(String name, String mainClass, String addressOption) {
     private static final String BROKERS = "--bootstrap-server";
     private static final String TOOLS = "org.apache.kafka.tools.";
 
@@ -82,13 +82,13 @@ record KafkaTool(String name, String mainClass, String address) {
     boolean lacksAddress(List<String> arguments) {
         boolean addressedAlready = arguments.stream()
                 .anyMatch(argument -> argument.matches("(?:--?boot|-[bC](?![a-z]+-)|bootstrap\\.servers=).*")
-                        || argument.replaceFirst("=.*", "").equals(address));
+                        || argument.replaceFirst("=.*", "").equals(addressOption));
         boolean asksForHelp = arguments.contains("--help") || arguments.contains("--version");
-        return !address.isEmpty() && !addressedAlready && !asksForHelp;
+        return !addressOption.isEmpty() && !addressedAlready && !asksForHelp;
     }
 
     /** Adds the brokers' addresses to the arguments, if the tool needs them and they are missing. */
-    List<String> addressed(List<String> arguments, String brokers) {
+    List<String> withBrokerAddresses(List<String> arguments, String brokers) {
         if (brokers.isEmpty() || !lacksAddress(arguments)) {
             return arguments;
         }
@@ -96,16 +96,16 @@ record KafkaTool(String name, String mainClass, String address) {
         if (takesSubcommand()) {
             // kafka-cluster accepts the option only after its subcommand. The other tools also accept it before.
             int at = mainClass.endsWith("ClusterTool") ? 1 : 0;
-            all.addAll(Math.min(at, all.size()), Arrays.asList(address, brokers));
+            all.addAll(Math.min(at, all.size()), Arrays.asList(addressOption, brokers));
         } else {
             // Add the address first. After an option that lacks its value, it would be parsed as that value.
-            all.addAll(0, Arrays.asList(address, brokers));
+            all.addAll(0, Arrays.asList(addressOption, brokers));
         }
         return all;
     }
 
     /** Gives a console consumer a timeout of 5 s without records, for runs in which no user can press Ctrl-C. */
-    List<String> endingByItself(List<String> arguments) {
+    List<String> withIdleTimeout(List<String> arguments) {
         boolean readsForEver = List.of("kafka-console-consumer", "kafka-console-share-consumer")
                         .contains(name)
                 && arguments.stream().noneMatch(each -> each.startsWith("--timeout-ms"));
@@ -114,8 +114,8 @@ record KafkaTool(String name, String mainClass, String address) {
         }
         // With --max-messages it usually gets its records and exits, so it may wait longer. On a blocked partition it
         // never gets them.
-        boolean counts = arguments.stream().anyMatch(each -> each.startsWith("--max-messages"));
-        return Stream.concat(Stream.of("--timeout-ms", counts ? "15000" : "5000"), arguments.stream())
+        boolean hasMaxMessages = arguments.stream().anyMatch(each -> each.startsWith("--max-messages"));
+        return Stream.concat(Stream.of("--timeout-ms", hasMaxMessages ? "15000" : "5000"), arguments.stream())
                 .toList();
     }
 

@@ -47,24 +47,24 @@ public final class KafkaTools implements AutoCloseable {
     private static final int NOT_FOUND = 127;
 
     private final Supplier<JvmSpec> spec;
-    private final WarmTools warm;
+    private final ToolsJvmCache jvmCache;
     private final Output output;
     private final ScheduledExecutorService clock = DaemonThreads.scheduler("kafka-tools-clock", 1);
     private volatile String brokers = "";
-    private volatile ToolInput input = ToolInput.given(List.of());
+    private volatile ToolInput input = ToolInput.ofLines(List.of());
     private volatile ToolErrors errors = new ToolErrors("");
     private volatile Optional<MixedOutput> mixed = Optional.empty();
     private volatile Optional<KafkaTool> current = Optional.empty();
     private volatile boolean running;
     private volatile boolean stopped;
-    private volatile boolean enough;
+    private volatile boolean hasEnoughOutput;
     private volatile Optional<ToolsJvm> jvm = Optional.empty();
     /** Whether a finished tool may have left a client running in the JVM. It could write to the cluster of the JVM's next user. */
-    private volatile boolean leftovers;
+    private volatile boolean mayHaveRunningClients;
 
-    private KafkaTools(Supplier<JvmSpec> spec, WarmTools warm, Output output) {
+    private KafkaTools(Supplier<JvmSpec> spec, ToolsJvmCache jvmCache, Output output) {
         this.spec = spec;
-        this.warm = warm;
+        this.jvmCache = jvmCache;
         this.output = output;
     }
 
@@ -74,7 +74,7 @@ public final class KafkaTools implements AutoCloseable {
      * @param classPath the jars of Kafka's server, which include the tools
      */
     public static KafkaTools open(List<Path> classPath, Output output) {
-        return open(() -> classPath, Optional.empty(), WarmTools.none(), output);
+        return open(() -> classPath, Optional.empty(), ToolsJvmCache.none(), output);
     }
 
     /**
@@ -82,11 +82,11 @@ public final class KafkaTools implements AutoCloseable {
      *
      * @param classPath is resolved only when the first tool runs, because most exercises need no tool
      * @param archive created from the same class path
-     * @param warm supplies the JVM of the previous user of the tools, and receives this JVM at the end
+     * @param jvmCache supplies the JVM of the previous user of the tools, and receives this JVM at the end
      */
     public static KafkaTools open(
-            Supplier<List<Path>> classPath, Optional<Path> archive, WarmTools warm, Output output) {
-        return new KafkaTools(() -> spec(classPath.get(), archive), warm, output);
+            Supplier<List<Path>> classPath, Optional<Path> archive, ToolsJvmCache jvmCache, Output output) {
+        return new KafkaTools(() -> spec(classPath.get(), archive), jvmCache, output);
     }
 
     /**
@@ -94,17 +94,17 @@ public final class KafkaTools implements AutoCloseable {
      */
     public static KafkaTools open(Supplier<List<Path>> classPath, JvmLauncher launcher, Output output) {
         return new KafkaTools(
-                () -> spec(classPath.get(), Optional.empty()).withLauncher(launcher), WarmTools.none(), output);
+                () -> spec(classPath.get(), Optional.empty()).withLauncher(launcher), ToolsJvmCache.none(), output);
     }
 
     /** Writes the tools' CDS archive, which takes a few seconds, and returns whether that succeeded. */
-    public static boolean rehearse(List<Path> classPath, Path archive) throws IOException {
-        Path impatience = Files.createTempFile("quorumbook-tools", ".properties");
+    public static boolean writeArchive(List<Path> classPath, Path archive) throws IOException {
+        Path shortTimeouts = Files.createTempFile("quorumbook-tools", ".properties");
         try {
-            Files.writeString(impatience, "default.api.timeout.ms=1000\nrequest.timeout.ms=500\n");
+            Files.writeString(shortTimeouts, "default.api.timeout.ms=1000\nrequest.timeout.ms=500\n");
             List<byte[]> commands = Stream.of(
                             // This command reaches no broker, but loads almost all classes that a tool needs.
-                            "kafka-topics --list --bootstrap-server 127.0.0.1:1 --command-config " + impatience,
+                            "kafka-topics --list --bootstrap-server 127.0.0.1:1 --command-config " + shortTimeouts,
                             "kafka-console-producer --help",
                             "kafka-console-consumer --help")
                     .map(ShellWords::of)
@@ -112,7 +112,7 @@ public final class KafkaTools implements AutoCloseable {
                     .toList();
             return ClassDataArchive.write(spec(classPath, Optional.empty()), archive, commands);
         } finally {
-            Files.delete(impatience);
+            Files.delete(shortTimeouts);
         }
     }
 
@@ -125,7 +125,7 @@ public final class KafkaTools implements AutoCloseable {
 
     /** Creates the same tools with their own JVM, so that one of them can run at the same time as these. */
     public KafkaTools inAnotherJvm(Output other) {
-        return new KafkaTools(spec, WarmTools.none(), other);
+        return new KafkaTools(spec, ToolsJvmCache.none(), other);
     }
 
     /** Sets the brokers that later tools connect to. The string is empty if the cluster has no brokers. */
@@ -162,8 +162,8 @@ public final class KafkaTools implements AutoCloseable {
         boolean prompts = tool.filter(each -> each.name().equals("kafka-console-producer"))
                 .isPresent();
         input = command.input()
-                .map(ToolInput::given)
-                .orElseGet(() -> ToolInput.asked(() -> output.line(prompts ? ">" : "")));
+                .map(ToolInput::ofLines)
+                .orElseGet(() -> ToolInput.interactive(() -> output.line(prompts ? ">" : "")));
         Optional<String> successor = KafkaSuccessors.ofCommand(words);
         if (successor.isPresent()) {
             output.err(quorumbook.labs.kit.Message.of("{0}\n", successor.get()));
@@ -180,28 +180,28 @@ public final class KafkaTools implements AutoCloseable {
             return 1;
         }
         notes.forEach(note -> output.err(Texts.of("{0}\n", note)));
-        List<String> all = tool.get().addressed(given, brokers);
-        List<String> arguments = output.isAttended() ? all : tool.get().endingByItself(all);
+        List<String> all = tool.get().withBrokerAddresses(given, brokers);
+        List<String> arguments = output.isAttended() ? all : tool.get().withIdleTimeout(all);
         errors = new ToolErrors(tool.get().name());
         if (typed.isEmpty() || typed.stream().anyMatch(word -> word.matches("--?h(?:elp)?"))) {
             errors.showOptions();
         }
         mixed = tool.filter(KafkaTool::printsTracesOnStandardOutput)
-                .map(any -> new MixedOutput(output::out, text -> complain(errors.of(text))));
+                .map(any -> new MixedOutput(output::out, text -> printErrors(errors.filter(text))));
         current = tool;
         stopped = false;
-        enough = false;
+        hasEnoughOutput = false;
         running = true;
         if (!tool.get().closesItsClient()) {
-            leftovers = true;
+            mayHaveRunningClients = true;
         }
         try {
             int status = run(tool.get(), arguments);
-            return enough ? 0 : status;
+            return hasEnoughOutput ? 0 : status;
         } finally {
             running = false;
             mixed.ifPresent(MixedOutput::end);
-            complain(errors.end());
+            printErrors(errors.end());
             if (!stopped && !errors.trace().isEmpty()) {
                 output.stackTrace(errors.trace());
             }
@@ -216,7 +216,7 @@ public final class KafkaTools implements AutoCloseable {
     /** Called when no more output is needed, as after {@code head}. A consumer is stopped, and any other tool finishes its work. */
     public void outputIsEnough() {
         if (current.filter(KafkaTool::isConsumer).isPresent()) {
-            enough = true;
+            hasEnoughOutput = true;
             interrupt();
         }
     }
@@ -229,7 +229,7 @@ public final class KafkaTools implements AutoCloseable {
     /** Returns the {@link #typed} lines and clears them, because a command line that is refused early would not replace them. */
     public List<String> takeTyped() {
         List<String> lines = typed();
-        input = ToolInput.given(List.of());
+        input = ToolInput.ofLines(List.of());
         return lines;
     }
 
@@ -239,7 +239,7 @@ public final class KafkaTools implements AutoCloseable {
         if (!running || child.isEmpty()) {
             return false;
         }
-        leftovers = true;
+        mayHaveRunningClients = true;
         stopped = true;
         child.get().stop();
         ScheduledFuture<?> unused =
@@ -251,38 +251,38 @@ public final class KafkaTools implements AutoCloseable {
     public synchronized void close() {
         clock.shutdownNow();
         if (running) {
-            leftovers = true;
+            mayHaveRunningClients = true;
             jvm.map(ToolsJvm::jvm).ifPresent(child -> child.kill(KillReason.CLOSED));
         }
-        if (leftovers) {
+        if (mayHaveRunningClients) {
             jvm.map(ToolsJvm::jvm).ifPresent(ChildJvm::close);
         } else {
-            jvm.ifPresent(warm::giveBack);
+            jvm.ifPresent(jvmCache::release);
         }
         jvm = Optional.empty();
     }
 
     private int run(KafkaTool tool, List<String> arguments) {
-        try (DataInputStream in = Payload.open(reaching().command(command(tool, arguments)))) {
+        try (DataInputStream in = Payload.open(jvmWithBrokerAccess().command(command(tool, arguments)))) {
             if (ReplyType.read(in) == ReplyType.EXIT) {
                 return in.readInt();
             }
             output.err(Texts.of("{0} could not be run: {1}\n", tool.name(), Wire.readText(in)));
             return 1;
         } catch (JvmExitedException e) {
-            return ended(tool, e.exit());
+            return handleJvmExit(tool, e.exit());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void complain(String lines) {
+    private void printErrors(String lines) {
         if (!lines.isEmpty()) {
             output.err(lines);
         }
     }
 
-    private ChildJvm reaching() throws JvmExitedException {
+    private ChildJvm jvmWithBrokerAccess() throws JvmExitedException {
         ChildJvm child = ready();
         child.allowAddresses(
                 Arrays.stream(brokers.split(","))
@@ -299,23 +299,23 @@ public final class KafkaTools implements AutoCloseable {
         });
     }
 
-    private int ended(KafkaTool tool, JvmExit ending) {
-        if (ending.orderly()) {
-            return ending.status();
+    private int handleJvmExit(KafkaTool tool, JvmExit exit) {
+        if (exit.orderly()) {
+            return exit.status();
         }
-        if (ending.killed()) {
+        if (exit.killed()) {
             output.err(Texts.of("{0} was ended.\n", tool.name()));
             return INTERRUPTED;
         }
-        output.err(Texts.of("The JVM of {0} {1}. The next tool gets a new one.\n", tool.name(), ending.description()));
+        output.err(Texts.of("The JVM of {0} {1}. The next tool gets a new one.\n", tool.name(), exit.description()));
         return 1;
     }
 
     private synchronized ChildJvm ready() {
         if (jvm.filter(each -> each.jvm().isAlive()).isEmpty()) {
             ToolListener listener = new ToolListener();
-            jvm = Optional.of(warm.take()
-                    .map(each -> each.heardBy(listener))
+            jvm = Optional.of(jvmCache.take()
+                    .map(each -> each.withListener(listener))
                     .orElseGet(() -> ToolsJvm.start(spec.get(), listener)));
         }
         return jvm.orElseThrow().jvm();
@@ -349,7 +349,7 @@ public final class KafkaTools implements AutoCloseable {
         @Override
         public void err(String text) {
             if (running) {
-                complain(errors.of(text));
+                printErrors(errors.filter(text));
             }
         }
 

@@ -28,13 +28,13 @@ final class ToolErrors {
 
     private final String tool;
     // Guarded by this.
-    private String begun = "";
-    private String said = "";
+    private String partialLine = "";
+    private String lastMessage = "";
     private final List<String> trace = new ArrayList<>();
     private boolean hasFrames;
-    private boolean hasSaidPosition;
+    private boolean hasShownPosition;
     private boolean inTrace;
-    private boolean over;
+    private boolean hidesRest;
     private boolean showsOptions;
 
     ToolErrors(String tool) {
@@ -49,21 +49,21 @@ final class ToolErrors {
     }
 
     /** Takes the next piece of standard error, and returns the text to show for the lines that it completes. */
-    synchronized String of(String text) {
+    synchronized String filter(String text) {
         List<String> shown = new ArrayList<>();
-        String rest = begun + text;
+        String rest = partialLine + text;
         for (int end = rest.indexOf('\n'); end >= 0; end = rest.indexOf('\n')) {
-            shown.add(line(rest.substring(0, end)));
+            shown.add(filterLine(rest.substring(0, end)));
             rest = rest.substring(end + 1);
         }
-        begun = rest;
+        partialLine = rest;
         // Texts.join, unlike String.join, keeps Quorumbook's own sentences translatable.
         return Texts.join("", shown);
     }
 
     /** The text to show for the last line, if that line has no line break. */
     synchronized String end() {
-        return begun.isEmpty() ? "" : of("\n");
+        return partialLine.isEmpty() ? "" : filter("\n");
     }
 
     /** The first exceptions with their frames, as the tool printed them. Empty if no frame was left out. */
@@ -71,20 +71,20 @@ final class ToolErrors {
         return hasFrames ? List.copyOf(trace) : List.of();
     }
 
-    private void keep(String line) {
+    private void addToTrace(String line) {
         if (trace.size() < MAX_TRACE_LINES) {
             trace.add(line);
         }
     }
 
-    private String line(String line) {
+    private String filterLine(String line) {
         Matcher unknown = UNKNOWN_OPTION.matcher(line);
-        if (over || line.startsWith(PREAMBLE) || (inTrace && line.isBlank())) {
+        if (hidesRest || line.startsWith(PREAMBLE) || (inTrace && line.isBlank())) {
             return "";
         }
         if (FRAME.matcher(line).matches()) {
             hasFrames = true;
-            keep(line);
+            addToTrace(line);
             return "";
         }
         Matcher position = JSON_POSITION.matcher(line);
@@ -94,44 +94,44 @@ final class ToolErrors {
         if (unknown.matches()) {
             // Hide the rest, which is a stack trace or a hundred lines of help that would push this line off the
             // screen.
-            over = true;
+            hidesRest = true;
             return Message.of(
-                    "{0} is not a recognized option. {1}\n", unknown.group(1), meant("--" + unknown.group(1)));
+                    "{0} is not a recognized option. {1}\n", unknown.group(1), suggestionFor("--" + unknown.group(1)));
         }
         if (!showsOptions && OPTION_TABLE.matcher(line).matches()) {
-            over = true;
-            return say(Message.of("{0} --help lists the options.", tool));
+            hidesRest = true;
+            return show(Message.of("{0} --help lists the options.", tool));
         }
         Matcher thrown = THROWN.matcher(line);
         inTrace = thrown.matches();
         if (!inTrace) {
-            return say(line);
+            return show(line);
         }
-        keep(line);
+        addToTrace(line);
         return exception(thrown.group(1), thrown.group(2));
     }
 
     private String position(String line, String column) {
-        if (hasSaidPosition) {
+        if (hasShownPosition) {
             return "";
         }
-        hasSaidPosition = true;
+        hasShownPosition = true;
         return Message.of("{0}\n", Message.of("The parser stopped at line {0}, column {1} of the JSON.", line, column));
     }
 
     private String exception(String name, String message) {
         if (message.isEmpty()) {
-            return say(name);
+            return show(name);
         }
-        return said.contains(message) ? "" : say(name + ": " + message);
+        return lastMessage.contains(message) ? "" : show(name + ": " + message);
     }
 
-    private String say(String sentence) {
-        said = sentence;
+    private String show(String sentence) {
+        lastMessage = sentence;
         return Message.of("{0}\n", sentence);
     }
 
-    private String meant(String option) {
+    private String suggestionFor(String option) {
         Optional<String> successor = KafkaSuccessors.ofOption(option);
         if (successor.isPresent()) {
             return successor.get();

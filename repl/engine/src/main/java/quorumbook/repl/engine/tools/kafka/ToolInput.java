@@ -14,16 +14,16 @@ import java.util.function.Supplier;
  * @param typed the lines that the user has typed so far; empty if the input is not interactive
  */
 record ToolInput(Supplier<Optional<String>> next, List<String> typed) {
-    static ToolInput given(List<String> lines) {
+    static ToolInput ofLines(List<String> lines) {
         Iterator<String> rest = lines.iterator();
         return new ToolInput(() -> rest.hasNext() ? Optional.of(rest.next()) : Optional.empty(), List.of());
     }
 
-    /** @param person reads one line from the user */
-    static ToolInput asked(Supplier<Optional<String>> person) {
+    /** @param readLine reads one line from the user */
+    static ToolInput interactive(Supplier<Optional<String>> readLine) {
         List<String> typed = Collections.synchronizedList(new ArrayList<>());
         Supplier<Optional<String>> next = () -> {
-            Optional<String> line = person.get();
+            Optional<String> line = readLine.get();
             line.ifPresent(typed::add);
             return line;
         };

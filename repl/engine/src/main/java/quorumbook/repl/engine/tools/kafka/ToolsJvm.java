@@ -19,17 +19,17 @@ final class ToolsJvm implements JvmListener {
     }
 
     static ToolsJvm start(JvmSpec spec, JvmListener listener) {
-        ToolsJvm made = new ToolsJvm(listener);
+        ToolsJvm tools = new ToolsJvm(listener);
         try {
-            made.started = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.TOOLS, made));
-            return made;
+            tools.started = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.TOOLS, tools));
+            return tools;
         } catch (IOException e) {
             throw new UncheckedIOException(Texts.of("cannot start the JVM of Kafka's tools: {0}", e.getMessage()), e);
         }
     }
 
     /** Sends the JVM's later output to that listener. */
-    ToolsJvm heardBy(JvmListener next) {
+    ToolsJvm withListener(JvmListener next) {
         listener = next;
         return this;
     }

@@ -3,7 +3,7 @@
  * JVM is in {@code agent.tools}.
  *
  * <p>Runs in the workbook, on the thread of the input or of a background job. Output arrives on the threads of {@code engine.jvm}. Closing
- * {@code KafkaTools} closes its JVM or returns it to {@link quorumbook.repl.engine.tools.kafka.WarmTools}, which its own creator closes.
+ * {@code KafkaTools} closes its JVM or returns it to {@link quorumbook.repl.engine.tools.kafka.ToolsJvmCache}, which its own creator closes.
  */
 @NullMarked
 package quorumbook.repl.engine.tools.kafka;

@@ -23,7 +23,7 @@ class KafkaSuccessorsTest {
 
     @Test
     void aRemovedOptionHasItsSuccessor() {
-        assertThat(new ToolErrors("kafka-x").of("whitelist is not a recognized option\n"))
+        assertThat(new ToolErrors("kafka-x").filter("whitelist is not a recognized option\n"))
                 .contains("Use --include.");
     }
 }

@@ -27,7 +27,8 @@ class KafkaToolTest {
     void addressesAreFilledInWhereNoneAreGiven(String typed, String run) {
         List<String> words = List.of(typed.split(" "));
         KafkaTool tool = KafkaTool.named(words.get(0)).orElseThrow();
-        assertThat(tool.addressed(words.subList(1, words.size()), "here:1")).containsExactly(run.split(" "));
+        assertThat(tool.withBrokerAddresses(words.subList(1, words.size()), "here:1"))
+                .containsExactly(run.split(" "));
     }
 
     @ParameterizedTest
@@ -41,18 +42,19 @@ class KafkaToolTest {
         List<String> words = List.of(copied.split(" "));
         KafkaTool tool = KafkaTool.named(words.get(0)).orElseThrow();
         List<String> arguments = LabAddresses.inKafkaArguments(words.subList(1, words.size()), "here:1", note -> {});
-        assertThat(String.join(" ", tool.addressed(arguments, "here:1")).split("[ =]"))
+        assertThat(String.join(" ", tool.withBrokerAddresses(arguments, "here:1"))
+                        .split("[ =]"))
                 .containsExactlyInAnyOrder("--bootstrap-server", "here:1", "--list");
     }
 
     @Test
     void whoeverWouldReadForEverEndsWhereNobodyCanStopThem() {
         KafkaTool consumer = KafkaTool.named("kafka-console-consumer").orElseThrow();
-        assertThat(consumer.endingByItself(List.of("--topic", "t")))
+        assertThat(consumer.withIdleTimeout(List.of("--topic", "t")))
                 .containsExactly("--timeout-ms", "5000", "--topic", "t");
-        assertThat(consumer.endingByItself(List.of("--topic", "t", "--max-messages=2")))
+        assertThat(consumer.withIdleTimeout(List.of("--topic", "t", "--max-messages=2")))
                 .containsExactly("--timeout-ms", "15000", "--topic", "t", "--max-messages=2");
-        assertThat(KafkaTool.named("kafka-topics").orElseThrow().endingByItself(List.of("--list")))
+        assertThat(KafkaTool.named("kafka-topics").orElseThrow().withIdleTimeout(List.of("--list")))
                 .containsExactly("--list");
     }
 
@@ -82,14 +84,15 @@ class KafkaToolTest {
     @Test
     void addsTheBrokersWhereTheyAreMissing() {
         KafkaTool topics = KafkaTool.named("kafka-topics.sh").orElseThrow();
-        assertThat(topics.addressed(List.of("--list"), "b:1")).containsExactly("--bootstrap-server", "b:1", "--list");
-        assertThat(topics.addressed(List.of("--list", "--bootstrap-server=x:9"), "b:1"))
+        assertThat(topics.withBrokerAddresses(List.of("--list"), "b:1"))
+                .containsExactly("--bootstrap-server", "b:1", "--list");
+        assertThat(topics.withBrokerAddresses(List.of("--list", "--bootstrap-server=x:9"), "b:1"))
                 .containsExactly("--list", "--bootstrap-server=x:9");
         assertThat(KafkaTool.named("kafka-metadata-quorum")
                         .orElseThrow()
-                        .addressed(List.of("describe", "--status"), "b:1"))
+                        .withBrokerAddresses(List.of("describe", "--status"), "b:1"))
                 .containsExactly("--bootstrap-server", "b:1", "describe", "--status");
-        assertThat(KafkaTool.named("kafka-dump-log").orElseThrow().addressed(List.of("--files", "f"), "b:1"))
+        assertThat(KafkaTool.named("kafka-dump-log").orElseThrow().withBrokerAddresses(List.of("--files", "f"), "b:1"))
                 .containsExactly("--files", "f");
     }
 }

@@ -192,16 +192,16 @@ final class KafkaToolsIT {
     @Test
     void handsItsJvmOnUnlessSomethingOfAToolMayRunOn() throws Exception {
         Heard next = new Heard();
-        try (WarmTools warm = new WarmTools()) {
+        try (ToolsJvmCache warm = new ToolsJvmCache()) {
             assertThat(runAtADesk(warm, new Heard(), "kafka-topics --list")).isZero();
             ToolsJvm handedOn = warm.take().orElseThrow();
-            warm.giveBack(handedOn);
+            warm.release(handedOn);
 
             assertThat(runAtADesk(warm, next, "kafka-topics --create --topic next"))
                     .isZero();
             assertThat(next.out()).isEqualTo("Created topic next.\n");
             assertThat(warm.take()).containsSame(handedOn);
-            warm.giveBack(handedOn);
+            warm.release(handedOn);
 
             assertThat(runAtADesk(warm, next, "kafka-get-offsets --topic next")).isZero();
             assertThat(warm.take()).isEmpty();
@@ -209,7 +209,7 @@ final class KafkaToolsIT {
         }
     }
 
-    private static int runAtADesk(WarmTools warm, Heard heard, String line) throws Exception {
+    private static int runAtADesk(ToolsJvmCache warm, Heard heard, String line) throws Exception {
         List<Path> jars = LiveCluster.kafkaJars();
         try (KafkaTools tools = KafkaTools.open(() -> jars, Optional.empty(), warm, heard)) {
             tools.connect(live.cluster().bootstrapServers());

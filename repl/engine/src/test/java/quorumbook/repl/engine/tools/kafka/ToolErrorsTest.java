@@ -25,19 +25,19 @@ class ToolErrorsTest {
                 "partition is not a recognized option\nOption      Description\n------      -----------\n--alter     Alter\n"
             })
     void anUnknownOptionIsOneSentenceWithTheNearestOne(String said) {
-        assertThat(new ToolErrors("kafka-topics").of(said))
+        assertThat(new ToolErrors("kafka-topics").filter(said))
                 .isEqualTo("partition is not a recognized option. Did you mean --partitions?\n");
     }
 
     @Test
     void anOptionThatIsLikeNoneIsToBeLookedUp() {
-        assertThat(new ToolErrors("kafka-topics").of("xyzzyxyzzy is not a recognized option\n"))
+        assertThat(new ToolErrors("kafka-topics").filter("xyzzyxyzzy is not a recognized option\n"))
                 .isEqualTo("xyzzyxyzzy is not a recognized option. kafka-topics --help lists them.\n");
     }
 
     @Test
     void aTraceIsWhatItsExceptionsSayThatWasNotSaidBefore() {
-        assertThat(new ToolErrors("kafka-leader-election").of("""
+        assertThat(new ToolErrors("kafka-leader-election").filter("""
                             Cannot parse argument 'prefered' of option election-type
                             joptsimple.OptionArgumentConversionException: Cannot parse argument 'prefered' of option election-type
                             \tat joptsimple.AbstractOptionSpec.convertWith(AbstractOptionSpec.java:92)
@@ -56,7 +56,7 @@ class ToolErrorsTest {
     @Test
     void anExceptionIsNamedByTheInnermost() {
         assertThat(new ToolErrors("kafka-console-producer")
-                        .of("java.util.concurrent.ExecutionException: "
+                        .filter("java.util.concurrent.ExecutionException: "
                                 + "org.apache.kafka.common.errors.NotEnoughReplicasException: Messages are rejected\n"
                                 + "java.lang.IllegalStateException\n"))
                 .isEqualTo("NotEnoughReplicasException: Messages are rejected\nIllegalStateException\n");
@@ -66,8 +66,8 @@ class ToolErrorsTest {
     void aLineComesOnceItIsWhole() {
         ToolErrors errors = new ToolErrors("kafka-features");
 
-        assertThat(errors.of("one\n\nCommand line ")).isEqualTo("one\n\n");
-        assertThat(errors.of("error")).isEmpty();
+        assertThat(errors.filter("one\n\nCommand line ")).isEqualTo("one\n\n");
+        assertThat(errors.filter("error")).isEmpty();
         assertThat(errors.end()).isEqualTo("Command line error\n");
         assertThat(errors.end()).isEmpty();
     }
@@ -78,8 +78,8 @@ class ToolErrorsTest {
         ToolErrors help = new ToolErrors("kafka-x");
         help.showOptions();
 
-        assertThat(help.of(said)).isEqualTo(said);
-        assertThat(new ToolErrors("kafka-x").of(said)).isEqualTo("Wrong.\nkafka-x --help lists the options.\n");
+        assertThat(help.filter(said)).isEqualTo(said);
+        assertThat(new ToolErrors("kafka-x").filter(said)).isEqualTo("Wrong.\nkafka-x --help lists the options.\n");
     }
 
     @Test
@@ -87,7 +87,7 @@ class ToolErrorsTest {
         ToolErrors errors = new ToolErrors("kafka-reassign-partitions");
         StringBuilder results = new StringBuilder();
         StringBuilder shown = new StringBuilder();
-        MixedOutput output = new MixedOutput(results::append, text -> shown.append(errors.of(text)));
+        MixedOutput output = new MixedOutput(results::append, text -> shown.append(errors.filter(text)));
 
         output.accept("Current assignment\nErr");
         output.accept("""

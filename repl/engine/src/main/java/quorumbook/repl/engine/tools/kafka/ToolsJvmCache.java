@@ -7,26 +7,26 @@ import quorumbook.repl.engine.jvm.ChildJvm;
  * Caches one idle JVM of Kafka's tools, because starting a JVM and loading a tool's classes takes far longer than most tools run. A JVM may
  * be returned here only if its last user has left nothing running in it.
  */
-public final class WarmTools implements AutoCloseable {
+public final class ToolsJvmCache implements AutoCloseable {
     // Guarded by this.
     private Optional<ToolsJvm> idle = Optional.empty();
     private boolean closed;
 
     /** A cache that stores nothing: it closes every JVM that is returned to it. */
-    static WarmTools none() {
-        WarmTools none = new WarmTools();
+    static ToolsJvmCache none() {
+        ToolsJvmCache none = new ToolsJvmCache();
         none.close();
         return none;
     }
 
     /** Removes the idle JVM from the cache, and returns it if it is still alive. */
     synchronized Optional<ToolsJvm> take() {
-        Optional<ToolsJvm> warm = idle.filter(each -> each.jvm().isAlive());
+        Optional<ToolsJvm> alive = idle.filter(each -> each.jvm().isAlive());
         idle = Optional.empty();
-        return warm;
+        return alive;
     }
 
-    synchronized void giveBack(ToolsJvm tools) {
+    synchronized void release(ToolsJvm tools) {
         if (closed || idle.isPresent()) {
             tools.jvm().close();
         } else {
