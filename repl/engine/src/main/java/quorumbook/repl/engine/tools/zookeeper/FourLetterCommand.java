@@ -24,7 +24,7 @@ final class FourLetterCommand {
     private FourLetterCommand() {}
 
     /** Whether the words are a four-letter command. {@code stat /path} is not one: it is zkCli's own {@code stat}. */
-    static boolean isOne(List<String> words) {
+    static boolean matches(List<String> words) {
         return (WORDS.contains(words.get(0)) || PROMPT_ONLY.contains(words.get(0)))
                 && (!words.get(0).equals("stat") || words.stream().skip(1).noneMatch(word -> word.matches("[/-].*")));
     }
@@ -33,7 +33,7 @@ final class FourLetterCommand {
     static boolean run(List<String> words, String ensemble, Output output) {
         List<String> addresses = List.of(ensemble.split(","));
         Map<NodeId, Endpoint> all = new LinkedHashMap<>();
-        Map<NodeId, Endpoint> asked = words.size() == 1 ? all : new LinkedHashMap<>();
+        Map<NodeId, Endpoint> targets = words.size() == 1 ? all : new LinkedHashMap<>();
         for (String address : addresses) {
             int colon = address.lastIndexOf(':');
             all.put(
@@ -47,20 +47,20 @@ final class FourLetterCommand {
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
                             Texts.of("There is no server '{0}'; there are {1}.", name, String.valueOf(all.keySet()))));
-            asked.put(server.getKey(), server.getValue());
+            targets.put(server.getKey(), server.getValue());
         }
-        Map<NodeId, String> answers = FourLetterWords.ask(words.get(0), asked, TIMEOUT);
-        for (NodeId server : asked.keySet()) {
+        Map<NodeId, String> answers = FourLetterWords.ask(words.get(0), targets, TIMEOUT);
+        for (NodeId server : targets.keySet()) {
             String answer = answers.get(server);
             if (answer == null) {
                 output.err(Texts.of("{0} does not answer. /cluster shows whether it runs.\n", server));
             } else {
                 // Every line gets the server's name, so that the output of "| grep Mode" still shows which server has
                 // which mode.
-                String prefix = asked.size() > 1 ? server + ": " : "";
+                String prefix = targets.size() > 1 ? server + ": " : "";
                 answer.lines().forEach(line -> output.out(prefix + line + "\n"));
             }
         }
-        return answers.size() == asked.size();
+        return answers.size() == targets.size();
     }
 }

@@ -18,16 +18,16 @@ final class ZkCommands {
     private static final Pattern OPTION = Pattern.compile("(?<=^|[\\s\\[|])-[A-Za-z]+");
 
     /** The commands that the shell handles without a server, each with the synopsis of its arguments. */
-    private static final Map<String, String> OF_THE_SHELL = Map.of(
+    private static final Map<String, String> SHELL_COMMANDS = Map.of(
             "connect", "host:port", "history", "", "redo", "cmdno", "printwatches", "on|off", "quit", "", "help", "");
 
-    private final SortedMap<String, CommandFactory.Command> ofServers = new TreeMap<>();
-    private final SortedMap<String, String> options = new TreeMap<>(OF_THE_SHELL);
+    private final SortedMap<String, CommandFactory.Command> serverCommands = new TreeMap<>();
+    private final SortedMap<String, String> options = new TreeMap<>(SHELL_COMMANDS);
 
     ZkCommands() {
         for (CommandFactory.Command each : CommandFactory.Command.values()) {
             CliCommand command = CommandFactory.getInstance(each);
-            ofServers.put(command.getCmdStr(), each);
+            serverCommands.put(command.getCmdStr(), each);
             options.put(command.getCmdStr(), command.getOptionStr());
         }
     }
@@ -37,12 +37,12 @@ final class ZkCommands {
     }
 
     /** A new instance of the server command of that name. An instance cannot be reused, since it stores the arguments that it parsed. */
-    Optional<CliCommand> ofServers(String name) {
-        return Optional.ofNullable(ofServers.get(name)).map(CommandFactory::getInstance);
+    Optional<CliCommand> serverCommand(String name) {
+        return Optional.ofNullable(serverCommands.get(name)).map(CommandFactory::getInstance);
     }
 
-    boolean isOfTheShell(String name) {
-        return OF_THE_SHELL.containsKey(name);
+    boolean isShellCommand(String name) {
+        return SHELL_COMMANDS.containsKey(name);
     }
 
     /** The flags that a command takes, such as {@code -R}. */

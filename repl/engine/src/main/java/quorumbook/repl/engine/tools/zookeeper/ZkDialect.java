@@ -16,26 +16,26 @@ final class ZkDialect {
 
     private ZkDialect() {}
 
-    /** @param tell receives a sentence for each change */
-    static List<String> translate(List<String> typed, String ensemble, Consumer<String> tell) {
+    /** @param notes receives a sentence for each change */
+    static List<String> translate(List<String> typed, String ensemble, Consumer<String> notes) {
         List<String> words = new ArrayList<>(typed);
         if (words.size() > 1 && List.of("connect", "-server").contains(words.get(0))) {
             words.set(1, LabAddresses.inConnectString(typed.get(1), ensemble));
             if (!words.get(1).equals(typed.get(1))) {
-                tell.accept(Texts.of("In this lab, {0} stands for {1}.", typed.get(1), words.get(1)));
+                notes.accept(Texts.of("In this lab, {0} stands for {1}.", typed.get(1), words.get(1)));
             }
         }
         int command = words.size() > 2 && words.get(0).equals("-server") ? 2 : 0;
         List<String> renamed = RENAMED.get(words.get(command));
         if (renamed != null) {
-            tell.accept(Texts.of("{0} is called {1} now.", words.remove(command), String.join(" ", renamed)));
+            notes.accept(Texts.of("{0} is called {1} now.", words.remove(command), String.join(" ", renamed)));
             words.addAll(command, renamed);
         }
         return words;
     }
 
     /** Advice for a command of a Unix shell or another data store. A suggestion by similar spelling would name the wrong command. */
-    static Optional<String> insteadOf(String command) {
+    static Optional<String> alternativeTo(String command) {
         return Optional.ofNullable(
                 switch (command.toLowerCase(Locale.ROOT)) {
                     case "rm", "rmdir", "del", "remove", "unlink", "erase", "drop" ->

@@ -24,7 +24,7 @@ import quorumbook.labs.io.DaemonThreads;
 /** The ZooKeeper session of the {@code zk} command. As in zkCli, the session and its ephemeral znodes persist between commands. */
 final class ZkSession implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
-    private static final Duration LONGEST_CLOSE = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final CountDownLatch connected = new CountDownLatch(1);
     private final String addresses;
@@ -41,7 +41,7 @@ final class ZkSession implements AutoCloseable {
         // The exercise's servers do not use SASL. With it enabled, the client would do a reverse DNS lookup for each
         // session.
         configuration.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
-        this.client = new Client(addresses, this::happened, configuration);
+        this.client = new Client(addresses, this::onEvent, configuration);
     }
 
     /** Starts to connect, without waiting for the connection. */
@@ -62,19 +62,19 @@ final class ZkSession implements AutoCloseable {
     }
 
     /** Waits until a server has established the session, and returns whether that happened in time. */
-    boolean awaitConnected(Duration longest) throws InterruptedException {
-        return connected.await(longest.toMillis(), TimeUnit.MILLISECONDS) && isAlive();
+    boolean awaitConnected(Duration timeout) throws InterruptedException {
+        return connected.await(timeout.toMillis(), TimeUnit.MILLISECONDS) && isAlive();
     }
 
     /**
      * Waits until a server answers a request, and returns whether that happened in time. If its server has stopped, the client first has to
      * connect to another one. Returns true at once if the session has ended.
      */
-    boolean awaitServed(Duration longest) throws InterruptedException {
-        return Eventually.holds(longest, () -> !isAlive() || isServed());
+    boolean awaitResponse(Duration timeout) throws InterruptedException {
+        return Eventually.holds(timeout, () -> !isAlive() || serverResponds());
     }
 
-    private boolean isServed() throws InterruptedException {
+    private boolean serverResponds() throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
         AtomicBoolean lost = new AtomicBoolean(true);
         client.exists(
@@ -98,14 +98,14 @@ final class ZkSession implements AutoCloseable {
      * Closes the session, which deletes its ephemeral znodes at once, and returns whether a server confirmed that in time. If none did, the
      * session and its znodes may remain until the session timeout.
      */
-    boolean end(Duration longest) throws InterruptedException {
+    boolean end(Duration timeout) throws InterruptedException {
         closed = true;
-        CompletableFuture<Boolean> said = new CompletableFuture<>();
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
         // Use another thread, because the client then cleans up for a tenth of a second, and the caller need not wait
         // for that.
-        Thread closing = DaemonThreads.start("zk-session-closing", () -> closeClient(said));
+        Thread closing = DaemonThreads.start("zk-session-closing", () -> closeClient(confirmed));
         try {
-            return said.get(longest.toMillis(), TimeUnit.MILLISECONDS);
+            return confirmed.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             closing.interrupt();
             return false;
@@ -116,21 +116,21 @@ final class ZkSession implements AutoCloseable {
     @Override
     public void close() {
         try {
-            end(LONGEST_CLOSE);
+            end(CLOSE_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void closeClient(CompletableFuture<Boolean> said) {
+    private void closeClient(CompletableFuture<Boolean> confirmed) {
         try {
-            said.complete(client.endSession());
+            confirmed.complete(client.endSession());
         } catch (InterruptedException e) {
             // The caller has stopped waiting. The client's resources are still closed below.
-            said.complete(false);
+            confirmed.complete(false);
         }
         try {
-            client.close((int) LONGEST_CLOSE.toMillis());
+            client.close((int) CLOSE_TIMEOUT.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -152,7 +152,7 @@ final class ZkSession implements AutoCloseable {
         }
     }
 
-    private void happened(WatchedEvent event) {
+    private void onEvent(WatchedEvent event) {
         boolean first = connected.getCount() > 0;
         if (event.getState() == Watcher.Event.KeeperState.SyncConnected) {
             connected.countDown();

@@ -29,7 +29,7 @@ import quorumbook.repl.engine.Output;
  * a time, and any thread may call {@link #session()} and {@link #children}.
  */
 public final class ZkTool implements AutoCloseable {
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+    private static final Duration SERVER_TIMEOUT = Duration.ofSeconds(10);
     private static final long COMPLETION_MILLIS = 400;
     private static final int SHOWN_HISTORY = 10;
     private static final int FAILED = 1;
@@ -47,7 +47,7 @@ public final class ZkTool implements AutoCloseable {
     private volatile Optional<ZkReconfig> reconfig = Optional.empty();
 
     /** A lazy holder, because creating the commands loads a hundred classes, which would delay the first prompt. */
-    private static final class Known {
+    private static final class LazyCommands {
         static final ZkCommands COMMANDS = new ZkCommands();
     }
 
@@ -89,13 +89,13 @@ public final class ZkTool implements AutoCloseable {
 
     /** Ends the session. */
     public void disconnect() {
-        leave().ifPresent(ZkSession::close);
+        detachSession().ifPresent(ZkSession::close);
     }
 
-    private synchronized Optional<ZkSession> leave() {
-        Optional<ZkSession> left = session;
+    private synchronized Optional<ZkSession> detachSession() {
+        Optional<ZkSession> detached = session;
         session = Optional.empty();
-        return left;
+        return detached;
     }
 
     /** The session id of the {@code zk} command, if a session is open. */
@@ -105,7 +105,7 @@ public final class ZkTool implements AutoCloseable {
 
     /** The names of all commands, sorted. */
     public SortedSet<String> commands() {
-        SortedSet<String> names = Known.COMMANDS.names();
+        SortedSet<String> names = LazyCommands.COMMANDS.names();
         names.addAll(FourLetterCommand.WORDS);
         names.addAll(FourLetterCommand.PROMPT_ONLY);
         return names;
@@ -113,12 +113,12 @@ public final class ZkTool implements AutoCloseable {
 
     /** Whether a submission must not run this line. The line has no leading {@code zk}, as for {@link #run}. */
     public static boolean isPromptOnly(String line) {
-        return Words.ofZk(line).stream().limit(1).anyMatch(FourLetterCommand.PROMPT_ONLY::contains);
+        return ZkCommandLine.split(line).stream().limit(1).anyMatch(FourLetterCommand.PROMPT_ONLY::contains);
     }
 
     /** The flags that a command takes. */
     public List<String> flags(String command) {
-        return Known.COMMANDS.flags(command);
+        return LazyCommands.COMMANDS.flags(command);
     }
 
     /** The children of a znode, or an empty list if the ensemble does not answer within 0.4 s. */
@@ -128,9 +128,9 @@ public final class ZkTool implements AutoCloseable {
         }
         CompletableFuture<List<String>> found = new CompletableFuture<>();
         try {
-            ChildrenCallback taken = (status, of, context, children) ->
+            ChildrenCallback callback = (status, of, context, children) ->
                     found.complete(Optional.ofNullable(children).orElse(List.of()));
-            living().client().getChildren(path, false, taken, path);
+            liveSession().client().getChildren(path, false, callback, path);
             return found.get(COMPLETION_MILLIS, TimeUnit.MILLISECONDS).stream()
                     .sorted()
                     .toList();
@@ -149,12 +149,12 @@ public final class ZkTool implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted, which is how a command is stopped
      */
     public int run(String line) throws InterruptedException {
-        List<String> typed = Words.ofZk(line);
+        List<String> typed = ZkCommandLine.split(line);
         if (typed.isEmpty()) {
-            output.err(Known.COMMANDS.usage());
+            output.err(LazyCommands.COMMANDS.usage());
             return FAILED;
         }
-        boolean isFourLetterWord = FourLetterCommand.isOne(typed) && !(confined && isPromptOnly(line));
+        boolean isFourLetterWord = FourLetterCommand.matches(typed) && !(confined && isPromptOnly(line));
         if (addresses.isEmpty()
                 && (isFourLetterWord || List.of("connect", "-server").contains(typed.get(0)))) {
             return failed(NO_ZOOKEEPER);
@@ -172,9 +172,9 @@ public final class ZkTool implements AutoCloseable {
             return runAsTyped(line, words);
         }
         history.add(line.strip());
-        CliCommand cli = Known.COMMANDS.ofServers("reconfig").orElseThrow();
+        CliCommand cli = LazyCommands.COMMANDS.serverCommand("reconfig").orElseThrow();
         return reconfig.get().run(command, (translated, own) -> {
-            if (!own.awaitConnected(LONGEST_WAIT)) {
+            if (!own.awaitConnected(SERVER_TIMEOUT)) {
                 throw new Trouble("The leader has not answered. That is not your fault; try it again.");
             }
             return execute(cli, translated, own);
@@ -182,17 +182,17 @@ public final class ZkTool implements AutoCloseable {
     }
 
     private int runAsTyped(String line, List<String> words) throws InterruptedException {
-        Optional<String> refusal = confined ? Confinement.refusal(words, addresses) : Optional.empty();
+        Optional<String> refusal = confined ? ZkCommandAllowlist.refusal(words, addresses) : Optional.empty();
         if (refusal.isPresent()) {
             return failed(refusal.get());
         }
         if (words.get(0).equals("-server") && words.size() > 2) {
-            return runElsewhere(words.get(1), words.subList(2, words.size()));
+            return runInOwnSession(words.get(1), words.subList(2, words.size()));
         }
         if (!words.get(0).equals("redo")) {
             history.add(line.strip());
         }
-        return Known.COMMANDS.isOfTheShell(words.get(0)) ? ofTheShell(words) : ofServers(words);
+        return LazyCommands.COMMANDS.isShellCommand(words.get(0)) ? runShellCommand(words) : runServerCommand(words);
     }
 
     @Override
@@ -200,7 +200,7 @@ public final class ZkTool implements AutoCloseable {
         disconnect();
     }
 
-    private int ofTheShell(List<String> words) throws InterruptedException {
+    private int runShellCommand(List<String> words) throws InterruptedException {
         return switch (words.get(0)) {
             case "connect" -> reconnect(words);
             case "quit" -> {
@@ -208,7 +208,7 @@ public final class ZkTool implements AutoCloseable {
                         .mapToObj(each -> "0x" + Long.toHexString(each))
                         .findFirst()
                         .orElse("");
-                int status = end();
+                int status = closeSession();
                 if (status == 0) {
                     output.out(Texts.of(
                             id.isEmpty()
@@ -235,7 +235,7 @@ public final class ZkTool implements AutoCloseable {
                 yield 0;
             }
             default -> {
-                output.out(Known.COMMANDS.usage());
+                output.out(LazyCommands.COMMANDS.usage());
                 yield 0;
             }
         };
@@ -254,16 +254,16 @@ public final class ZkTool implements AutoCloseable {
     private int reconnect(List<String> words) throws InterruptedException {
         disconnect();
         try {
-            ZkSession opened = ZkSession.open(words.size() > 1 ? words.get(1) : addresses, this::happened);
+            ZkSession opened = ZkSession.open(words.size() > 1 ? words.get(1) : addresses, this::onEvent);
             session = Optional.of(opened);
-            return opened.awaitConnected(LONGEST_WAIT) ? 0 : unanswered(opened);
+            return opened.awaitConnected(SERVER_TIMEOUT) ? 0 : reportNoAnswer(opened);
         } catch (IOException | IllegalArgumentException e) {
             return failed(Texts.of("Cannot connect: {0}", e.getMessage()));
         }
     }
 
-    private int ofServers(List<String> words) throws InterruptedException {
-        Optional<CliCommand> command = Known.COMMANDS.ofServers(words.get(0));
+    private int runServerCommand(List<String> words) throws InterruptedException {
+        Optional<CliCommand> command = LazyCommands.COMMANDS.serverCommand(words.get(0));
         if (command.isEmpty()) {
             return unknown(words.get(0));
         }
@@ -274,38 +274,38 @@ public final class ZkTool implements AutoCloseable {
             output.err(Texts.of("The session before has ended (closed or expired); this is a new one.\n"));
         }
         try {
-            ZkSession open = living();
-            boolean served = open.awaitConnected(LONGEST_WAIT) && open.awaitServed(LONGEST_WAIT);
-            return served ? execute(command.get(), words, open) : unanswered(open);
+            ZkSession open = liveSession();
+            boolean served = open.awaitConnected(SERVER_TIMEOUT) && open.awaitResponse(SERVER_TIMEOUT);
+            return served ? execute(command.get(), words, open) : reportNoAnswer(open);
         } catch (IOException | IllegalArgumentException e) {
             return failed(Texts.of("Cannot connect to {0}: {1}", addresses, e.getMessage()));
         }
     }
 
     /** Runs one command in its own session, as {@code zkCli.sh -server host:port command} does. */
-    private int runElsewhere(String server, List<String> words) throws InterruptedException {
-        Optional<CliCommand> command = Known.COMMANDS.ofServers(words.get(0));
+    private int runInOwnSession(String server, List<String> words) throws InterruptedException {
+        Optional<CliCommand> command = LazyCommands.COMMANDS.serverCommand(words.get(0));
         if (command.isEmpty()) {
             return unknown(words.get(0));
         }
         try (ZkSession once = ZkSession.open(server, event -> {})) {
-            return once.awaitConnected(LONGEST_WAIT) ? execute(command.get(), words, once) : unanswered(once);
+            return once.awaitConnected(SERVER_TIMEOUT) ? execute(command.get(), words, once) : reportNoAnswer(once);
         } catch (IOException | IllegalArgumentException e) {
             return failed(Texts.of("Cannot connect to {0}: {1}", server, e.getMessage()));
         }
     }
 
-    private synchronized ZkSession living() throws IOException {
+    private synchronized ZkSession liveSession() throws IOException {
         if (session.filter(ZkSession::isAlive).isEmpty()) {
-            session = Optional.of(ZkSession.open(sessionAddresses, this::happened));
+            session = Optional.of(ZkSession.open(sessionAddresses, this::onEvent));
         }
         return session.orElseThrow();
     }
 
     private int execute(CliCommand command, List<String> words, ZkSession open) throws InterruptedException {
-        Complaints complaints = new Complaints(output);
-        try (Printing out = Printing.to(output::out);
-                Printing err = Printing.to(complaints::said);
+        ZkErrorOutput errorOutput = new ZkErrorOutput(output);
+        try (LinePrintStream out = LinePrintStream.to(output::out);
+                LinePrintStream err = LinePrintStream.to(errorOutput::accept);
                 StrayPrints unused = StrayPrints.to(output::err)) {
             command.setOut(out);
             command.setErr(err);
@@ -314,7 +314,7 @@ public final class ZkTool implements AutoCloseable {
             if (words.get(0).equals("close")) {
                 // zkCli's close command does not report whether a server confirmed the close, and takes a tenth of a
                 // second longer.
-                return end();
+                return closeSession();
             }
             if (ZkDialect.takesValueForAcl(words)) {
                 return failed(Texts.of("The znode was not created."));
@@ -338,38 +338,38 @@ public final class ZkTool implements AutoCloseable {
         } finally {
             ZkDialect.surplusWords(words).ifPresent(sentence -> output.err(Texts.of("{0}\n", sentence)));
         }
-        return complaints.anyMade() ? FAILED : 0;
+        return errorOutput.hasErrors() ? FAILED : 0;
     }
 
     /**
      * Closes the session. Unlike {@link #disconnect}, it waits for confirmation, as the next line may expect the ephemeral znodes to be
      * gone.
      */
-    private int end() throws InterruptedException {
-        Optional<ZkSession> ending = leave();
-        if (ending.isEmpty() || ending.get().end(LONGEST_WAIT)) {
+    private int closeSession() throws InterruptedException {
+        Optional<ZkSession> ending = detachSession();
+        if (ending.isEmpty() || ending.get().end(SERVER_TIMEOUT)) {
             return 0;
         }
         output.err("No server has said that the session has ended. It may live on until its timeout, and its ephemeral "
                 + "znodes with it.\n");
-        return unansweredBy(ending.get());
+        return statusWithoutAnswer(ending.get());
     }
 
-    private int unanswered(ZkSession tried) {
-        boolean isOfTheLab = Stream.of(addresses.split(",")).anyMatch(tried.addresses()::contains);
+    private int reportNoAnswer(ZkSession tried) {
+        boolean isLabAddress = Stream.of(addresses.split(",")).anyMatch(tried.addresses()::contains);
         output.err(Texts.of(
-                isOfTheLab
+                isLabAddress
                         ? "No server has accepted the client within {1} s. A majority of the servers must run;"
                                 + " /cluster shows which do.\n"
                         : "No server of {0} has taken the session within {1} s. That is not a server of this lab; zk"
                                 + " connect returns to the lab.\n",
                 tried.addresses(),
-                LONGEST_WAIT.toSeconds()));
-        return unansweredBy(tried);
+                SERVER_TIMEOUT.toSeconds()));
+        return statusWithoutAnswer(tried);
     }
 
     /** No answer is an ordinary failure if the learner chose other servers than the exercise's. */
-    private int unansweredBy(ZkSession tried) {
+    private int statusWithoutAnswer(ZkSession tried) {
         return List.of(addresses, sessionAddresses).contains(tried.addresses()) ? UNANSWERED : FAILED;
     }
 
@@ -377,15 +377,15 @@ public final class ZkTool implements AutoCloseable {
         if (name.equals("multi")) {
             return failed("zkCli has no multi. In Java: zk.multi(List.of(Op.check(path, version), Op.setData(…)))");
         }
-        Optional<String> advice = ZkDialect.insteadOf(name);
+        Optional<String> advice = ZkDialect.alternativeTo(name);
         if (advice.isPresent()) {
             return failed(Texts.of("Command not found: {0}. {1}", name, advice.get()));
         }
         List<String> nearest = Nearest.of(name, commands());
-        String meant = nearest.isEmpty()
+        String suggestion = nearest.isEmpty()
                 ? "\"zk help\" lists them."
                 : Texts.of("Did you mean {0}?", String.join(", ", nearest));
-        return failed(Texts.of("Command not found: {0}. {1}", name, meant));
+        return failed(Texts.of("Command not found: {0}. {1}", name, suggestion));
     }
 
     private int failed(String sentence) {
@@ -393,7 +393,7 @@ public final class ZkTool implements AutoCloseable {
         return FAILED;
     }
 
-    private void happened(WatchedEvent event) {
+    private void onEvent(WatchedEvent event) {
         if (!printsWatches) {
             return;
         }

@@ -13,7 +13,7 @@ class ReconfigArgumentsTest {
             Map.of("1", "zk1:2888:3888:participant;2181", "2", "127.0.0.1:11:12:participant;127.0.0.1:10"));
 
     private static String translated(String arguments) {
-        return String.join(" ", LAB.translate(Words.ofZk("reconfig " + arguments)));
+        return String.join(" ", LAB.translate(ZkCommandLine.split("reconfig " + arguments)));
     }
 
     @Test

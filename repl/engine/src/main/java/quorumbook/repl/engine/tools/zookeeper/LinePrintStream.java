@@ -6,24 +6,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /** A {@link PrintStream} that passes complete lines to a consumer, and any remaining text when it is closed. */
-final class Printing extends PrintStream {
+final class LinePrintStream extends PrintStream {
     private final Consumer<String> consumer;
     private final Lines lines;
 
-    private Printing(Lines lines, Consumer<String> consumer) {
+    private LinePrintStream(Lines lines, Consumer<String> consumer) {
         super(lines, false, StandardCharsets.UTF_8);
         this.lines = lines;
         this.consumer = consumer;
     }
 
-    static Printing to(Consumer<String> consumer) {
-        return new Printing(new Lines(consumer), consumer);
+    static LinePrintStream to(Consumer<String> consumer) {
+        return new LinePrintStream(new Lines(consumer), consumer);
     }
 
     @Override
     public void close() {
         flush();
-        lines.giveAll(consumer);
+        lines.flushTo(consumer);
     }
 
     /** Buffers bytes up to the end of a line, so that a multi-byte character is never split. */
@@ -38,11 +38,11 @@ final class Printing extends PrintStream {
         public synchronized void write(byte[] bytes, int from, int length) {
             super.write(bytes, from, length);
             if (count > 0 && buf[count - 1] == '\n') {
-                giveAll(consumer);
+                flushTo(consumer);
             }
         }
 
-        synchronized void giveAll(Consumer<String> to) {
+        synchronized void flushTo(Consumer<String> to) {
             if (count > 0) {
                 to.accept(toString(StandardCharsets.UTF_8));
                 reset();

@@ -7,7 +7,7 @@ import java.util.Set;
 import quorumbook.labs.text.Texts;
 
 /** Restricts the {@code zk} commands of an untrusted submission to an allowlist, because they run in this JVM and not in the sandbox. */
-final class Confinement {
+final class ZkCommandAllowlist {
     /** None of these opens a local file. {@code reconfig} is not listed because it can read one; see {@link ZkReconfig}. */
     private static final Set<String> ALLOWED = Set.of(
             "addWatch",
@@ -39,24 +39,25 @@ final class Confinement {
             "version",
             "whoami");
 
-    private Confinement() {}
+    private ZkCommandAllowlist() {}
 
     /** The reason for refusing the command, or empty if it may run. */
     static Optional<String> refusal(List<String> words, String addresses) {
         if (words.get(0).equals("-server") && words.size() > 2) {
-            return elsewhere(words.get(1), addresses).or(() -> refusal(words.subList(2, words.size()), addresses));
+            return refusalOfAddress(words.get(1), addresses)
+                    .or(() -> refusal(words.subList(2, words.size()), addresses));
         }
         if (words.get(0).equals("connect") && words.size() > 1) {
-            return elsewhere(words.get(1), addresses);
+            return refusalOfAddress(words.get(1), addresses);
         }
         return ALLOWED.contains(words.get(0))
                 ? Optional.empty()
                 : Optional.of("zk " + words.get(0) + " is not run for a submission that is graded in a sandbox.");
     }
 
-    private static Optional<String> elsewhere(String asked, String addresses) {
+    private static Optional<String> refusalOfAddress(String requested, String addresses) {
         List<String> known = Arrays.asList(addresses.split(","));
-        String withoutChroot = asked.split("/", 2)[0];
+        String withoutChroot = requested.split("/", 2)[0];
         return known.containsAll(Arrays.asList(withoutChroot.split(",", -1)))
                 ? Optional.empty()
                 : Optional.of(Texts.of(

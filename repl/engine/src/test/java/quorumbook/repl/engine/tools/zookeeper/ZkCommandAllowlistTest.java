@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ConfinementTest {
+class ZkCommandAllowlistTest {
     private static final String SERVERS = "127.0.0.1:2181,127.0.0.1:2182";
 
     @ParameterizedTest
@@ -21,20 +21,23 @@ class ConfinementTest {
                 "something else"
             })
     void whatIsNotTheExercisesBusinessIsRefused(String line) {
-        assertThat(Confinement.refusal(List.of(line.split(" ")), SERVERS)).isPresent();
+        assertThat(ZkCommandAllowlist.refusal(List.of(line.split(" ")), SERVERS))
+                .isPresent();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"create /app v1", "ls -R /", "connect 127.0.0.1:2182", "-server 127.0.0.1:2182 ls /", "connect"})
     void whatAnExerciseAsksForIsNot(String line) {
-        assertThat(Confinement.refusal(List.of(line.split(" ")), SERVERS)).isEmpty();
+        assertThat(ZkCommandAllowlist.refusal(List.of(line.split(" ")), SERVERS))
+                .isEmpty();
     }
 
     @Test
     void everyCommandThereIsWasThoughtOf() {
         assertThat(new ZkCommands().names())
-                .filteredOn(name -> Confinement.refusal(List.of(name), SERVERS).isPresent())
+                .filteredOn(name ->
+                        ZkCommandAllowlist.refusal(List.of(name), SERVERS).isPresent())
                 .containsExactly("reconfig");
     }
 }

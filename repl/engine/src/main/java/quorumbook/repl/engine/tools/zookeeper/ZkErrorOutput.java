@@ -3,26 +3,26 @@ package quorumbook.repl.engine.tools.zookeeper;
 import quorumbook.repl.engine.Output;
 
 /** Separates the errors of zkCli's commands from the other text that they print on standard error. */
-final class Complaints {
+final class ZkErrorOutput {
     private final Output output;
-    private boolean made;
+    private boolean hasErrors;
 
-    Complaints(Output output) {
+    ZkErrorOutput(Output output) {
         this.output = output;
     }
 
     /** Handles text from standard error, which must consist of whole lines. */
-    void said(String lines) {
+    void accept(String lines) {
         if (lines.startsWith("Created ") || lines.startsWith("absolute path is ")) {
             // These lines report success. zkCli prints them on standard error so that scripts can discard them.
             output.out(lines);
             return;
         }
         output.err(lines);
-        made |= !lines.isBlank() && !lines.contains("has been deprecated");
+        hasErrors |= !lines.isBlank() && !lines.contains("has been deprecated");
     }
 
-    boolean anyMade() {
-        return made;
+    boolean hasErrors() {
+        return hasErrors;
     }
 }

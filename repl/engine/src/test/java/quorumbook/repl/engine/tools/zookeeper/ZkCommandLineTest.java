@@ -6,12 +6,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.Nearest;
 
-final class WordsTest {
+final class ZkCommandLineTest {
     @Test
     void readsALineAsZkCliDoes() {
-        assertThat(Words.ofZk("create /app \"two words\" 'it is'"))
+        assertThat(ZkCommandLine.split("create /app \"two words\" 'it is'"))
                 .containsExactly("create", "/app", "two words", "it is");
-        assertThat(Words.ofZk("  set /app {\"a\":1}  ")).containsExactly("set", "/app", "{\"a\":1}");
+        assertThat(ZkCommandLine.split("  set /app {\"a\":1}  ")).containsExactly("set", "/app", "{\"a\":1}");
     }
 
     @Test

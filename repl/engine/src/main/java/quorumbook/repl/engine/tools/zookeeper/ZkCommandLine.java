@@ -6,15 +6,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Splits a command line into words in the same way as ZooKeeper's shell. */
-final class Words {
+final class ZkCommandLine {
     // These two patterns are copied from ZooKeeperMain.MyCommandOptions, where they are not accessible.
     private static final Pattern ZK_WORD = Pattern.compile("\\s*([^\"']\\S*|\"[^\"]*\"|'[^']*')\\s*");
     private static final Pattern ZK_QUOTED = Pattern.compile("^(['\"])(.*)(\\1)$");
 
-    private Words() {}
+    private ZkCommandLine() {}
 
     /** Quotes group a word only if they surround all of it, as in zkCli. */
-    static List<String> ofZk(String line) {
+    static List<String> split(String line) {
         List<String> words = new ArrayList<>();
         Matcher matcher = ZK_WORD.matcher(line);
         while (matcher.find()) {
