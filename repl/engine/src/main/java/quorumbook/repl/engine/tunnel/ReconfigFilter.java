@@ -16,7 +16,7 @@ final class ReconfigFilter extends FilterOutputStream {
     private final ByteBuffer header = ByteBuffer.allocate(2 * Integer.BYTES);
 
     private final FrameScanner requests = new FrameScanner();
-    private long begun;
+    private long messageCount;
 
     ReconfigFilter(OutputStream server) {
         super(server);
@@ -33,10 +33,10 @@ final class ReconfigFilter extends FilterOutputStream {
         while (at < from + length) {
             if (requests.isAtBoundary()) {
                 header.clear();
-                begun++;
+                messageCount++;
             }
             // The first message opens the session, and has no header.
-            boolean inRequest = requests.isInPayload() && begun > 1;
+            boolean inRequest = requests.isInPayload() && messageCount > 1;
             int piece = requests.take(bytes, at, from + length);
             if (inRequest) {
                 header.put(bytes, at, Math.min(piece, header.remaining()));
