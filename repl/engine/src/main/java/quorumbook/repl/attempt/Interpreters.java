@@ -205,7 +205,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** The CPU time that the learner's running JVMs have used so far, as far as the operating system reports it. */
     public Duration cpu() {
-        return programs.cpuOfCopies().plus(java.map(LearnerJava::cpu).orElse(Duration.ZERO));
+        return programs.cpuOfWorkers().plus(java.map(LearnerJava::cpu).orElse(Duration.ZERO));
     }
 
     /** Starts JVMs in advance for that many workers. At the prompt it starts twice as many, for the run that confirms a failure. */
@@ -257,7 +257,7 @@ public final class Interpreters implements AutoCloseable {
     synchronized void disconnect() {
         if (connected.isPresent()) {
             connected = Optional.empty();
-            programs.endAll();
+            programs.killAll();
             tools.disconnect();
             java.ifPresent(LearnerJava::endAttempt);
         }

@@ -37,15 +37,15 @@ final class DedicatedWorker extends Worker {
 
     DedicatedWorker(
             String client,
-            WorkerJvm warm,
+            WorkerJvm workerJvm,
             WorkerContext context,
             Consumer<Report> sink,
             Consumer<DedicatedWorker> onClose) {
-        super(client, context.clock(), sink, warm.openLog(0, context));
-        this.jvm = warm.jvm();
+        super(client, context.clock(), sink, workerJvm.openLog(0, context));
+        this.jvm = workerJvm.jvm();
         this.context = context;
         this.onClose = onClose;
-        warm.sendReportsTo(this::reported);
+        workerJvm.sendReportsTo(this::reported);
     }
 
     /** Begins the first call, and returns at once. */

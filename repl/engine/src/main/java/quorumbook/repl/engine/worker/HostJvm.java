@@ -32,22 +32,23 @@ final class HostJvm {
     /** The sandbox's output limit is for a whole JVM, and allows about 8,000 messages. */
     private static final int MAX_MESSAGES = 2_000;
 
-    private final WorkerJvm warm;
+    private final WorkerJvm workerJvm;
     private final Map<Integer, HostedWorker> workers = new ConcurrentHashMap<>();
     private final Map<ByteBuffer, byte[]> instrumented = new ConcurrentHashMap<>();
     private final AtomicInteger messages = new AtomicInteger();
     private volatile int threads;
     private volatile boolean retired;
 
-    private HostJvm(WorkerJvm warm) {
-        this.warm = warm;
+    private HostJvm(WorkerJvm workerJvm) {
+        this.workerJvm = workerJvm;
     }
 
-    static HostJvm in(WorkerJvm warm) {
-        HostJvm host = new HostJvm(warm);
-        warm.sendReportsTo(report -> host.route(report.instance(), worker -> worker.reported(report)));
-        warm.sendResultsTo(result -> host.route(result.instance(), worker -> worker.ended(result.reply())));
-        DaemonThreads.start("quorumbook-host-exit", () -> host.exited(warm.jvm().awaitExit()));
+    static HostJvm in(WorkerJvm workerJvm) {
+        HostJvm host = new HostJvm(workerJvm);
+        workerJvm.sendReportsTo(report -> host.route(report.instance(), worker -> worker.reported(report)));
+        workerJvm.sendResultsTo(result -> host.route(result.instance(), worker -> worker.ended(result.reply())));
+        DaemonThreads.start(
+                "quorumbook-host-exit", () -> host.exited(workerJvm.jvm().awaitExit()));
         return host;
     }
 
@@ -56,16 +57,16 @@ final class HostJvm {
         Optional.ofNullable(workers.get(instance)).ifPresent(delivery);
     }
 
-    private void exited(JvmExit ending) {
-        workers.values().forEach(worker -> worker.exited(ending));
+    private void exited(JvmExit exit) {
+        workers.values().forEach(worker -> worker.exited(exit));
     }
 
     ChildJvm jvm() {
-        return warm.jvm();
+        return workerJvm.jvm();
     }
 
     ReceivedLog openLog(int id, WorkerContext context) {
-        return warm.openLog(id, context);
+        return workerJvm.openLog(id, context);
     }
 
     boolean hasRoom() {

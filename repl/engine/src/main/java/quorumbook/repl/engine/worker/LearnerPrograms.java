@@ -69,19 +69,19 @@ public final class LearnerPrograms implements AutoCloseable {
 
             @Override
             public SharedJvm share() {
-                HostJvmGroup hosts = new HostJvmGroup(pool, context, connections, LearnerPrograms.this::closed);
+                HostJvmGroup hosts = new HostJvmGroup(pool, context, connections, LearnerPrograms.this::onClosed);
                 shared.add(hosts);
                 return hosts;
             }
 
             @Override
             public Duration cpu() {
-                return cpuOfCopies().plus(java.get().cpu());
+                return cpuOfWorkers().plus(java.get().cpu());
             }
 
             @Override
-            public void expect(int copies) {
-                pool.expect(copies);
+            public void expect(int workers) {
+                pool.expect(workers);
             }
         };
     }
@@ -91,19 +91,19 @@ public final class LearnerPrograms implements AutoCloseable {
         if (closed) {
             throw new ClusterException("The workbook is closing.");
         }
-        DedicatedWorker worker = new DedicatedWorker(client, pool.take(), context, sink, this::closed);
+        DedicatedWorker worker = new DedicatedWorker(client, pool.take(), context, sink, this::onClosed);
         worker.start(connections, call);
         running.add(worker);
         return worker;
     }
 
-    private synchronized void closed(DedicatedWorker worker) {
+    private synchronized void onClosed(DedicatedWorker worker) {
         if (running.remove(worker)) {
             refillIfIdle();
         }
     }
 
-    private synchronized void closed(HostJvmGroup hosts) {
+    private synchronized void onClosed(HostJvmGroup hosts) {
         if (shared.remove(hosts)) {
             refillIfIdle();
         }
@@ -116,7 +116,7 @@ public final class LearnerPrograms implements AutoCloseable {
     }
 
     /** The CPU time that the running workers have used, as far as it can be read on this machine. */
-    public Duration cpuOfCopies() {
+    public Duration cpuOfWorkers() {
         return Stream.concat(
                         workers().stream().map(DedicatedWorker::cpu),
                         shared.stream().map(HostJvmGroup::cpu))
@@ -124,7 +124,7 @@ public final class LearnerPrograms implements AutoCloseable {
     }
 
     /** Kills every worker that still runs. */
-    public void endAll() {
+    public void killAll() {
         shared.forEach(HostJvmGroup::close);
         workers().forEach(worker -> {
             try {
@@ -146,6 +146,6 @@ public final class LearnerPrograms implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        endAll();
+        killAll();
     }
 }
