@@ -129,7 +129,7 @@ final class PromptLauncher {
             program.reportTo(workbook.screen());
             prepare(workbook, start);
             if (playground.isPresent()) {
-                return InteractivePrompt.run(conversation, screen, places.typed(), firstInput(start));
+                return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInput(start));
             }
             // Start the warm-up before the page is shown, because the first input has to wait for it, and another core
             // may be idle.
@@ -138,10 +138,10 @@ final class PromptLauncher {
             if (start.opensPage()) {
                 screen.showWithoutPager(first);
                 workbook.mirror().keepForListener(first);
-                return InteractivePrompt.run(conversation, screen, places.typed(), firstInput(start));
+                return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInput(start));
             }
             screen.show(first);
-            return InteractivePrompt.run(conversation, screen, places.typed());
+            return InteractivePrompt.run(conversation, screen, places.inputHistory());
         }
     }
 

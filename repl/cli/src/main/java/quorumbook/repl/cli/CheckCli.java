@@ -252,7 +252,7 @@ final class CheckCli implements Callable<Integer> {
     private SubmissionText submission() {
         String name = file.map(Path::toString).orElse("standard input");
         try {
-            int limit = SavedText.LARGEST_SUBMISSION;
+            int limit = SavedText.MAX_SUBMISSION_BYTES;
             byte[] bytes =
                     file.isPresent() ? LimitedInput.read(file.get(), limit) : LimitedInput.read(System.in, limit);
             return SubmissionText.of(bytes, name);

@@ -109,7 +109,7 @@ class WrongUsageTest extends Listening {
 
     @Test
     void aSubmissionThatGradeWouldRefuseForItsSizeIsRefusedByCheck(@TempDir Path folder) throws IOException {
-        Path large = Files.writeString(folder.resolve("large.jsh"), "\n".repeat(SavedText.LARGEST_SUBMISSION + 1));
+        Path large = Files.writeString(folder.resolve("large.jsh"), "\n".repeat(SavedText.MAX_SUBMISSION_BYTES + 1));
 
         assertThat(run(new String[] {"check"}, "tree", large.toString())).isEqualTo(USAGE);
         assertThat(said()).contains("256 KiB");

@@ -5,18 +5,18 @@ package quorumbook.repl.file;
  * file names. It is never hidden and never a path, and two different texts never get the same name.
  */
 public final class FileName {
-    private static final int LONGEST = 80;
-    private static final int DIGITS = 10;
+    private static final int MAX_LENGTH = 80;
+    private static final int HASH_DIGITS = 10;
 
     private FileName() {}
 
     /** Returns the text itself if it is a safe name. Otherwise returns a sanitized version, followed by a few digits of the text's hash. */
     public static String of(String text) {
         String plain = text.replaceAll("[^A-Za-z0-9._@+-]", "_").replaceAll("^[.-]|\\.$", "_");
-        String name = plain.isEmpty() ? "_" : plain.substring(0, Math.min(LONGEST, plain.length()));
+        String name = plain.isEmpty() ? "_" : plain.substring(0, Math.min(MAX_LENGTH, plain.length()));
         // A text that already ends like a hash gets a hash too. Otherwise a learner could choose it to get another
         // learner's file name.
-        boolean itself = name.equals(text) && !name.matches(".*-[0-9a-f]{10}");
-        return itself ? name : name + "-" + Sha256.of(text).substring(0, DIGITS);
+        boolean isSafe = name.equals(text) && !name.matches(".*-[0-9a-f]{10}");
+        return isSafe ? name : name + "-" + Sha256.of(text).substring(0, HASH_DIGITS);
     }
 }

@@ -20,8 +20,10 @@ public record Places(Path home, Path data, Path state) {
      * {@code QUORUMBOOK_DATA} and {@code QUORUMBOOK_STATE} override it.
      */
     public static Places of(Map<String, String> environment, Path userHome, String system, Path home) {
-        Path data = named(environment, "QUORUMBOOK_DATA").orElseGet(() -> data(environment, userHome, system));
-        Path state = named(environment, "QUORUMBOOK_STATE").orElseGet(() -> state(environment, userHome, system));
+        Path data =
+                pathFromVariable(environment, "QUORUMBOOK_DATA").orElseGet(() -> data(environment, userHome, system));
+        Path state =
+                pathFromVariable(environment, "QUORUMBOOK_STATE").orElseGet(() -> state(environment, userHome, system));
         return new Places(home, data, state);
     }
 
@@ -33,7 +35,7 @@ public record Places(Path home, Path data, Path state) {
                 // Java 17 sets user.home to "?" for a user id without an account, as in many containers.
                 userHome.isAbsolute()
                         ? userHome
-                        : named(System.getenv(), "HOME").orElse(userHome),
+                        : pathFromVariable(System.getenv(), "HOME").orElse(userHome),
                 System.getProperty("os.name"),
                 Path.of(System.getProperty("quorumbook.home", "."))
                         .toAbsolutePath()
@@ -49,30 +51,32 @@ public record Places(Path home, Path data, Path state) {
         return data.resolve("progress.journal");
     }
 
-    public Path typed() {
+    public Path inputHistory() {
         return data.resolve("history");
     }
 
     private static Path data(Map<String, String> environment, Path userHome, String system) {
         if (isWindows(system)) {
-            return named(environment, "APPDATA").orElse(userHome).resolve(NAME);
+            return pathFromVariable(environment, "APPDATA").orElse(userHome).resolve(NAME);
         }
         if (isMac(system)) {
             return userHome.resolve("Library/Application Support").resolve(NAME);
         }
-        return named(environment, "XDG_DATA_HOME")
+        return pathFromVariable(environment, "XDG_DATA_HOME")
                 .orElse(userHome.resolve(".local/share"))
                 .resolve(NAME);
     }
 
     private static Path state(Map<String, String> environment, Path userHome, String system) {
         if (isWindows(system)) {
-            return named(environment, "LOCALAPPDATA").orElse(userHome).resolve(NAME);
+            return pathFromVariable(environment, "LOCALAPPDATA")
+                    .orElse(userHome)
+                    .resolve(NAME);
         }
         if (isMac(system)) {
             return userHome.resolve("Library/Caches").resolve(NAME);
         }
-        return named(environment, "XDG_STATE_HOME")
+        return pathFromVariable(environment, "XDG_STATE_HOME")
                 .orElse(userHome.resolve(".local/state"))
                 .resolve(NAME);
     }
@@ -86,7 +90,7 @@ public record Places(Path home, Path data, Path state) {
     }
 
     /** Ignores a relative path, as the XDG specification requires. */
-    private static Optional<Path> named(Map<String, String> environment, String name) {
+    private static Optional<Path> pathFromVariable(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name))
                 .filter(value -> !value.isBlank())
                 .map(Path::of)

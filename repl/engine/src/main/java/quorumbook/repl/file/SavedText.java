@@ -14,14 +14,14 @@ import quorumbook.lessons.text.NotTextException;
 /** Reads the text files that users supply, in any encoding that {@link DecodedText} supports, and removes a byte order mark. */
 public final class SavedText {
     /** The size limit of a submission, in bytes. For comparison, a long answer has 10 KiB. */
-    public static final int LARGEST_SUBMISSION = 256 * 1024;
+    public static final int MAX_SUBMISSION_BYTES = 256 * 1024;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private SavedText() {}
 
     /** The error message for a file that {@link #read} could not read. */
-    public static String unreadable(Path file, IOException cause) {
+    public static String unreadableMessage(Path file, IOException cause) {
         String reason = cause instanceof NotTextException notText
                 ? notText.problem(Texts.of("it"), Texts::of)
                 : String.valueOf(cause.getMessage());
@@ -29,7 +29,7 @@ public final class SavedText {
     }
 
     /** Decodes the content of a file. */
-    public static String of(byte[] bytes) throws NotTextException {
+    public static String decode(byte[] bytes) throws NotTextException {
         return DecodedText.of(bytes).text();
     }
 
@@ -40,7 +40,7 @@ public final class SavedText {
 
     /** @throws IOException if the file cannot be read, is larger than {@code maxBytes}, or is an endless stream */
     public static String read(Path file, int maxBytes) throws IOException {
-        return of(LimitedInput.read(file, maxBytes));
+        return decode(LimitedInput.read(file, maxBytes));
     }
 
     /** Converts a file name that a user has typed, which may begin with {@code ~} or {@code file://}, to a path. */
@@ -61,7 +61,7 @@ public final class SavedText {
             String content = decoded.text().contains("\r\n") ? text.replaceAll("\r?\n", "\r\n") : text;
             String mark = new String(earlier, encoding).startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "";
             byte[] bytes = (mark + content).getBytes(encoding);
-            return of(bytes).equals(content) ? Optional.of(bytes) : Optional.empty();
+            return decode(bytes).equals(content) ? Optional.of(bytes) : Optional.empty();
         } catch (NotTextException e) {
             return Optional.empty();
         }

@@ -56,7 +56,7 @@ public final class SolutionFiles {
             File other = new File(file.toAbsolutePath().toFile().getParentFile(), String.join("/", path));
             try {
                 return other.isFile()
-                        ? Optional.of(SavedText.read(other.toPath(), SavedText.LARGEST_SUBMISSION))
+                        ? Optional.of(SavedText.read(other.toPath(), SavedText.MAX_SUBMISSION_BYTES))
                         : Optional.empty();
             } catch (IOException e) {
                 // The compiler then names the class that is missing.

@@ -5,7 +5,7 @@ import java.util.Optional;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.file.Presence;
+import quorumbook.repl.file.FolderPresence;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.workbook.program.LessonDefinitions;
 import quorumbook.repl.workbook.program.ProgramStore;
@@ -30,7 +30,7 @@ record LearnerData(
         ProgramStore programs,
         UnfinishedAttempts unfinished,
         ClassroomLink classroom,
-        Presence presence) {
+        FolderPresence presence) {
     /**
      * @param journal the other files are stored beside it; if empty, the data is held in memory
      * @param temporary the folder for programs if there is no journal, because an editor needs a file
@@ -50,7 +50,7 @@ record LearnerData(
                 new ProgramStore(folder.orElse(temporary), content, host, definitions, TaskText.FOR_STARTERS),
                 new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),
                 ClassroomSetup.link(content, journal, progress.standing(), screen),
-                new Presence());
+                new FolderPresence());
         data.classroom.progress().watchPrograms(id -> data.programs.origin(id).equals(Optional.of(id)));
         if (journal.isPresent() && data.presence.enter(journal.get().beside("."))) {
             data.solutions.adopt();

@@ -196,7 +196,7 @@ final class Downloads {
     /** Parses a Blackboard receipt, whose first line is "Name: Ana Example (aexample)", with the label in the site's language. */
     private static Optional<Identity> fromReceipt(Item receipt, String prefix) {
         try {
-            String first = SavedText.of(receipt.bytes(SubmittedText.LARGEST))
+            String first = SavedText.decode(receipt.bytes(SubmittedText.LARGEST))
                     .lines()
                     .findFirst()
                     .orElse("")
@@ -234,7 +234,7 @@ final class Downloads {
                     .build();
             // Some downloads have a line of three dots after a submission. It ends a YAML document, and no other
             // begins.
-            String text = SavedText.of(metadata.bytes(LARGEST_METADATA)).replaceAll("(?m)^\\.\\.\\.\\h*$", "");
+            String text = SavedText.decode(metadata.bytes(LARGEST_METADATA)).replaceAll("(?m)^\\.\\.\\.\\h*$", "");
             for (Object document : new Load(settings).loadAllFromString(text)) {
                 if (document instanceof Map<?, ?> read) {
                     submissions.putAll(read);

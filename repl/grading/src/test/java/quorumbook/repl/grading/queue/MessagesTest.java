@@ -52,7 +52,7 @@ class MessagesTest {
     @Test
     void theLargestSubmissionFitsOneRecord() throws IOException {
         String text = new Random(1)
-                .ints(SavedText.LARGEST_SUBMISSION, 0x2000, 0x2100)
+                .ints(SavedText.MAX_SUBMISSION_BYTES, 0x2000, 0x2100)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
         Job job = Samples.job(Samples.paper("Çelebi", text));

@@ -65,7 +65,7 @@ final class EditCommand implements CommandHandler<Workbook> {
         } catch (IOException e) {
             return Reply.refused(
                     e instanceof NotTextException || Files.isDirectory(file)
-                            ? SavedText.unreadable(file, e)
+                            ? SavedText.unreadableMessage(file, e)
                             : Texts.of("Cannot write {0} ({1}).", file, Submission.describeFailure(e)));
         }
     }

@@ -71,7 +71,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
         } catch (NoSuchFileException e) {
             return Reply.refused(Message.of("There is no file {0}.", file));
         } catch (IOException e) {
-            return Reply.refused(SavedText.unreadable(file, e));
+            return Reply.refused(SavedText.unreadableMessage(file, e));
         }
     }
 

@@ -93,7 +93,7 @@ public final class LearnerProgram {
             noticeDeletion(text);
             return parse(text);
         } catch (IOException e) {
-            throw new IllegalArgumentException(SavedText.unreadable(file.path(), e), e);
+            throw new IllegalArgumentException(SavedText.unreadableMessage(file.path(), e), e);
         }
     }
 

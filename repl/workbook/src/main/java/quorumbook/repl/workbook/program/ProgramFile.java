@@ -20,7 +20,7 @@ import quorumbook.repl.file.Sha256;
  * for each use, and a save names the version that it replaces. Thread-safe.
  */
 public final class ProgramFile implements EditedFile {
-    public static final int MAX_BYTES = SavedText.LARGEST_SUBMISSION;
+    public static final int MAX_BYTES = SavedText.MAX_SUBMISSION_BYTES;
 
     private final LessonFiles files;
     private final LessonId lesson;

@@ -175,7 +175,7 @@ public final class LivePage implements AutoCloseable {
                     .contentType("application/octet-stream")
                     .header("Content-Disposition", "attachment; filename*=UTF-8''" + name);
         } catch (IOException e) {
-            throw new Refusal(HttpStatus.NOT_FOUND, SavedText.unreadable(file, e));
+            throw new Refusal(HttpStatus.NOT_FOUND, SavedText.unreadableMessage(file, e));
         }
     }
 

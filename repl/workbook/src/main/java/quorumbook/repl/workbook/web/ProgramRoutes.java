@@ -82,7 +82,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
                     saved.version(),
                     Starter.lineToEdit(saved.text()));
         } catch (IOException e) {
-            throw new Refusal(HttpStatus.INTERNAL_SERVER_ERROR, SavedText.unreadable(file.path(), e));
+            throw new Refusal(HttpStatus.INTERNAL_SERVER_ERROR, SavedText.unreadableMessage(file.path(), e));
         }
     }
 
@@ -91,7 +91,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
         try {
             String text = text(request);
             // Refuses what could not be read back, such as pasted RTF.
-            SavedText.of(text.getBytes(StandardCharsets.UTF_8));
+            SavedText.decode(text.getBytes(StandardCharsets.UTF_8));
             Saved current = file.read();
             if ("file".equals(request.queryParam("keep"))) {
                 // An empty version matches no file, so the page reloads the file next.

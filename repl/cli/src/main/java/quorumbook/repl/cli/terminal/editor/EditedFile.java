@@ -36,7 +36,7 @@ final class EditedFile {
         recovery = SavedText.recoveryFile(file);
         savedTime = Files.getLastModifiedTime(file);
         savedBytes = LimitedInput.read(file, DecodedText.MAX_FILE_BYTES);
-        String text = SavedText.of(savedBytes);
+        String text = SavedText.decode(savedBytes);
         lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
         savedText = text.replaceAll("\r\n?", "\n");
     }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Detects whether another process uses a folder. Each process locks a random byte of the empty file {@code .open} in it. The operating
  * system releases the lock of a process that is killed.
  */
-public final class Presence implements AutoCloseable {
+public final class FolderPresence implements AutoCloseable {
     private Optional<FileChannel> channel = Optional.empty();
 
     /**
@@ -33,7 +33,7 @@ public final class Presence implements AutoCloseable {
             file.lock(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), 1, false);
             return isAlone;
         } catch (IOException e) {
-            LoggerFactory.getLogger(Presence.class).debug("Other users of the folder cannot be detected.", e);
+            LoggerFactory.getLogger(FolderPresence.class).debug("Other users of the folder cannot be detected.", e);
             return false;
         }
     }
@@ -53,7 +53,7 @@ public final class Presence implements AutoCloseable {
                 channel.get().close();
             }
         } catch (IOException e) {
-            LoggerFactory.getLogger(Presence.class).debug("The lock stays until the process ends.", e);
+            LoggerFactory.getLogger(FolderPresence.class).debug("The lock stays until the process ends.", e);
         }
     }
 }
