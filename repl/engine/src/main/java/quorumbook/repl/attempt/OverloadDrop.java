@@ -15,7 +15,7 @@ final class OverloadDrop {
                 .filter(each -> each.names().contains(name))
                 .toList();
         List<ParsedInput> others = named.stream()
-                .filter(input -> input.declarations().stream().noneMatch(each -> each.isCalled(signature)))
+                .filter(input -> input.declarations().stream().noneMatch(each -> each.isNamed(signature)))
                 .toList();
         if (others.equals(named)) {
             return false;

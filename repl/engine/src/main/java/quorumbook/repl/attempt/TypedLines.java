@@ -34,14 +34,14 @@ public final class TypedLines {
     /** Appends the standard input that the learner typed for the last line's tool, so that a replay can supply it too. */
     public void appendToolInput(List<String> input) {
         if (isRunning && !input.isEmpty()) {
-            replaceLast(line -> line.withText(ShellCommand.typed(line.text(), input)));
+            replaceLast(line -> line.withText(ShellCommand.withHereDocument(line.text(), input)));
         }
     }
 
     /** Replaces the last line with this command and its inline input, because the grader will not have the file that it read. */
     public void inlineInput(String command, List<String> input) {
         if (isRunning && ShellCommand.fits(command, input)) {
-            replaceLast(line -> line.withText(ShellCommand.typed(command, input)));
+            replaceLast(line -> line.withText(ShellCommand.withHereDocument(command, input)));
         }
     }
 

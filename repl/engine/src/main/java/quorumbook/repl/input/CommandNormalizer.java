@@ -11,7 +11,7 @@ import quorumbook.repl.input.CommandWords.Word;
 /** Replaces typographic punctuation in a command with ASCII, and removes a trailing comment and semicolon from a tool's command. */
 final class CommandNormalizer {
     /** Longer commands are left unchanged. They are never typed by hand, and the search for closing quotes takes quadratic time. */
-    private static final int LONGEST = 16 << 10;
+    private static final int MAX_LENGTH = 16 << 10;
 
     private static final int NONE = -1;
     private static final List<String> ZK_COMMANDS_WITH_VALUE = List.of("create", "set", "addauth");
@@ -47,7 +47,7 @@ final class CommandNormalizer {
      * @param language {@code ZK} also for a zkCli command without the word {@code zk}
      */
     static String normalize(String command, Language language, Consumer<Correction> corrections) {
-        if (command.length() > LONGEST) {
+        if (command.length() > MAX_LENGTH) {
             return command;
         }
         CommandNormalizer line =
@@ -72,7 +72,7 @@ final class CommandNormalizer {
     /** The index of the Kafka tool's name, or 0. The words before it, such as the arguments of {@code echo}, are data. */
     private int tool() {
         for (int index = 0; index < words.size(); index++) {
-            if (word(index).length() <= ShellLines.LONGEST
+            if (word(index).length() <= ShellLines.MAX_LINE_LENGTH
                     && KAFKA_TOOL.matcher(word(index)).matches()) {
                 return index;
             }

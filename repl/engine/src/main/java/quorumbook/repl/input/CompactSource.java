@@ -17,7 +17,7 @@ public final class CompactSource {
 
     private CompactSource() {}
 
-    static boolean isOne(String text) {
+    static boolean isCompact(String text) {
         if (!text.contains("main")
                 || text.contains(MARK)
                 || FileStructure.parse(text).packageEnd() > 0) {
@@ -53,7 +53,7 @@ public final class CompactSource {
     /** Turns such a submission into source files. Any other text stays as it is. */
     public static String runnable(String submission) {
         String[] halves = submission.split(MARK, 2);
-        if (halves.length < 2 || !halves[1].contains("\n") || !isOne(halves[0])) {
+        if (halves.length < 2 || !halves[1].contains("\n") || !isCompact(halves[0])) {
             return submission;
         }
         String[] nameAndRest = halves[1].split("\n", 2);

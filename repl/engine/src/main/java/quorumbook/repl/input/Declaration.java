@@ -149,7 +149,7 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
     }
 
     /** @param typed a name, or a method's name with its parameters, whose own names may be left out */
-    public boolean isCalled(String typed) {
+    public boolean isNamed(String typed) {
         return typed.equals(name)
                 || label().equals(withoutPackages(erased(typed)).replaceAll("(?<=[\\w\\]])\\s+\\w+|\\s", ""));
     }

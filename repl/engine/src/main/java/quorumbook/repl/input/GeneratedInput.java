@@ -7,7 +7,7 @@ import quorumbook.labs.text.Texts;
 
 /** Generates the lines that {@code echo}, {@code printf} or {@code seq} would write into a pipe. */
 final class GeneratedInput {
-    private static final int MOST_NUMBERS = 100_000;
+    private static final int MAX_NUMBERS = 100_000;
 
     private GeneratedInput() {}
 
@@ -48,9 +48,9 @@ final class GeneratedInput {
         long first = arguments.size() > 1 ? Long.parseLong(arguments.get(0)) : 1;
         long step = arguments.size() > 2 ? Long.parseLong(arguments.get(1)) : 1;
         long last = Long.parseLong(arguments.get(arguments.size() - 1));
-        if (step == 0 || Math.floorDiv(last - first, step) >= MOST_NUMBERS) {
+        if (step == 0 || Math.floorDiv(last - first, step) >= MAX_NUMBERS) {
             throw new IllegalArgumentException(Message.of(
-                    "Here seq gives at most {0} numbers. For more, use kafka-producer-perf-test.", MOST_NUMBERS));
+                    "Here seq gives at most {0} numbers. For more, use kafka-producer-perf-test.", MAX_NUMBERS));
         }
         return LongStream.rangeClosed(0, Math.floorDiv(last - first, step))
                 .mapToObj(index -> Long.toString(first + index * step))

@@ -93,11 +93,11 @@ public record InputReader(Predicate<String> needsMoreJava) {
         StringBuilder text = new StringBuilder();
         for (int index = 0; index < inputs.size(); index++) {
             String input = inputs.get(index);
-            boolean runsOn = index + 1 < inputs.size()
+            boolean isContinuedByNext = index + 1 < inputs.size()
                     && isJava(input)
                     && Continuation.continues(
                             input, inputs.get(index + 1).lines().findFirst().orElse(""));
-            text.append(runsOn ? withSemicolon(input) : input).append('\n');
+            text.append(isContinuedByNext ? withSemicolon(input) : input).append('\n');
         }
         return text.toString();
     }
@@ -109,7 +109,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
     }
 
     /** Without the byte order mark that some editors on Windows write. */
-    public static String withoutMark(String text) {
+    public static String withoutByteOrderMark(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
@@ -123,7 +123,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
     }
 
     private static String normalized(String text) {
-        return NormalizedText.of(withoutMark(text)).text();
+        return NormalizedText.of(withoutByteOrderMark(text)).text();
     }
 
     private List<Input> splitNormalized(String text) {
@@ -279,21 +279,21 @@ public record InputReader(Predicate<String> needsMoreJava) {
     }
 
     /** Finds the end of a body with a syntax error by its indentation, so that the rest of the body does not run as statements. */
-    private static int endOfIndented(List<String> lines, int start, int least) {
+    private static int endOfIndented(List<String> lines, int start, int minEnd) {
         String margin = lines.get(start).replaceFirst("\\S.*", "");
-        int end = least;
+        int end = minEnd;
         while (end < lines.size() && (lines.get(end).isBlank() || lines.get(end).matches(margin + "\\s.*"))) {
             end++;
         }
-        return end < lines.size() && lines.get(end).startsWith(margin + "}") ? end + 1 : least;
+        return end < lines.size() && lines.get(end).startsWith(margin + "}") ? end + 1 : minEnd;
     }
 
-    /** The first end index, at least {@code least}, at which no brace, comment or text block is open; -1 if there is none. */
-    private static int endOfBraces(List<String> lines, int start, int least) {
+    /** The first end index, at least {@code minEnd}, at which no brace, comment or text block is open; -1 if there is none. */
+    private static int endOfBraces(List<String> lines, int start, int minEnd) {
         JavaOutline outline = new JavaOutline();
         for (int end = start + 1; end <= lines.size(); end++) {
             outline.add(lines.get(end - 1));
-            if (end >= least && !outline.isOpen()) {
+            if (end >= minEnd && !outline.isOpen()) {
                 return end;
             }
         }

@@ -36,11 +36,11 @@ final class JavaOutline {
         return !text.contains("\\u")
                 ? text
                 : ESCAPE.matcher(text).replaceAll(escape -> {
-                    char meant = escape.group(1) == null ? 0 : (char) Integer.parseInt(escape.group(1), 16);
-                    if (meant == '\n' || meant == '\r') {
+                    char decoded = escape.group(1) == null ? 0 : (char) Integer.parseInt(escape.group(1), 16);
+                    if (decoded == '\n' || decoded == '\r') {
                         return "\n";
                     }
-                    return meant < ' ' || meant > '~' ? "$0" : Matcher.quoteReplacement(String.valueOf(meant));
+                    return decoded < ' ' || decoded > '~' ? "$0" : Matcher.quoteReplacement(String.valueOf(decoded));
                 });
     }
 

@@ -29,7 +29,7 @@ public enum Language {
         if (KAFKA_LINE.matcher(line).lookingAt()) {
             return KAFKA;
         }
-        if (ZkServerLine.isOne(line) || ZkFileLine.isOne(line)) {
+        if (ZkServerLine.matches(line) || ZkFileLine.matches(line)) {
             return ZK_SERVER;
         }
         if (ShellLines.translate(line).isPresent()) {

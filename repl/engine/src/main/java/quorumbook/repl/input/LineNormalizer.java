@@ -15,7 +15,7 @@ import quorumbook.repl.input.Transcript.Prompt;
 /** Normalizes a text in one pass: removes pasted prompts and output, and passes each other line to the normalizer of its language. */
 final class LineNormalizer {
     /** A limit is needed because the whole command is normalized again for each continuation line. */
-    private static final int MOST_CONTINUED_LINES = 100;
+    private static final int MAX_CONTINUED_LINES = 100;
 
     private static final Pattern CONTINUES_JAVA =
             Pattern.compile("\\s*(?:[.+?:{]|&&|\\|\\||(?:else|catch|finally|throws)\\b)");
@@ -218,12 +218,12 @@ final class LineNormalizer {
     /** Also takes the lines after a backslash, and the here-document. */
     private String shellCommand(String firstLine, Language language) {
         String command = withWrappedLines(firstLine, language);
-        int last = Math.min(lines.size(), taken + MOST_CONTINUED_LINES);
-        while (taken < last && ShellCommand.goesOn(command, command.length())) {
+        int last = Math.min(lines.size(), taken + MAX_CONTINUED_LINES);
+        while (taken < last && ShellCommand.continuesOnNextLine(command, command.length())) {
             // Normalize the whole command again, because a quoted string may span lines.
             command = withWrappedLines(command + "\n" + continuation(), language);
         }
-        Optional<String> end = ShellCommand.end(command);
+        Optional<String> end = ShellCommand.delimiter(command);
         if (end.isPresent()) {
             return command + hereDocument(end.get(), command.contains("<<-"));
         }
@@ -235,7 +235,7 @@ final class LineNormalizer {
         // In a transcript, only an option continues a command. Any other line may be an error message about a missing
         // value.
         while (taken < lines.size()
-                && !ShellCommand.goesOn(command, command.length())
+                && !ShellCommand.continuesOnNextLine(command, command.length())
                 && (output == Output.NONE || lines.get(taken).stripLeading().startsWith("-"))) {
             Optional<String> joined = WrappedCommand.join(command, language, lines.get(taken));
             if (joined.isEmpty()) {
@@ -272,6 +272,6 @@ final class LineNormalizer {
                 records.add(typed);
             }
         }
-        return records.isEmpty() ? command : ShellCommand.typed(command, records);
+        return records.isEmpty() ? command : ShellCommand.withHereDocument(command, records);
     }
 }

@@ -25,7 +25,7 @@ public final class MainMethod {
     /**
      * A rank penalty for Java 25's new forms of {@code main}, so that a static {@code main(String[])} still wins, as in earlier releases.
      */
-    private static final int NEWER_FORM = 100;
+    private static final int NEWER_FORM_PENALTY = 100;
 
     private MainMethod() {}
 
@@ -65,7 +65,10 @@ public final class MainMethod {
         }
 
         int order() {
-            return rank + (method.getParameters().isEmpty() ? 2 * NEWER_FORM : isStatic(method) ? 0 : NEWER_FORM);
+            return rank
+                    + (method.getParameters().isEmpty()
+                            ? 2 * NEWER_FORM_PENALTY
+                            : isStatic(method) ? 0 : NEWER_FORM_PENALTY);
         }
 
         String call(List<String> arguments) {

@@ -237,6 +237,6 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
 
     /** Whether it needs the instance of a class around it, so that it cannot be static or a snippet. */
     public boolean usesThis() {
-        return !Collections.disjoint(uses, UsedNames.OF_THE_INSTANCE);
+        return !Collections.disjoint(uses, UsedNames.INSTANCE_NAMES);
     }
 }

@@ -33,7 +33,7 @@ public record Pipeline(
     public record OutputFile(String name, boolean append) {}
 
     /** The line without its final {@code &}, or empty if it has none. The {@code &} in {@code key.separator=&} is data. */
-    public static Optional<String> inBackground(String typed) {
+    public static Optional<String> withoutAmpersand(String typed) {
         return typed.matches("(?s).*[^=&\\\\]&")
                         && ShellCommand.of(typed).input().isEmpty()
                 ? Optional.of(typed.substring(0, typed.length() - 1).strip())
@@ -56,7 +56,7 @@ public record Pipeline(
                 new Pipeline(parts.get(0).text(), whole.input(), Optional.empty(), List.of(), Optional.empty());
         int next = 1;
         if (Language.of(typed) == Language.KAFKA && Language.of(pipeline.command) != Language.KAFKA) {
-            pipeline = fedBy(ShellWords.of(pipeline.command), parts, whole.input());
+            pipeline = withInputFrom(ShellWords.of(pipeline.command), parts, whole.input());
             next = 2;
         }
         for (Part part : parts.subList(next, parts.size())) {
@@ -85,7 +85,7 @@ public record Pipeline(
     }
 
     /** For {@code echo TEXT | TOOL} and {@code cat FILE | TOOL}. */
-    private static Pipeline fedBy(List<String> source, List<Part> parts, Optional<List<String>> hereDocument) {
+    private static Pipeline withInputFrom(List<String> source, List<Part> parts, Optional<List<String>> hereDocument) {
         if (parts.size() < 2
                 || !parts.get(1).operator().equals("|")
                 || Language.of(parts.get(1).text()) != Language.KAFKA) {

@@ -210,14 +210,14 @@ public final class ShellLines {
                     line -> explain(Message.of("{0}Use another terminal; /help lists what works here.", NO_SHELL))));
 
     /** Longer lines are not matched, because the patterns backtrack, and no real shell line is that long. */
-    static final int LONGEST = 4096;
+    static final int MAX_LINE_LENGTH = 4096;
 
     private ShellLines() {}
 
     /** Empty if the input is not a known shell or zkCli line. */
     public static Optional<Translation> translate(String input) {
         String text = input.strip();
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_LINE_LENGTH) {
             return Optional.empty();
         }
         for (Rule rule : RULES) {

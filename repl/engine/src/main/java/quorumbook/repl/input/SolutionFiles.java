@@ -41,7 +41,7 @@ public final class SolutionFiles {
 
     private SolutionFiles(JavaFile first, Neighbours neighbours) {
         this.neighbours = neighbours;
-        this.root = Collections.nCopies(steps(first.packageName()).size(), "..");
+        this.root = Collections.nCopies(nameParts(first.packageName()).size(), "..");
         add(first);
     }
 
@@ -68,7 +68,7 @@ public final class SolutionFiles {
     /** A script is returned as it is. */
     public static String submission(String name, String text, Neighbours neighbours) {
         boolean isJava = name.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
-        if (isJava && CompactSource.isOne(text)) {
+        if (isJava && CompactSource.isCompact(text)) {
             List<JavaFile> files = new SolutionFiles(CompactSource.withClass(name, text), neighbours).collect();
             return CompactSource.submission(text, files) + commands(text);
         }
@@ -113,17 +113,17 @@ public final class SolutionFiles {
 
     /** Looks in the package's folder, as javac does, and then beside the solution, since course sites drop folders. */
     private void find(String className) {
-        List<String> steps = steps(className);
-        if (steps.isEmpty() || files.size() >= MAX_FILES || !tried.add(className)) {
+        List<String> parts = nameParts(className);
+        if (parts.isEmpty() || files.size() >= MAX_FILES || !tried.add(className)) {
             return;
         }
-        List<String> folders = steps.subList(0, steps.size() - 1);
-        String type = steps.get(steps.size() - 1);
+        List<String> folders = parts.subList(0, parts.size() - 1);
+        String type = parts.get(parts.size() - 1);
         List<String> name = List.of(type + JavaFile.SUFFIX);
         Stream.of(Stream.of(root, folders, name).flatMap(List::stream).toList(), name)
                 .flatMap(path -> neighbours.read(path).stream())
                 .map(text -> new JavaFile(name.get(0), text))
-                .filter(file -> steps(file.packageName()).equals(folders)
+                .filter(file -> nameParts(file.packageName()).equals(folders)
                         && file.typeNames().contains(type))
                 .findFirst()
                 .ifPresent(this::add);
@@ -148,15 +148,15 @@ public final class SolutionFiles {
                         file.strings().stream().filter(DOTTED_NAME.asMatchPredicate()))
                 .filter(name -> name.length() < MAX_NAME_LENGTH)
                 .distinct()
-                .map(SolutionFiles::steps)
-                .filter(steps -> !steps.isEmpty() && !resolved.contains(steps.get(0)))
-                .flatMap(steps -> Stream.concat(
-                        packages.stream().map(each -> JavaFile.qualified(each, steps.get(0))),
-                        IntStream.rangeClosed(2, steps.size())
-                                .mapToObj(count -> String.join(".", steps.subList(0, count)))));
+                .map(SolutionFiles::nameParts)
+                .filter(parts -> !parts.isEmpty() && !resolved.contains(parts.get(0)))
+                .flatMap(parts -> Stream.concat(
+                        packages.stream().map(each -> JavaFile.qualified(each, parts.get(0))),
+                        IntStream.rangeClosed(2, parts.size())
+                                .mapToObj(count -> String.join(".", parts.subList(0, count)))));
     }
 
-    private static List<String> steps(String name) {
+    private static List<String> nameParts(String name) {
         return Stream.of(name.split("\\.", -1)).filter(step -> !step.isEmpty()).toList();
     }
 }

@@ -94,6 +94,7 @@ final class Transcript {
 
     /** The start of the line, limited in length because the patterns backtrack. */
     private static String start(String line) {
-        return line.substring(0, Math.min(line.length(), ShellLines.LONGEST)).strip();
+        return line.substring(0, Math.min(line.length(), ShellLines.MAX_LINE_LENGTH))
+                .strip();
     }
 }

@@ -32,7 +32,7 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
             Tree.Kind.INSTANCE_OF);
 
     /** The names that refer to the enclosing instance, except inside a class that the text declares. */
-    static final Set<String> OF_THE_INSTANCE = Set.of("this", "super", "getClass(", "wait(", "notify(", "notifyAll(");
+    static final Set<String> INSTANCE_NAMES = Set.of("this", "super", "getClass(", "wait(", "notify(", "notifyAll(");
 
     private final Set<String> used = new HashSet<>();
 
@@ -103,7 +103,7 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
     private static Set<String> withMembers(Set<String> local, ClassTree type) {
         Set<String> names = new HashSet<>(local);
         if (!type.getSimpleName().contentEquals(ParsedSnippet.WRAPPER)) {
-            names.addAll(OF_THE_INSTANCE);
+            names.addAll(INSTANCE_NAMES);
             for (Tree member : type.getMembers()) {
                 if (member instanceof VariableTree field) {
                     names.add(field.getName().toString());

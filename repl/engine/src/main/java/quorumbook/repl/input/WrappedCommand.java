@@ -25,7 +25,7 @@ final class WrappedCommand {
 
     /** Joins the command and the next line. Empty if the next line is a separate input. */
     static Optional<String> join(String command, Language language, String nextLine) {
-        if (command.length() + nextLine.length() > ShellLines.LONGEST) {
+        if (command.length() + nextLine.length() > ShellLines.MAX_LINE_LENGTH) {
             return Optional.empty();
         }
         String first = CONTINUATION_MARK.matcher(command.stripTrailing()).replaceFirst("");
@@ -35,7 +35,7 @@ final class WrappedCommand {
         }
         if (language == Language.COMMAND
                 || first.endsWith("&")
-                || ShellCommand.end(first).isPresent()) {
+                || ShellCommand.delimiter(first).isPresent()) {
             return Optional.empty();
         }
         boolean isWord = next.matches("[\\w\"'$~].*") && Language.of(next) == Language.JAVA;

@@ -22,12 +22,12 @@ public record ZkFileLine(Tool tool, List<String> arguments) {
         arguments = List.copyOf(arguments);
     }
 
-    public static boolean isOne(String input) {
-        return input.length() <= ShellLines.LONGEST
+    public static boolean matches(String input) {
+        return input.length() <= ShellLines.MAX_LINE_LENGTH
                 && LINE.matcher(input.strip()).matches();
     }
 
-    /** @param command a line for which {@link #isOne} holds, without pipes and redirections */
+    /** @param command a line for which {@link #matches} holds, without pipes and redirections */
     public static ZkFileLine parse(String command) {
         Matcher line = LINE.matcher(command.strip());
         if (!line.matches()) {

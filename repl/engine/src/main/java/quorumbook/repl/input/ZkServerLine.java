@@ -22,12 +22,12 @@ public record ZkServerLine(String action, List<String> servers) {
     }
 
     /** Whether the input calls the script, under any path. */
-    public static boolean isOne(String input) {
+    public static boolean matches(String input) {
         String text = input.strip();
-        return text.length() <= ShellLines.LONGEST && LINE.matcher(text).matches();
+        return text.length() <= ShellLines.MAX_LINE_LENGTH && LINE.matcher(text).matches();
     }
 
-    /** @param command a line for which {@link #isOne} holds, without pipes and redirections */
+    /** @param command a line for which {@link #matches} holds, without pipes and redirections */
     public static ZkServerLine parse(String command) {
         // A Windows path keeps its separators, and a backslash at the end of a line still continues it.
         List<String> words = new ArrayList<>(ShellWords.of(command.replaceAll("\\\\(?=\\w)", "/")).stream()

@@ -45,8 +45,10 @@ final class ShellCommandTest {
 
     @Test
     void whatWasTypedToAToolIsWrittenAsAShellTakesIt() {
-        assertThat(ShellCommand.typed(COMMAND, List.of("a:1", "b:1"))).isEqualTo(COMMAND + " <<END\na:1\nb:1\nEND");
+        assertThat(ShellCommand.withHereDocument(COMMAND, List.of("a:1", "b:1")))
+                .isEqualTo(COMMAND + " <<END\na:1\nb:1\nEND");
         List<String> hard = List.of("END", "", "END_");
-        assertThat(ShellCommand.of(ShellCommand.typed(COMMAND, hard)).input()).contains(hard);
+        assertThat(ShellCommand.of(ShellCommand.withHereDocument(COMMAND, hard)).input())
+                .contains(hard);
     }
 }

@@ -23,6 +23,6 @@ class ZkFileLineTest {
     @ParameterizedTest
     @ValueSource(strings = {"ls /zk1", "ls", "ls = zk1", "// zkTxnLogToolkit.sh"})
     void otherLinesKeepTheirMeaning(String line) {
-        assertThat(ZkFileLine.isOne(line)).isFalse();
+        assertThat(ZkFileLine.matches(line)).isFalse();
     }
 }

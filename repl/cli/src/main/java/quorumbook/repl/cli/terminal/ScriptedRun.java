@@ -24,7 +24,7 @@ public final class ScriptedRun {
     public static int run(Conversation conversation, BufferedReader script, Screen screen) {
         int linesBefore = 0;
         for (String text = read(conversation, script); !text.isEmpty(); text = read(conversation, script)) {
-            List<String> lines = new ArrayList<>(NormalizedText.of(InputReader.withoutMark(text))
+            List<String> lines = new ArrayList<>(NormalizedText.of(InputReader.withoutByteOrderMark(text))
                     .text()
                     .lines()
                     .map(String::strip)

@@ -173,7 +173,7 @@ public final class InputDispatcher implements InputRunner {
                 }
                 yield command.writesFile() ? tools.writeFile(input) : shell(session, ShellLines.of(input));
             }
-            case ZK_SERVER -> ZkFileLine.isOne(input) ? tools.zkFiles(input) : zkServer(session, input);
+            case ZK_SERVER -> ZkFileLine.matches(input) ? tools.zkFiles(input) : zkServer(session, input);
             case ZK -> tools.zk(input) ? Turn.DONE : explainErrors(session, Turn.FAILED);
             case KAFKA -> kafka(session, tools, input);
             case JAVA -> explainErrors(session, javaOrShell(session, input));

@@ -75,7 +75,7 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
 
     boolean kafka(String input) throws InterruptedException {
         session.attempt();
-        Optional<String> job = Pipeline.inBackground(input);
+        Optional<String> job = Pipeline.withoutAmpersand(input);
         if (job.isPresent()) {
             startJob(job.get());
             return true;

@@ -51,7 +51,7 @@ final class Completing {
             return kafka(before, word);
         }
         boolean namesDataFile =
-                ZkFileLine.isOne(before) || (language == Language.SHELL && before.matches("\\s*(?:cat|ls|ll)\\s.*"));
+                ZkFileLine.matches(before) || (language == Language.SHELL && before.matches("\\s*(?:cat|ls|ll)\\s.*"));
         if (namesDataFile) {
             return DataFilePaths.of(workbook.session(), before.substring(word), word);
         }

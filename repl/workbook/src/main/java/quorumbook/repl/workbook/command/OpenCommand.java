@@ -32,7 +32,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments typed) throws Exception {
-        Optional<String> job = Pipeline.inBackground(typed.text());
+        Optional<String> job = Pipeline.withoutAmpersand(typed.text());
         CommandArguments commandArguments = job.map(CommandArguments::new).orElse(typed);
         if (commandArguments.isEmpty()) {
             return Reply.refused("Which file? /open my-answer.jsh");

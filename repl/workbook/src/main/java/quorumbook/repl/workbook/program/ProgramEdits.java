@@ -300,7 +300,7 @@ public final class ProgramEdits {
     /** Removes the declarations of that name or signature from the file, and returns whether it had any. */
     public boolean drop(String name) {
         List<Declaration> named = ProgramWriter.declared(program.saved())
-                .filter(each -> each.isCalled(name))
+                .filter(each -> each.isNamed(name))
                 .toList();
         boolean isOverloaded = named.stream().map(Declaration::label).distinct().count() > 1;
         if (isOverloaded && program.requiredNames().contains(name)) {
@@ -308,7 +308,7 @@ public final class ProgramEdits {
                     "The check calls one of these, so type /drop with the one that you mean: {0}",
                     ProgramWriter.labels(named.stream())));
         }
-        writer.remove(each -> each.isCalled(name));
+        writer.remove(each -> each.isNamed(name));
         script.forget(Set.of(name));
         if (!named.isEmpty()) {
 

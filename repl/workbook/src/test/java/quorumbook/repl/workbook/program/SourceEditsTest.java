@@ -114,7 +114,7 @@ class SourceEditsTest {
     }
 
     private static String without(String program, String name) {
-        return SourceEdits.without(new ProgramSource(program, InputReader.FOR_VALID_JAVA), each -> each.isCalled(name))
+        return SourceEdits.without(new ProgramSource(program, InputReader.FOR_VALID_JAVA), each -> each.isNamed(name))
                 .text();
     }
 
