@@ -121,7 +121,7 @@ final class PromptLauncher {
             Program startedProgram, CourseContent content, InteractiveScreen terminal, Prompt.Start start) {
         Optional<ClusterSpec> playground = start.playground();
         Places places = startedProgram.places();
-        LogSetup.reportUncaughtTo(message -> terminal.happened(Page.of(Span.bad(message))));
+        LogSetup.reportUncaughtTo(message -> terminal.showEvent(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
                 Program program = startedProgram;
                 Workbook workbook = withJournal(program, content, screen);
@@ -240,9 +240,9 @@ final class PromptLauncher {
     private static void removeLeftovers(Program program, Screen screen) {
         List<String> removed = program.sweep();
         if (!removed.isEmpty()) {
-            Page.Writing page = Page.writing();
+            Page.Builder page = Page.builder();
             removed.forEach(sentence -> page.line(Span.faint(sentence)));
-            screen.happened(page.done());
+            screen.showEvent(page.build());
         }
     }
 
@@ -260,7 +260,7 @@ final class PromptLauncher {
             }
         } catch (ClusterException e) {
             Unexpected.logUnlessRefusal(e);
-            screen.happened(Page.of(Span.bad(String.valueOf(e.getMessage()))));
+            screen.showEvent(Page.of(Span.bad(String.valueOf(e.getMessage()))));
         }
     }
 }

@@ -50,7 +50,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
         if (term.equals(Term.NONE) || scores.changes().hasPendingLosses()) {
             return Page.empty();
         }
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         Map<ClassRow, Entry> recipients = recipients(warning -> page.line(Span.warning(warning)));
         for (Assignment assignment : term.assignments()) {
             List<FeedbackFiles.Addressed> feedback = recipients.entrySet().stream()
@@ -75,7 +75,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                         assignment.name())));
             }
         }
-        return page.done();
+        return page.build();
     }
 
     /** This only warns: a learner can forge the claim to have passed, and must not be able to delay the grades of the class. */

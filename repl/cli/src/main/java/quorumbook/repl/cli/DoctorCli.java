@@ -66,7 +66,7 @@ final class DoctorCli implements Callable<Integer> {
 
     /** Shows all findings, and returns the exit code. */
     static int examine(Places folders, RuntimeChoice choice, Screen screen) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         List<Finding> machine = MachineChecks.examine(folders);
         show(page, "this machine", machine);
         for (Backend backend : Backends.all()) {
@@ -77,11 +77,11 @@ final class DoctorCli implements Callable<Integer> {
             show(page, Texts.of("servers as {0}", Texts.of(backend.name())), findings);
         }
         int code = conclude(page, machine, choice);
-        screen.show(page.done());
+        screen.show(page.build());
         return code;
     }
 
-    private static int conclude(Page.Writing page, List<Finding> machine, RuntimeChoice choice) {
+    private static int conclude(Page.Builder page, List<Finding> machine, RuntimeChoice choice) {
         List<String> bad = machine.stream()
                 .filter(finding -> finding.level() == Level.BAD)
                 .map(Finding::subject)
@@ -108,7 +108,7 @@ final class DoctorCli implements Callable<Integer> {
         }
     }
 
-    private static void show(Page.Writing page, String title, List<Finding> findings) {
+    private static void show(Page.Builder page, String title, List<Finding> findings) {
         page.line(Span.title(title));
         for (Finding finding : findings) {
             page.indented(

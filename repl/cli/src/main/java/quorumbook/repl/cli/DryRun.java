@@ -20,7 +20,7 @@ final class DryRun {
     static boolean show(GradeRun run, Screen screen) {
         Intakes intakes = run.input().intakes();
         Optional<Matching> matching = run.group().matching();
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         intakes.remarks().forEach(remark -> page.line(Span.warning(remark)));
         for (Intake intake : intakes.learners()) {
             String name = intake.identity().name();
@@ -44,7 +44,7 @@ final class DryRun {
         String counts = "Learners: %d. Answers to grade: %d. Learners with something unreadable: %d."
                 .formatted(intakes.learners().size(), answers, unreadable);
         page.gap().line(Span.plain(counts)).line(Span.faint("Nothing was run or written."));
-        screen.show(page.done());
+        screen.show(page.build());
         return unreadable > 0
                 || matching.stream().anyMatch(each -> !each.unmatched().isEmpty());
     }

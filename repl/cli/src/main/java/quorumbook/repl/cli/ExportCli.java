@@ -111,7 +111,7 @@ final class ExportCli implements Callable<Integer> {
             Folders.delete(scratch);
         }
         long size = Files.size(target);
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(Span.good("Wrote %s (%d MB). Upload it under Configure Autograder."
                         .formatted(target, Math.round(size / 1e6))));
         if (size > AutograderZip.UPLOAD_LIMIT) {
@@ -119,14 +119,14 @@ final class ExportCli implements Callable<Integer> {
                     Span.warning(
                             "Gradescope may refuse a file of more than 100 MB. If it does, export to a folder, and follow its README."));
         }
-        return page.page(settings(content, work, work.rubric())).done();
+        return page.page(settings(content, work, work.rubric())).build();
     }
 
     /** What the teacher has to set on Gradescope. */
     private static Page settings(CourseContent content, Graded work, Optional<Path> rubricFile) {
         Rubric rubric = RubricOption.read(rubricFile, content);
         BigDecimal total = work.exercises().stream().map(rubric::max).reduce(BigDecimal.ZERO, BigDecimal::add);
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(Span.plain("It grades " + String.join(", ", work.exercises()) + ". Set these on Gradescope:"))
                 .line(Span.plain("  Autograder points  " + Score.plain(total)))
                 .line(Span.plain("  Container          at least 2 CPUs and 3 GB"))
@@ -136,7 +136,7 @@ final class ExportCli implements Callable<Integer> {
                         .line(Span.plain(
                                 "Late work loses %s. A later due date or an extension on Gradescope counts too."
                                         .formatted(each.late().text()))));
-        return page.done();
+        return page.build();
     }
 
     private Page writeFolder(Kit kit, CourseContent content, Graded work, Path folder) throws IOException {
@@ -145,7 +145,7 @@ final class ExportCli implements Callable<Integer> {
         requireAbsent(Stream.concat(kit.presentIn(folder, work).stream(), copy.filter(Files::exists).stream())
                 .toList());
         List<Path> written = kit.write(folder, work);
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         written.forEach(file -> page.line(Span.code(file.toString())));
         course.ifPresent(
                 own -> page.line(
@@ -166,7 +166,7 @@ final class ExportCli implements Callable<Integer> {
             page.line(Span.warning("This autograder applies no late rule. Only that of Gradescope does."));
         }
         return page.line(Span.plain("Read " + written.get(written.size() - 1) + " next."))
-                .done();
+                .build();
     }
 
     private void requireAbsent(List<Path> present) {

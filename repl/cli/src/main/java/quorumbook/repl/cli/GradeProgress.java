@@ -40,7 +40,7 @@ final class GradeProgress implements Grading.Watcher, GradeListener {
     @Override
     public void judged(AttemptResult result) {
         if (result.verdict() == Outcome.UNKNOWN) {
-            screen.happened(Page.of(Span.warning("unknown: "), Span.plain(GradeSummary.describeUnknown(result))));
+            screen.showEvent(Page.of(Span.warning("unknown: "), Span.plain(GradeSummary.describeUnknown(result))));
         }
     }
 

@@ -47,7 +47,7 @@ final class GradeSummary {
         Path out = run.scores().request().out();
         ClassScores scores = run.scores();
         GradeOutputs.Written written = run.written();
-        Page.Writing page = Page.writing().gap();
+        Page.Builder page = Page.builder().gap();
         page.table(
                 List.of("total", "of", "mean", "missing", "open", "late", "overridden"),
                 totals(scores).stream()
@@ -72,7 +72,7 @@ final class GradeSummary {
                     Span.code(out.resolve(ReportPages.INDEX).toString()),
                     Span.plain(", or add --web to mark the class."));
         }
-        return page.page(notices(run, commandWarnings, out)).done();
+        return page.page(notices(run, commandWarnings, out)).build();
     }
 
     private static Page notices(GradeRun.Finished run, List<String> commandWarnings, Path out) {
@@ -89,7 +89,7 @@ final class GradeSummary {
         if (notices.isEmpty() && commandWarnings.isEmpty()) {
             return Page.empty();
         }
-        Page.Writing page = Page.writing().gap().line(Span.strong("This needs you:"));
+        Page.Builder page = Page.builder().gap().line(Span.strong("This needs you:"));
         notices.stream().limit(MAX_NOTICES).forEach(each -> page.indented(2, Span.warning("- " + each)));
         if (notices.size() > MAX_NOTICES) {
             page.line(Span.plain(Message.of(
@@ -99,7 +99,7 @@ final class GradeSummary {
         // These warnings come last and are never cut off: a wrong command causes many other notices, which would push
         // them off the screen.
         commandWarnings.forEach(each -> page.indented(2, Span.warning("- " + each)));
-        return page.done();
+        return page.build();
     }
 
     /** Describes the results whose points are open. Drafts are skipped, because they have a notice of their own. */
@@ -166,7 +166,7 @@ final class GradeSummary {
         List<String> header = Stream.concat(
                         Stream.of("learner"), columns.stream().map(Total::name))
                 .toList();
-        return Page.writing().table(header, rows).done();
+        return Page.builder().table(header, rows).build();
     }
 
     private static List<Span> row(ClassGrades grades, Total total) {

@@ -56,7 +56,7 @@ final class IdeCli implements Callable<Integer> {
     }
 
     private Page summary(IdeProject.Written written) {
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(Span.good(Message.of(
                         "Solution classes in {0}: {1} written, {2} kept as they were.",
                         folder, written.created(), written.kept())));
@@ -72,6 +72,6 @@ final class IdeCli implements Callable<Integer> {
         return page.line(
                         Span.plain(
                                 "Open the folder in your IDE as a Maven project. Its README.md says how to check, debug and hand in."))
-                .done();
+                .build();
     }
 }

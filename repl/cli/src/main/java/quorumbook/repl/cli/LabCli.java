@@ -102,7 +102,7 @@ final class LabCli implements Callable<Integer> {
     private static Page prepare(Lab lab, Cluster cluster, IdeProject project) throws Exception {
         Attempt attempt = Attempt.begin(lab, cluster, System.nanoTime());
         DebugLab.publish(attempt, project);
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         attempt.given().values().forEach((name, value) -> page.line(Span.code("  given(\"" + name + "\") = " + value)));
         page.line(Span.plain("Now run or debug the main method of your class."));
         if (cluster.spec() instanceof Ensemble) {
@@ -110,21 +110,21 @@ final class LabCli implements Callable<Integer> {
                     "Sessions last {0} minutes here, so they survive a breakpoint. The ephemeral znodes of a client that you do not close stay that long.",
                     DebugLab.SESSION_TIMEOUT.toMinutes())));
         }
-        return page.done();
+        return page.build();
     }
 
     private static Page list(CourseContent content) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         List<List<Span>> rows = content.exercises().stream()
                 .map(id -> content.lab(id).orElseThrow())
                 .map(lab -> List.of(
                         Span.code(lab.id().toString()), Span.plain(lab.cluster().describe())))
                 .toList();
-        return page.table(List.of(), rows).done();
+        return page.table(List.of(), rows).build();
     }
 
     private static Page addresses(Cluster cluster) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         page.line(Span.plain(Message.of("{0}, as {1}:", cluster.spec().describe(), Message.of(cluster.runtime()))));
         if (!cluster.connectString().isEmpty()) {
             page.line(Span.plain("  ZooKeeper  "), Span.code(cluster.connectString()));
@@ -132,6 +132,6 @@ final class LabCli implements Callable<Integer> {
         if (!cluster.bootstrapServers().isEmpty()) {
             page.line(Span.plain("  Kafka      "), Span.code(cluster.bootstrapServers()));
         }
-        return page.done();
+        return page.build();
     }
 }

@@ -30,7 +30,7 @@ final class NewCli implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         try {
             requireEmpty();
             CourseTemplate.write(folder).forEach(file -> page.line(Span.faint(file.toString())));
@@ -44,7 +44,7 @@ final class NewCli implements Callable<Integer> {
                 .line(Span.plain("Open it with   "), Span.code(Platform.LAUNCHER + " --course " + quoted))
                 .line(Span.plain("Test it with   "), Span.code(Platform.LAUNCHER + " prove --course " + quoted))
                 .line(Span.plain("docs/authoring/course.md shows how to add an exercise."));
-        PlainScreen.ofStandardStreams().show(page.done());
+        PlainScreen.ofStandardStreams().show(page.build());
         return 0;
     }
 

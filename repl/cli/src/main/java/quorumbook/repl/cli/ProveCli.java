@@ -142,7 +142,7 @@ final class ProveCli implements Callable<Integer> {
         screen.show(output.summary());
         List<String> disagreements = replay ? questionProblems(answers, content) : List.of();
         disagreements.forEach(problem ->
-                screen.show(Page.writing().verbatim(Tone.BAD, problem).done()));
+                screen.show(Page.builder().verbatim(Tone.BAD, problem).build()));
         return disagreements.isEmpty() ? output.exitCode() : 1;
     }
 

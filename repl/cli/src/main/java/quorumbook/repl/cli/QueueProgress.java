@@ -93,11 +93,11 @@ final class QueueProgress implements CoordinatorListener {
                                 ? Span.faint("0")
                                 : Span.warning(Integer.toString(worker.withoutSandbox()))))
                 .toList();
-        return Page.writing()
+        return Page.builder()
                 .gap()
                 .table(List.of("worker", "judged", "without a sandbox"), rows)
                 .gap()
-                .done();
+                .build();
     }
 
     @Override

@@ -100,11 +100,11 @@ final class ReplayCli implements Callable<Integer> {
                     Span.warning("Nothing was kept that could be judged: " + why + (why.endsWith(".") ? "" : "."))));
             return UNUSABLE_RECEIPT;
         }
-        Page.Writing page = Page.writing().page(Verdicts.claims(report.get())).gap();
+        Page.Builder page = Page.builder().page(Verdicts.claims(report.get())).gap();
         Optional<String> trouble = stored.result().trouble();
         if (!run && trouble.isPresent()) {
             screen.show(page.line(Span.warning("This was seen, but it counts for nothing: " + trouble.get()))
-                    .done());
+                    .build());
             return UNUSABLE_RECEIPT;
         }
         List<String> changes = Replay.changes(stored.result(), report.get());
@@ -119,7 +119,7 @@ final class ReplayCli implements Callable<Integer> {
         changes.forEach(change -> page.line(Span.bad(change)));
         screen.show(
                 page.line(changes.isEmpty() ? Span.good("The same verdicts.") : Span.bad("Other verdicts than before."))
-                        .done());
+                        .build());
         return changes.isEmpty() ? 0 : DIFFERENT_VERDICTS;
     }
 

@@ -144,10 +144,10 @@ final class TermOption {
         }
         return rows.isEmpty()
                 ? Page.empty()
-                : Page.writing()
+                : Page.builder()
                         .table(List.of("assignment", "due", "late work loses"), rows)
                         .gap()
-                        .done();
+                        .build();
     }
 
     private List<Assignment> named(Term term) {

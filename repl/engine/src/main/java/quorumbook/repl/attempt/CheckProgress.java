@@ -48,7 +48,7 @@ public final class CheckProgress {
         passed.forEach(check -> hasPassed.put(check.id(), true));
         failed.forEach(check -> hasPassed.put(check.id(), false));
 
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         if (!repaired.isEmpty()) {
             page.indented(2, Span.good(Message.of("Passes now: {0}", claims(repaired))));
         }
@@ -69,7 +69,7 @@ public final class CheckProgress {
                         report.extended().isPresent()
                                 ? Message.of("{0} That does not count the extended check.", counts)
                                 : counts))
-                .done();
+                .build();
     }
 
     private boolean failedBefore(Check check) {

@@ -50,29 +50,29 @@ public final class CompileErrors {
     private static Page one(CompileProblem error) {
         String place = error.file().isEmpty() ? "" : error.file() + ":" + error.line() + ": ";
         Span message = error.isError() ? Span.bad(error.summary()) : Span.warning(error.summary());
-        Page.Writing page = Page.writing().indented(2, Span.strong(place), message);
+        Page.Builder page = Page.builder().indented(2, Span.strong(place), message);
         if (!error.lineText().isBlank()) {
             page.page(new Page(List.of(error.excerpt("    "))));
         }
-        return page.page(advice("  ", error)).done();
+        return page.page(advice("  ", error)).build();
     }
 
     /** In the layout of {@code jshell}, with the file and line if the snippet is from one of these files. */
     static Page ofSnippet(Result.Rejected rejected, OpenedFiles files) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         for (CompileProblem problem : rejected.problems()) {
             files.locate(rejected.source(), problem).heading().forEach(line -> page.indented(3, Span.bad(line)));
             page.page(new Page(List.of(problem.excerpt("|  ")))).page(advice("|  ", problem));
         }
         rejected.lostVariableNote().ifPresent(note -> page.indented(3, Span.bad(note)));
-        return page.done();
+        return page.build();
     }
 
     private static Page advice(String margin, CompileProblem problem) {
         return problem.advice().isEmpty()
                 ? Page.empty()
-                : Page.writing()
+                : Page.builder()
                         .indented(margin.length(), Span.plain(margin), Span.plain(problem.advice()))
-                        .done();
+                        .build();
     }
 }

@@ -285,13 +285,13 @@ public final class Interpreters implements AutoCloseable {
     }
 
     public void show(Evaluation evaluation) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         evaluation.results().forEach(result -> show(page, result));
         evaluation.results().stream()
                 .filter(Result.Thrown.class::isInstance)
                 .forEach(thrown -> output.keepError("\n" + String.join("\n", thrown.shown())));
         sandbox.ifPresent(each -> each.judge(evaluation));
-        screen.show(page.done());
+        screen.show(page.build());
     }
 
     /** Runs Java without showing its results. */
@@ -309,7 +309,7 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /** Shows the result as jshell does. Quorumbook's own messages are wrapped, and a program's lines are not. */
-    private void show(Page.Writing page, Result result) {
+    private void show(Page.Builder page, Result result) {
         if (result instanceof Result.Rejected rejected) {
             page.page(CompileErrors.ofSnippet(rejected, files()));
         } else if (result instanceof Result.Ended) {

@@ -94,7 +94,7 @@ final class ScreenOutput implements Output {
 
     @Override
     public void event(String sentence) {
-        screen.happened(Page.of(Span.strong(sentence)));
+        screen.showEvent(Page.of(Span.strong(sentence)));
     }
 
     @Override

@@ -160,7 +160,7 @@ public final class SessionHost implements AutoCloseable {
                 ? Page.of(Span.plain("You can read on without servers: /next shows the next part."))
                 : Page.empty();
         preparation.ifPresent(each -> each.onFailure(
-                message -> screen.happened(Page.of(Span.bad(message)).then(advice))));
+                message -> screen.showEvent(Page.of(Span.bad(message)).then(advice))));
         active = Optional.of(new Active(session, preparation));
     }
 
@@ -215,7 +215,7 @@ public final class SessionHost implements AutoCloseable {
             }
             // A check reports its own actions on the servers.
             if (!isChecking) {
-                changes.forEach(change -> screen.happened(Page.of(Span.warning(change))));
+                changes.forEach(change -> screen.showEvent(Page.of(Span.warning(change))));
             }
         });
     }

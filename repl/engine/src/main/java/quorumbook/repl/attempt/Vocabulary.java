@@ -40,7 +40,7 @@ public final class Vocabulary {
     }
 
     private static Page page(List<JavadocEntry> entries) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         // Separate only a few entries with empty lines, because a long list has to fit on the screen.
         boolean isSpaced = entries.size() <= MAX_SPACED_ENTRIES;
         for (JavadocEntry each : entries) {
@@ -50,7 +50,7 @@ public final class Vocabulary {
                 page.gap();
             }
         }
-        return isSpaced ? page.done() : page.gap().done();
+        return isSpaced ? page.build() : page.gap().build();
     }
 
     /** The commands of {@code zk}. */

@@ -10,26 +10,26 @@ import quorumbook.repl.i18n.Translator;
  * once if the output exceeds a limit. Thread-safe.
  */
 public final class BoundedScreen implements Screen {
-    private final int kept;
-    private final long most;
+    private final int keptCharacters;
+    private final long maxCharacters;
     private final Translator translator;
-    private final Runnable flooded;
+    private final Runnable onLimitExceeded;
     private final StringBuilder head = new StringBuilder();
     private final StringBuilder tail = new StringBuilder();
     private long dropped;
-    private long all;
-    private boolean told;
+    private long totalCharacters;
+    private boolean hasReportedLimit;
 
     /**
-     * @param kept the number of characters to store from the beginning, and again from the end
-     * @param most the output limit in characters; {@code flooded} is called on the thread that exceeds it
+     * @param keptCharacters the number of characters to store from the beginning, and again from the end
+     * @param maxCharacters the output limit in characters; {@code onLimitExceeded} is called on the thread that exceeds it
      * @param translator translates the stored text; the limit counts the English text, so it is the same in every language
      */
-    public BoundedScreen(int kept, long most, Translator translator, Runnable flooded) {
+    public BoundedScreen(int keptCharacters, long maxCharacters, Translator translator, Runnable onLimitExceeded) {
         this.translator = translator;
-        this.kept = kept;
-        this.most = most;
-        this.flooded = flooded;
+        this.keptCharacters = keptCharacters;
+        this.maxCharacters = maxCharacters;
+        this.onLimitExceeded = onLimitExceeded;
     }
 
     @Override
@@ -38,57 +38,57 @@ public final class BoundedScreen implements Screen {
             return;
         }
         String english = page.plainText();
-        String words = translator.isEnglish() ? english : new PlainText(translator).of(page);
+        String text = translator.isEnglish() ? english : new PlainText(translator).of(page);
         synchronized (this) {
             char last = tail.isEmpty()
                     ? (head.isEmpty() ? '\n' : head.charAt(head.length() - 1))
                     : tail.charAt(tail.length() - 1);
             String before = last == '\n' ? "" : "\n";
-            all += before.length() + english.length() + 1;
-            take(before + words + "\n");
+            totalCharacters += before.length() + english.length() + 1;
+            append(before + text + "\n");
         }
-        tell();
+        checkLimit();
     }
 
     @Override
     public void stream(Stream stream, String chunk) {
         synchronized (this) {
-            all += chunk.length();
-            take(translator.value(chunk));
+            totalCharacters += chunk.length();
+            append(translator.value(chunk));
         }
-        tell();
+        checkLimit();
     }
 
-    private void take(String words) {
-        int first = Math.min(words.length(), kept - head.length());
-        head.append(words, 0, first);
-        String rest = words.substring(first);
-        if (rest.length() > kept) {
-            dropped += tail.length() + rest.length() - kept;
+    private void append(String text) {
+        int first = Math.min(text.length(), keptCharacters - head.length());
+        head.append(text, 0, first);
+        String rest = text.substring(first);
+        if (rest.length() > keptCharacters) {
+            dropped += tail.length() + rest.length() - keptCharacters;
             tail.setLength(0);
-            tail.append(rest, rest.length() - kept, rest.length());
+            tail.append(rest, rest.length() - keptCharacters, rest.length());
             return;
         }
         tail.append(rest);
         // Trim only when the tail has doubled, because deleting from the front copies all remaining characters.
-        if (tail.length() > 2 * kept) {
-            dropped += tail.length() - kept;
-            tail.delete(0, tail.length() - kept);
+        if (tail.length() > 2 * keptCharacters) {
+            dropped += tail.length() - keptCharacters;
+            tail.delete(0, tail.length() - keptCharacters);
         }
     }
 
-    private void tell() {
+    private void checkLimit() {
         synchronized (this) {
-            if (told || all <= most) {
+            if (hasReportedLimit || totalCharacters <= maxCharacters) {
                 return;
             }
-            told = true;
+            hasReportedLimit = true;
         }
-        flooded.run();
+        onLimitExceeded.run();
     }
 
     @Override
-    public void happened(Page page) {
+    public void showEvent(Page page) {
         show(page);
     }
 
@@ -106,9 +106,9 @@ public final class BoundedScreen implements Screen {
 
     /** The stored output, with a line that says how many characters were dropped. */
     public synchronized String text() {
-        int over = Math.max(0, tail.length() - kept);
-        String end = tail.substring(over);
-        long missing = dropped + over;
+        int excess = Math.max(0, tail.length() - keptCharacters);
+        String end = tail.substring(excess);
+        long missing = dropped + excess;
         return missing == 0
                 ? head + end
                 : head + translator.text(Texts.of("\n… {0} characters left out …\n", missing)) + end;

@@ -13,7 +13,7 @@ public final class CapturingScreen implements Screen {
     private final StringBuilder out = new StringBuilder();
     private final StringBuilder err = new StringBuilder();
     private final List<Page> pages = new ArrayList<>();
-    private final List<Page> happenings = new ArrayList<>();
+    private final List<Page> events = new ArrayList<>();
     private final List<String> phases = new ArrayList<>();
     private final Queue<String> answers;
     private final boolean attended;
@@ -37,8 +37,8 @@ public final class CapturingScreen implements Screen {
     }
 
     @Override
-    public synchronized void happened(Page page) {
-        happenings.add(page);
+    public synchronized void showEvent(Page page) {
+        events.add(page);
         append(page);
     }
 
@@ -75,8 +75,8 @@ public final class CapturingScreen implements Screen {
         return pages.stream().map(Page::plainText).collect(Collectors.joining("\n"));
     }
 
-    public synchronized List<Page> happenings() {
-        return List.copyOf(happenings);
+    public synchronized List<Page> events() {
+        return List.copyOf(events);
     }
 
     public synchronized List<String> phases() {

@@ -83,10 +83,10 @@ public final class MirroredScreen implements Screen {
     }
 
     @Override
-    public void happened(Page page) {
+    public void showEvent(Page page) {
         keepForListener(page);
         listener.ifPresent(copy -> copy.happened(page));
-        screen.happened(page);
+        screen.showEvent(page);
     }
 
     @Override

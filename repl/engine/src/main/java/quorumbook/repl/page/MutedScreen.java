@@ -57,8 +57,8 @@ public final class MutedScreen implements Screen {
     }
 
     @Override
-    public void happened(Page page) {
-        unlessMuted(() -> screen.happened(page), () -> page.plainText() + "\n");
+    public void showEvent(Page page) {
+        unlessMuted(() -> screen.showEvent(page), () -> page.plainText() + "\n");
     }
 
     @Override

@@ -18,15 +18,15 @@ public record Page(List<Part> parts) {
 
     /** A page of one paragraph. */
     public static Page of(Span... spans) {
-        return writing().line(spans).done();
+        return builder().line(spans).build();
     }
 
     public static Page markdown(String source) {
         return new Page(List.of(new Part.Markdown(source)));
     }
 
-    public static Writing writing() {
-        return new Writing();
+    public static Builder builder() {
+        return new Builder();
     }
 
     public boolean isEmpty() {
@@ -51,61 +51,61 @@ public record Page(List<Part> parts) {
     }
 
     /** Builds a page part by part. */
-    public static final class Writing {
+    public static final class Builder {
         private final List<Part> parts = new ArrayList<>();
 
-        public Writing line(Span... spans) {
+        public Builder line(Span... spans) {
             return indented(0, spans);
         }
 
         /** A paragraph whose continuation lines begin at {@code indent}. */
-        public Writing indented(int indent, Span... spans) {
+        public Builder indented(int indent, Span... spans) {
             parts.add(new Part.Line(List.of(spans), indent, Optional.empty()));
             return this;
         }
 
         /** A paragraph about a file that was written for the learner. */
-        public Writing aboutFile(Path file, int indent, Span... spans) {
+        public Builder aboutFile(Path file, int indent, Span... spans) {
             parts.add(new Part.Line(List.of(spans), indent, Optional.of(file)));
             return this;
         }
 
-        public Writing markdown(String source) {
+        public Builder markdown(String source) {
             parts.add(new Part.Markdown(source));
             return this;
         }
 
-        public Writing options(List<String> texts) {
+        public Builder options(List<String> texts) {
             parts.add(new Part.Options(texts));
             return this;
         }
 
-        public Writing verbatim(Tone tone, String text) {
+        public Builder verbatim(Tone tone, String text) {
             parts.add(new Part.Verbatim(tone, text));
             return this;
         }
 
-        public Writing table(List<String> header, List<List<Span>> rows) {
+        public Builder table(List<String> header, List<List<Span>> rows) {
             parts.add(new Part.Table(header, rows));
             return this;
         }
 
-        public Writing lanes(List<Part.LaneRow> rows) {
+        public Builder lanes(List<Part.LaneRow> rows) {
             parts.add(new Part.Lanes(rows));
             return this;
         }
 
-        public Writing gap() {
+        public Builder gap() {
             parts.add(new Part.Gap());
             return this;
         }
 
-        public Writing page(Page page) {
+        public Builder page(Page page) {
             parts.addAll(page.parts());
             return this;
         }
 
-        public Page done() {
+        public Page build() {
             return new Page(parts);
         }
     }

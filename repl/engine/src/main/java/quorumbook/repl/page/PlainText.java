@@ -15,7 +15,7 @@ record PlainText(Translator translator) {
 
     private String of(Part part) {
         if (part instanceof Part.Line line) {
-            return words(line.spans());
+            return joined(line.spans());
         }
         if (part instanceof Part.Markdown markdown) {
             return translator.value(markdown.source()).stripTrailing();
@@ -46,7 +46,7 @@ record PlainText(Translator translator) {
         if (part instanceof Part.Lanes lanes) {
             return lanes.rows().stream()
                     .filter(row -> !row.lead().isEmpty())
-                    .map(row -> words(row.lead()) + words(row.text()))
+                    .map(row -> joined(row.lead()) + joined(row.text()))
                     .collect(Collectors.joining("\n"));
         }
         return part instanceof Part.Drawing drawing ? new FigureWords(drawing.figure(), translator).text() : "";
@@ -56,7 +56,7 @@ record PlainText(Translator translator) {
         return span.tone().isCode() ? translator.value(span.text()) : translator.text(span.text());
     }
 
-    private String words(List<Span> spans) {
+    private String joined(List<Span> spans) {
         return spans.stream().map(this::text).collect(Collectors.joining());
     }
 }

@@ -15,7 +15,7 @@ public interface Screen {
     void stream(Stream stream, String text);
 
     /** Shows an asynchronous event, such as a watch that fired or a server that died, above the line that is being typed. */
-    void happened(Page page);
+    void showEvent(Page page);
 
     /**
      * Repeatedly shows the page that {@code pages} returns, until a key is pressed or the thread is interrupted. A screen that cannot

@@ -27,7 +27,7 @@ public final class ProofOutput {
         boolean repeats =
                 !results.isEmpty() && results.get(results.size() - 1).detail().equals(result.detail());
         results.add(result);
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .indented(4, mark(result), Span.plain(" " + result.answer().id() + "  "), words(result));
         if (namesCases) {
             failedCase(result)
@@ -36,7 +36,7 @@ public final class ProofOutput {
         if (!result.detail().isEmpty() && !repeats) {
             page.verbatim(Tone.PLAIN, result.detail().indent(4).stripTrailing());
         }
-        return page.done();
+        return page.build();
     }
 
     private static Optional<String> failedCase(ProofResult result) {
@@ -78,10 +78,10 @@ public final class ProofOutput {
         }
         String sentence = String.format(
                 Locale.ROOT, "%d %s: %s.", results.size(), results.size() == 1 ? "answer" : "answers", counts);
-        return Page.writing()
+        return Page.builder()
                 .gap()
                 .line(exitCode() == 0 ? Span.good(sentence) : Span.bad(sentence))
-                .done();
+                .build();
     }
 
     /** 0 if all results are as declared, 2 if the only others are inconclusive, else 1. */

@@ -121,7 +121,7 @@ public final class Program implements AutoCloseable {
 
     /** Reports a change of the runtime above the line that is being typed. */
     public void reportTo(Screen screen) {
-        notices = message -> screen.happened(Page.of(Span.warning(message)));
+        notices = message -> screen.showEvent(Page.of(Span.warning(message)));
     }
 
     /** Pulls the missing images of these exercises now, so that the download does not count against any time limit. */

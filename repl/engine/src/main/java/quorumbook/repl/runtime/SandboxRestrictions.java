@@ -72,12 +72,12 @@ public final class SandboxRestrictions {
         if (limits.isEmpty()) {
             return Page.empty();
         }
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(Span.warning(Texts.of(
                         "{0} is graded in a sandbox, where your solution may fail. Check this before you hand in:",
                         lab.id())));
         limits.forEach(limit -> page.indented(2, Span.plain(Texts.of("  {0}", limit.note()))));
-        return page.done();
+        return page.build();
     }
 
     /** A tool in a sandbox can read only what the submission has written with {@code >}. */

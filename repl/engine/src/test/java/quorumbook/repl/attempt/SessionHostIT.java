@@ -43,7 +43,7 @@ class SessionHostIT {
             live.cluster().kill(SERVER);
 
             assertThat(seen.await(30, TimeUnit.SECONDS)).isTrue();
-            assertThat(left.happenings()).isEmpty();
+            assertThat(left.events()).isEmpty();
         }
     }
 

@@ -38,6 +38,6 @@ record CourseOrderNotes(Syllabus syllabus, Standing standing) {
     }
 
     private static Page note(String text) {
-        return Page.writing().line(Span.plain(text)).gap().done();
+        return Page.builder().line(Span.plain(text)).gap().build();
     }
 }

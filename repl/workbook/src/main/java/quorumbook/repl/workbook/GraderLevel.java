@@ -19,7 +19,7 @@ public final class GraderLevel {
 
     /** The warnings for a submission; an empty page if there are none. */
     public static Page warning(CourseContent content, LessonId exercise, String submission) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         OwnLibraries.usedBy(submission)
                 .forEach(library -> page.line(Span.warning(Message.of(
                         "Your solution of {0} uses {1} from --class-path, which the grader does not have. Change that before you hand in.",
@@ -27,7 +27,7 @@ public final class GraderLevel {
         Lab lab = content.lab(exercise).orElseThrow();
         return page.page(SandboxRestrictions.warning(lab, SandboxRestrictions.metBy(submission, lab)))
                 .page(newerJava(content, exercise, submission))
-                .done();
+                .build();
     }
 
     private static Page newerJava(CourseContent content, LessonId exercise, String submission) {
@@ -43,7 +43,7 @@ public final class GraderLevel {
         if (refused.isEmpty()) {
             return Page.empty();
         }
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(Span.warning(Message.of(
                         "{0} is graded with Java {1}, which refuses these lines. Change them before you hand in:",
                         exercise, level)));
@@ -51,6 +51,6 @@ public final class GraderLevel {
             String why = Message.of("This needs Java {0} ({1}).", each.needs(), each.reason());
             page.indented(2, Span.code("  " + each.text())).indented(4, Span.plain(Message.of("    {0}", why)));
         }
-        return page.done();
+        return page.build();
     }
 }

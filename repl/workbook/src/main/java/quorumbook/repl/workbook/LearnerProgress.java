@@ -84,7 +84,7 @@ final class LearnerProgress {
         try {
             Histories.in(journal.get().beside("attempts")).keep(report);
         } catch (IOException e) {
-            screen.happened(Page.of(Span.warning(Message.of(
+            screen.showEvent(Page.of(Span.warning(Message.of(
                     "This check's history could not be saved ({0}). The result still counts.",
                     String.valueOf(e.getMessage())))));
         }
@@ -127,12 +127,12 @@ final class LearnerProgress {
                 unwritten.remove();
             }
             if (troubled) {
-                screen.happened(Page.of(Span.plain("Your progress is being saved again. None of it was lost.")));
+                screen.showEvent(Page.of(Span.plain("Your progress is being saved again. None of it was lost.")));
             }
             troubled = false;
         } catch (IOException e) {
             if (!troubled) {
-                screen.happened(Page.of(Span.warning(Message.of(
+                screen.showEvent(Page.of(Span.warning(Message.of(
                         "Your progress cannot be written ({0}). You can continue, and it will be saved as soon as possible. If you exit before that, the unsaved progress is lost.",
                         String.valueOf(e.getMessage())))));
             }

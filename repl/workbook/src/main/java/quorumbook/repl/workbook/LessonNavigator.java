@@ -79,7 +79,7 @@ public final class LessonNavigator {
         Page page = open(last.get(), was.seed(), savedStep(last.get())).then(offerEarlierInputs());
         Page solved = solvedNote(last.get());
         if (current.offer().offersRestore() && host.screen().isAttended()) {
-            return Page.writing()
+            return Page.builder()
                     .line(Span.strong(Message.of(
                             "Welcome back. You left an exercise unfinished: {0}",
                             current.content().title())))
@@ -88,7 +88,7 @@ public final class LessonNavigator {
                                     "The servers are new. Press Enter, and /restore runs your lines on them again. To start without those lines, type /retry."))
                     .page(solved.isEmpty() ? solved : Page.of(Span.good("You solved it in an earlier attempt.")))
                     .page(current.reading().isAtTask() ? current.programSummary() : Page.empty())
-                    .done();
+                    .build();
         }
         if (!solved.isEmpty()) {
             current.offer().set("/next");
@@ -351,6 +351,6 @@ public final class LessonNavigator {
     }
 
     private static Page note(String message) {
-        return Page.writing().gap().line(Span.strong(message)).done();
+        return Page.builder().gap().line(Span.strong(message)).build();
     }
 }

@@ -41,7 +41,7 @@ public final class Playground implements AutoCloseable {
         host = new SessionHost(
                 () -> {
                     // The servers of a playground that was killed may still have the standard ports.
-                    program.sweep().forEach(sentence -> screen.happened(Page.of(Span.faint(sentence))));
+                    program.sweep().forEach(sentence -> screen.showEvent(Page.of(Span.faint(sentence))));
                     return station.clusters();
                 },
                 Interpreters.of(program, station, screen),

@@ -220,10 +220,10 @@ public final class Reading {
         Lesson lesson = lesson();
         Page page = page(step == 0 ? "# " + lesson.title() + "\n\n" : "", blocksOfStep(lesson), 0);
         return isTimeForQuiz()
-                ? page.then(Page.writing()
+                ? page.then(Page.builder()
                         .gap()
                         .line(Span.faint("/quiz asks a few questions on this lesson."))
-                        .done())
+                        .build())
                 : page;
     }
 

@@ -73,7 +73,7 @@ final class UnfinishedAttempts {
             files.get().locked(write);
             unwritten.remove(lesson);
             if (isAlsoOpenElsewhere && toldOfOtherWorkbook.add(lesson)) {
-                screen.happened(Page.of(Span.faint(Message.of(
+                screen.showEvent(Page.of(Span.faint(Message.of(
                         "This exercise is also in use in another workbook. Later, /restore runs the lines of the workbook in which you typed last. The lines of the other one are kept in {0}.",
                         files.get().track(lesson)))));
             }
@@ -85,7 +85,7 @@ final class UnfinishedAttempts {
     private void warn(IOException e) {
         if (!hasWarned) {
             hasWarned = true;
-            screen.happened(Page.of(Span.warning(Message.of(
+            screen.showEvent(Page.of(Span.warning(Message.of(
                     "Your unfinished attempt cannot be read or stored ({0}). /save FILE writes it elsewhere.",
                     Submission.describeFailure(e)))));
         }

@@ -98,13 +98,13 @@ public final class BenchmarkSuite {
             BenchmarkRunner runner = new BenchmarkRunner(benchmark, names);
             if (runner.isWanted()) {
                 runner.runAll(runs, progress);
-                Page.Writing page = Page.writing().gap().table(HEADER, runner.rows());
+                Page.Builder page = Page.builder().gap().table(HEADER, runner.rows());
                 runner.failure().ifPresent(trouble -> page.indented(2, Span.bad(trouble)));
                 runner.legend().ifPresent(legend -> page.indented(2, Span.faint(legend)));
-                output.accept(page.done());
+                output.accept(page.build());
             }
         }
-        output.accept(Page.writing().gap().line(Span.faint(load())).done());
+        output.accept(Page.builder().gap().line(Span.faint(load())).build());
     }
 
     /** Returns an error message that lists the known figures, if one of the names matches none of them. */

@@ -119,9 +119,9 @@ public final class InteractivePrompt {
         if (isOfferInvisible && Conversation.needsMore(offered)) {
             screen.show(Page.of(Span.faint("Type your answer: "), Span.code(offered + "…")));
         } else if (isOfferInvisible && !offered.isEmpty()) {
-            screen.show(Page.writing()
+            screen.show(Page.builder()
                     .indented(12, Span.faint("Enter runs: "), Span.code(offered.replace("\n", "\n            ")))
-                    .done());
+                    .build());
         }
     }
 

@@ -133,7 +133,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     }
 
     @Override
-    public void happened(Page page) {
+    public void showEvent(Page page) {
         if (!page.isEmpty()) {
             updater.queueNotice(writer.text(page, columns()));
         }

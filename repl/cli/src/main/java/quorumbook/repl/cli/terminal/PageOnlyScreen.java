@@ -86,8 +86,8 @@ public final class PageOnlyScreen implements Screen {
     }
 
     @Override
-    public void happened(Page page) {
-        log.happened(page);
+    public void showEvent(Page page) {
+        log.showEvent(page);
     }
 
     @Override

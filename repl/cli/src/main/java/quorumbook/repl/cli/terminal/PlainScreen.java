@@ -62,7 +62,7 @@ public final class PlainScreen implements Screen {
     }
 
     @Override
-    public void happened(Page page) {
+    public void showEvent(Page page) {
         show(page);
     }
 

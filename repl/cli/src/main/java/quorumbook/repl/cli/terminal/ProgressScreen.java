@@ -70,7 +70,7 @@ public final class ProgressScreen implements Screen {
     }
 
     @Override
-    public void happened(Page page) {
+    public void showEvent(Page page) {
         show(page);
     }
 

@@ -178,11 +178,11 @@ final class PromptLineEditor extends LineEditor {
             buf.write(common.substring(line.word().length()));
             return true;
         }
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         suggestions.forEach(suggestion -> page.line(
                 Span.code(suggestion.text()),
                 Span.faint(suggestion.about().isEmpty() ? "" : Texts.of("  {0}", suggestion.about()))));
-        showPage.accept(page.done());
+        showPage.accept(page.build());
         return true;
     }
 

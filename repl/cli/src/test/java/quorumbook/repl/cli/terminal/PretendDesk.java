@@ -110,7 +110,7 @@ final class PretendDesk implements Conversation {
             case "/happen" ->
                 new Thread(() -> {
                             pause(1500);
-                            screen.happened(Page.of(Span.warning("! "), Span.plain("a watch fired: /app 变了")));
+                            screen.showEvent(Page.of(Span.warning("! "), Span.plain("a watch fired: /app 变了")));
                             role = words.length > 1 ? words[1] : role;
                         })
                         .start();
@@ -147,10 +147,10 @@ final class PretendDesk implements Conversation {
     private void follow() {
         AtomicInteger count = new AtomicInteger();
         try {
-            screen.follow(() -> Page.writing()
+            screen.follow(() -> Page.builder()
                     .line(Span.plain("two servers"))
                     .line(Span.plain("count " + Math.min(3, count.incrementAndGet())))
-                    .done());
+                    .build());
             screen.show(Page.of(Span.plain("followed")));
         } catch (Exception e) {
             screen.show(Page.of(Span.bad(e.toString())));

@@ -62,13 +62,13 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
             Observation latest = session.observation()
                     .filter(seen -> session.lab().hasSettled(bench, members, seen))
                     .orElse(result.value());
-            Page.Writing page = Page.writing().line(Span.plain(summary(members, latest)));
+            Page.Builder page = Page.builder().line(Span.plain(summary(members, latest)));
             if (!isAtRest) {
                 page.line(Span.warning(Message.of(
                         "/await has stopped waiting after {0} s, although the cluster has not fully settled.",
                         AT_REST_TIMEOUT.toSeconds())));
             }
-            return Reply.done(page.done());
+            return Reply.done(page.build());
         }
         return Reply.refused(Message.of(
                 "The servers have not settled after {0} s: {1}. /cluster shows all servers, and /logs NODE shows a server's log.",

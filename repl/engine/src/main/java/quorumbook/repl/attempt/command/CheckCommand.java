@@ -29,7 +29,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
             Report latest = session.latestReport().orElseThrow();
             return Reply.done(Verdicts.page(latest, moments(session, latest), NextSteps.of(session)));
         }
-        Page.Writing searchMessages = Page.writing();
+        Page.Builder searchMessages = Page.builder();
         SearchFeedback feedback = new SearchFeedback(
                 line -> {
                     searchMessages.page(line);
@@ -43,7 +43,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         session.attempt().runner().setSearchListener(isAttended ? feedback : SearchListener.NONE);
         Report report = session.check();
         Page warnings = warningsFor.apply(report);
-        Page progress = session.compare(report, feedback.lastCase(), warnings.then(searchMessages.done()));
+        Page progress = session.compare(report, feedback.lastCase(), warnings.then(searchMessages.build()));
         Page above = warnings.then(isAttended ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
         Function<Report.Judged, List<Integer>> moments = moments(session, report);
         NextSteps next = NextSteps.of(session);
@@ -54,7 +54,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
                                 report,
                                 moments,
                                 next,
-                                searchMessages.page(above).done()));
+                                searchMessages.page(above).build()));
         return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
     }
 
@@ -62,14 +62,14 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         if (!(session.lab() instanceof Drill drill)) {
             return Page.empty();
         }
-        return Page.writing()
+        return Page.builder()
                 .gap()
                 .line(Span.strong("What happened"))
                 .markdown(drill.debrief(drill.causes().drawnBy(session.given().seed())))
                 .line(Span.faint(Texts.of(
                         "This symptom has {0} possible causes. /retry gives you the next one.",
                         drill.causes().ids().size())))
-                .done();
+                .build();
     }
 
     /** Whether these arguments show the last report again, instead of checking. */

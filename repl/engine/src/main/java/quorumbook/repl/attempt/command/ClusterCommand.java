@@ -51,7 +51,7 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
                 "{0}, as {1}. /kill, /pause, /isolate, /logs take a server's name.",
                 cluster.spec().describe(), Texts.of(cluster.runtime())));
         return Reply.done(page(attempt, observation.get())
-                .then(Page.writing().gap().line(shape).done()));
+                .then(Page.builder().gap().line(shape).build()));
     }
 
     private static Page page(Attempt attempt, Observation observation) throws InterruptedException {

@@ -18,7 +18,7 @@ final class ClusterPage {
     private static final int MAX_REPLICAS = 60;
 
     private final ClusterOverview overview;
-    private final Page.Writing page = Page.writing();
+    private final Page.Builder page = Page.builder();
 
     private ClusterPage(ClusterOverview overview) {
         this.overview = overview;
@@ -41,7 +41,7 @@ final class ClusterPage {
                 rows);
         sessions();
         partitions();
-        return page.done();
+        return page.build();
     }
 
     private List<Span> zooKeeperRow(ServerSight server) {

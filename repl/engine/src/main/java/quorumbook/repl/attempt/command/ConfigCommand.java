@@ -88,9 +88,9 @@ final class ConfigCommand implements CommandHandler<AttemptSession> {
                         .collect(Collectors.joining(" ")));
         session.attempt().done(new Proof(node, written.verb(), written.at(), diff));
         boolean isDown = List.of(Condition.STOPPED, Condition.DIED).contains(cluster.condition(node));
-        return Reply.done(Page.writing()
+        return Reply.done(Page.builder()
                 .verbatim(Tone.PLAIN, String.join("\n", diff))
-                .done()
+                .build()
                 .then(Page.of(Span.faint(Message.of(
                         isDown
                                 ? "The change takes effect with /start {0}."

@@ -35,10 +35,10 @@ final class ErrorExplanations {
     }
 
     private static Page offer(Glossary.Explanation found) {
-        return Page.writing()
+        return Page.builder()
                 .line(Span.faint(found.entry().cause(Translator.current())))
                 .line(Span.faint(Message.of("To read more, type: {0}", Message.of("/search {0}", found.term()))))
-                .done();
+                .build();
     }
 
     /** If no broker answers at all, the cause can be a wrong address. */

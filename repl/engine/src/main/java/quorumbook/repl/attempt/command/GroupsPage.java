@@ -39,21 +39,21 @@ final class GroupsPage {
                 .map(paused ->
                         Span.faint(Message.of("Consumer groups are not shown, because {0} is paused.", paused.node())))
                 .orElse(Span.warning("The brokers did not describe their consumer groups."));
-        return Page.writing().gap().line(reason).done();
+        return Page.builder().gap().line(reason).build();
     }
 
     static Page of(List<GroupStatus> groups) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         groups.stream().limit(MAX_GROUPS).forEach(group -> write(page, group));
         if (groups.size() > MAX_GROUPS) {
             page.gap()
                     .line(Span.faint(Message.of(
                             "{0} more groups; kafka-consumer-groups --list lists all.", groups.size() - MAX_GROUPS)));
         }
-        return page.done();
+        return page.build();
     }
 
-    private static void write(Page.Writing page, GroupStatus group) {
+    private static void write(Page.Builder page, GroupStatus group) {
         page.gap()
                 .line(
                         Span.strong(Message.of("group {0}", group.id())),

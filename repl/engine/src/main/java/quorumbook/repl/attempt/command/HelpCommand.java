@@ -68,11 +68,11 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
                 .gap()
                 .line(Span.plain("/help all lists every command, /help COMMAND explains one, and /exit leaves."))
                 .page(topics())
-                .done();
+                .build();
     }
 
     private static Page everything() {
-        Page.Writing page = introduction();
+        Page.Builder page = introduction();
         for (Command.Group group : Command.Group.values()) {
             page.gap()
                     .line(Span.title(group.title()))
@@ -81,11 +81,11 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
         return page.gap()
                 .line(Span.plain("You can shorten a command to any unique prefix."))
                 .page(topics())
-                .done();
+                .build();
     }
 
-    private static Page.Writing introduction() {
-        return Page.writing()
+    private static Page.Builder introduction() {
+        return Page.builder()
                 .line(
                         Span.code("zk …"),
                         Span.plain(" is ZooKeeper's shell, "),
@@ -103,9 +103,9 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
     }
 
     public static Page page(Command command) {
-        return Page.writing()
+        return Page.builder()
                 .indented(2, Span.code(command.usage()), Span.plain(Texts.of("  {0}", command.about())))
                 .page(text(command.word()))
-                .done();
+                .build();
     }
 }

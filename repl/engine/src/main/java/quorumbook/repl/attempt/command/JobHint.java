@@ -26,7 +26,7 @@ final class JobHint {
                 Span.faint(
                         "This call is still running. To use the prompt meanwhile, stop the call, and repeat it with & at its end."));
         Future<?> timer = CompletableFuture.runAsync(
-                () -> session.screen().happened(hint),
+                () -> session.screen().showEvent(hint),
                 CompletableFuture.delayedExecutor(DELAY_SECONDS, TimeUnit.SECONDS));
         try {
             return session.java(java);

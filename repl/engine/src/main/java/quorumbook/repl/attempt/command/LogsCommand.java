@@ -112,8 +112,8 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
         return Reply.done(
                 log.isEmpty()
                         ? Page.of(Span.faint(Message.of("{0} has not written anything yet.", name)))
-                        : Page.writing()
+                        : Page.builder()
                                 .verbatim(Tone.PLAIN, Texts.join("\n", log))
-                                .done());
+                                .build());
     }
 }

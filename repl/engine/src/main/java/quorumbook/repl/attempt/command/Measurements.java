@@ -87,7 +87,7 @@ public final class Measurements {
         if (results.isEmpty() || !hasRoom) {
             return Page.empty();
         }
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         for (ExperimentResult result : results) {
             String answer = report.history()
                     .prediction(result.question())
@@ -95,7 +95,7 @@ public final class Measurements {
                     .orElse("");
             page.indented(2, Span.code(result.question() + " " + answer), Span.plain(Texts.of("  {0}", result.text())));
         }
-        return page.gap().done();
+        return page.gap().build();
     }
 
     private static Page figures(LabAdvice lab, Report report) {
@@ -104,10 +104,10 @@ public final class Measurements {
                 .toList();
         return lines.isEmpty()
                 ? Page.empty()
-                : Page.writing()
+                : Page.builder()
                         .verbatim(Tone.PLAIN, Texts.join("\n", lines))
                         .gap()
-                        .done();
+                        .build();
     }
 
     /** Translates the cells of a chart's row, and keeps their widths. */

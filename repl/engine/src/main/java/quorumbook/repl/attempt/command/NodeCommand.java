@@ -51,7 +51,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
                     command.word(), cluster.spec().nodes().get(0).id()));
         }
         List<NodeId> nodes = nodes(session, arguments);
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         Optional<Application> application = arguments.all().stream()
                 .flatMap(word -> ApplicationControl.named(session, word).stream())
                 .findFirst();
@@ -61,7 +61,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
         if (command == Command.STOP && !nodes.isEmpty()) {
             // Stop them all at once, so that they hold no election in between.
             attempt.act(() -> cluster.stop(nodes)).forEach(proof -> show(proof, page));
-            return Reply.done(page.done());
+            return Reply.done(page.build());
         }
         for (NodeId node : nodes) {
             if (command == Command.START || command == Command.RESTART) {
@@ -70,14 +70,14 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
             attempt.act(() -> List.of(apply(cluster, node))).forEach(proof -> show(proof, page));
         }
         if (command == Command.KILL && arguments.all().contains(LeaderWord.LEADER)) {
-            session.screen().show(page.done());
+            session.screen().show(page.build());
             // Wait for the new leader. Otherwise a lesson's next example may reach a follower that is just closing its
             // connections.
             Eventually.Sight<Observation> unused =
                     AwaitCommand.awaitSettled(session, Members.of(cluster), Instant.now());
             return Reply.done(Page.empty());
         }
-        return Reply.done(page.done());
+        return Reply.done(page.build());
     }
 
     /** The events that the command would add to the history. */
@@ -117,7 +117,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
         };
     }
 
-    private static void show(Proof proof, Page.Writing page) {
+    private static void show(Proof proof, Page.Builder page) {
         List<String> evidence = proof.evidence().stream()
                 .filter(each -> !isAboutClosedPort(each))
                 .toList();

@@ -53,7 +53,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     private static Page ask(AttemptSession session, String question) {
         // Pressing Enter at a question runs /predict without an answer, which does not belong in a submission.
         session.typed().dropRunning();
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(Span.plain(
                         Objects.requireNonNull(session.lab().questions().get(question))));
         return withExample(page, session, question)
@@ -84,7 +84,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
 
     /** Repeats the question, and shows the form of an answer. */
     public static Page unreadable(AttemptSession session, String question, String answer) {
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(Span.warning(Message.of("'{0}' cannot be read as an answer, so it is not locked in.", answer)))
                 .line(Span.plain(Message.of(
                         "Question: {0}",
@@ -92,7 +92,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
         return withExample(page, session, question);
     }
 
-    private static Page withExample(Page.Writing page, AttemptSession session, String question) {
+    private static Page withExample(Page.Builder page, AttemptSession session, String question) {
         if (session.lab() instanceof Exercise exercise) {
             exercise.possibleAnswers(session.given(), question)
                     .map(AnswerType::choices)
@@ -105,12 +105,12 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                 .exampleAnswer(session.given(), question)
                 .ifPresent(
                         example -> page.line(Span.plain("An answer looks like this: "), Span.code(command + example)));
-        return page.done();
+        return page.build();
     }
 
     /** Lists all questions, each with its current locked-in answer. */
     public static Page questions(AttemptSession session) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         session.lab().questions().forEach((id, question) -> {
             String lockedIn = session.answerThatCounts(id)
                     .map(answer -> Message.of("  Locked in: {0}", answer))
@@ -118,6 +118,6 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
             page.indented(2, Span.code(id), Span.plain(Message.of("  {0}", question)), Span.good(lockedIn));
         });
         return page.line(Span.plain("Type the question's name and your answer: "), Span.code(Command.PREDICT.usage()))
-                .done();
+                .build();
     }
 }

@@ -54,7 +54,7 @@ final class ReplicasPage {
             return Page.of(Span.warning(Texts.of(
                     "No running broker reports a topic {0}. /cluster alone lists the servers and partitions.", name)));
         }
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         for (PartitionSight partition : found.subList(0, Math.min(found.size(), MAX_PARTITIONS))) {
             LogGrid grid = reading.orElseThrow().grids().get(partition.name());
             page.gap()
@@ -78,7 +78,7 @@ final class ReplicasPage {
                             "To see another partition, name it: /cluster {0}",
                             found.get(MAX_PARTITIONS).name())));
         }
-        return page.done();
+        return page.build();
     }
 
     static Page of(LogGrid whole) {
@@ -98,10 +98,10 @@ final class ReplicasPage {
             header.add(column, "|");
             rows.forEach(row -> row.add(column, Span.plain("|")));
         }
-        return Page.writing()
+        return Page.builder()
                 .table(header, rows)
                 .line(Span.faint(grid.legend()))
-                .done();
+                .build();
     }
 
     /** An upper bound for a column's width: no character takes more terminal columns than UTF-8 bytes. */

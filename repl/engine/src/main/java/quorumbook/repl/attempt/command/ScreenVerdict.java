@@ -69,7 +69,7 @@ public final class ScreenVerdict {
 
     /** Lists all checks, and explains the first problem. The others get one line each, and skipped ones are only counted. */
     private Page everyCheck() {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         int skipped = 0;
         boolean shortened = false;
         for (Judged judged : report.judged()) {
@@ -94,7 +94,7 @@ public final class ScreenVerdict {
         return page.page(Verdicts.caseCount(report))
                 .gap()
                 .page(Verdicts.closing(report, next))
-                .done();
+                .build();
     }
 
     /** Shows only this failure. Rows go first to its reasons and the causing line of code, then to the steps, then to more code. */
@@ -114,7 +114,7 @@ public final class ScreenVerdict {
         int left = available - rows(reasons);
         ExampleText example = Verdicts.example(report, failed, Math.max(MIN_STEP_ROWS, left));
 
-        Page.Writing page = Page.writing().page(reasons);
+        Page.Builder page = Page.builder().page(reasons);
         Verdicts.show(page, example);
         quotes(example).stream()
                 .limit(Math.min(
@@ -122,7 +122,7 @@ public final class ScreenVerdict {
                         quoted + Math.max(0, left - example.lines().size())))
                 .sorted(Comparator.comparingInt(quote -> quote.source().line()))
                 .forEach(line -> Verdicts.row(page, line.place(), Span.code(line.text())));
-        return page.page(closing).done();
+        return page.page(closing).build();
     }
 
     /** The code lines to quote. Stops at a line that the failure's details already show, since the later ones matter less. */
@@ -134,30 +134,30 @@ public final class ScreenVerdict {
     }
 
     private Page reasons(Judged failed, int detailRows) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         heading(page, failed);
         explain(page, failed, details.first(detailRows));
-        return page.done();
+        return page.build();
     }
 
-    private void heading(Page.Writing page, Judged judged) {
+    private void heading(Page.Builder page, Judged judged) {
         page.indented(
                 2, Verdicts.mark(report, judged), Span.plain(Message.of(" {0}", Verdicts.heading(report, judged))));
     }
 
-    private void explain(Page.Writing page, Judged judged, FailureDetails shown) {
+    private void explain(Page.Builder page, Judged judged, FailureDetails shown) {
         Verdicts.expected(page, report, judged);
         Verdicts.reasons(page, Verdicts.seeAtPrompt(judged, shown, moments.apply(judged)), shown);
     }
 
     /** The headlines of the other failures, and the last line of the verdict. */
     private Page closing(Judged failed) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         report.judged().stream()
                 .filter(each -> each.verdict() instanceof Verdict.Fail
                         && !Verdicts.heading(report, each).equals(Verdicts.heading(report, failed)))
                 .forEach(each -> heading(page, each));
         return page.line(Verdicts.outcome(report), next.afterFailure(report), Span.plain(" /check details shows more."))
-                .done();
+                .build();
     }
 }

@@ -69,10 +69,10 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
                 .toList();
         return rows.isEmpty()
                 ? Page.empty()
-                : Page.writing()
+                : Page.builder()
                         .gap()
                         .table(List.of("your program", "state", "last report"), rows)
-                        .done();
+                        .build();
     }
 
     static List<String> workerNames(AttemptSession session) {
@@ -87,7 +87,7 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
                 .map(action ->
                         List.of(Span.code("/system " + action.usage()), Span.plain(Message.of(action.description()))))
                 .toList();
-        return Page.writing().table(List.of("command", "what it does"), rows).done();
+        return Page.builder().table(List.of("command", "what it does"), rows).build();
     }
 
     private static Optional<Project.Action> find(AttemptSession session, CommandArguments arguments) {

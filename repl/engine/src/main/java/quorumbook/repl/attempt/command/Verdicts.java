@@ -38,11 +38,11 @@ public final class Verdicts {
 
     /** @param moments the numbers of the timeline's moments at which a claim was violated */
     static Page page(Report report, Function<Judged, List<Integer>> moments, NextSteps next) {
-        return Page.writing()
+        return Page.builder()
                 .page(claims(report, (judged, details) -> seeAtPrompt(judged, details, moments.apply(judged))))
                 .gap()
                 .page(closing(report, next))
-                .done();
+                .build();
     }
 
     static Page skipped(int count) {
@@ -57,11 +57,11 @@ public final class Verdicts {
 
     /** The claims and the outcome, for a reader who has no prompt. */
     public static Page result(Report report) {
-        return Page.writing()
+        return Page.builder()
                 .page(claims(report))
                 .gap()
                 .page(Page.of(outcome(report)))
-                .done();
+                .build();
     }
 
     /** The claims alone, without advice that needs a prompt. */
@@ -71,7 +71,7 @@ public final class Verdicts {
 
     /** @param advised returns the verdict with the advice that suits the place where the page is shown */
     private static Page claims(Report report, BiFunction<Judged, FailureDetails, Verdict> advised) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         // List the skipped checks only if no check is failed or unknown, because then nothing else explains why they
         // were skipped.
         List<Judged> all = report.judged().stream()
@@ -94,7 +94,7 @@ public final class Verdicts {
         }
         return page.page(skipped(report.judged().size() - all.size()))
                 .page(caseCount(report))
-                .done();
+                .build();
     }
 
     /** A note before a failed extended check, which would otherwise seem to contradict the passed checks above it. Else empty. */
@@ -143,7 +143,7 @@ public final class Verdicts {
                 report.history(), judged.verdict() instanceof Verdict.Fail fail ? fail.events() : List.of(), rows);
     }
 
-    static void show(Page.Writing page, ExampleText example) {
+    static void show(Page.Builder page, ExampleText example) {
         for (ExampleText.Line line : example.lines()) {
             page.verbatim(
                     line.role() == Counterexample.Role.CAUSE
@@ -164,7 +164,7 @@ public final class Verdicts {
                 : Page.empty();
     }
 
-    static void claim(Page.Writing page, Report report, Judged judged) {
+    static void claim(Page.Builder page, Report report, Judged judged) {
         page.indented(
                 2,
                 mark(report, judged),
@@ -180,14 +180,14 @@ public final class Verdicts {
                 .map(Event.Called.class::cast);
     }
 
-    static void expected(Page.Writing page, Report report, Judged judged) {
+    static void expected(Page.Builder page, Report report, Judged judged) {
         if (judged.verdict() instanceof Verdict.Fail fail
                 && Headline.of(report, judged).showsExpected()) {
             row(page, Message.of("expected"), Span.plain(fail.expected()));
         }
     }
 
-    static void reasons(Page.Writing page, Verdict verdict, FailureDetails details) {
+    static void reasons(Page.Builder page, Verdict verdict, FailureDetails details) {
         if (verdict instanceof Verdict.Fail fail) {
             row(page, Message.of("actual"), Span.bad(fail.actual()));
             details.rows().forEach(each -> row(page, each.label(), Span.plain(each.text())));
@@ -207,7 +207,7 @@ public final class Verdicts {
         return "  " + label + " ".repeat(Math.max(1, INDENT - 2 - Columns.of(label)));
     }
 
-    static void row(Page.Writing page, String name, Span words) {
+    static void row(Page.Builder page, String name, Span words) {
         page.indented(INDENT, Span.faint(padded(name)), words);
     }
 

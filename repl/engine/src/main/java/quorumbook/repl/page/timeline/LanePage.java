@@ -76,7 +76,7 @@ public final class LanePage {
             index += together;
         }
         rows.addAll(legend(shown));
-        return Page.writing().lanes(rows).done();
+        return Page.builder().lanes(rows).build();
     }
 
     /** The number of moments, starting at index {@code from}, that share one row. */

@@ -81,7 +81,7 @@ public final class SummaryPage {
             }
             rows.add(new Part.LaneRow(cells.lead(row.first(), Tone.FAINT), picture(row), below(row), text));
         }
-        return Page.writing()
+        return Page.builder()
                 .lanes(rows)
                 .line(Span.faint(summary.coverage()))
                 .line(
@@ -89,7 +89,7 @@ public final class SummaryPage {
                         Span.faint(" shows the details around moment N, and "),
                         Span.code("/timeline --all"),
                         Span.faint(" everything."))
-                .done();
+                .build();
     }
 
     /** One line for each kind of server, such as {@code zk 1 2 3}, with each number above its column. */

@@ -40,7 +40,7 @@ class PageWriterTest {
 
     @Test
     void aHeadingInATableSpansItsColumnsAndDoesNotWidenThem() {
-        Page page = Page.writing()
+        Page page = Page.builder()
                 .table(
                         List.of(),
                         List.of(
@@ -48,7 +48,7 @@ class PageWriterTest {
                                 List.of(Span.plain("a"), Span.plain("one")),
                                 List.of(Span.plain("")),
                                 List.of(Span.plain("bb"), Span.plain("two"))))
-                .done();
+                .build();
 
         assertThat(new PageWriter(BARE).text(page, 80)).isEqualTo("A long heading\na   one\n\nbb  two\n");
     }
@@ -74,13 +74,13 @@ class PageWriterTest {
 
     @Test
     void aNameInATableStaysWholeWhileAnotherColumnCanWrap() {
-        Page page = Page.writing()
+        Page page = Page.builder()
                 .table(
                         List.of("name", "what it is"),
                         List.of(List.of(
                                 Span.plain("parts-controller-election"),
                                 Span.plain("an answer, and in the end its verdict"))))
-                .done();
+                .build();
         assertThat(new PageWriter(BARE).text(page, 52)).isEqualTo("""
                         name                       what it is
                         parts-controller-election  an answer, and in the end
@@ -118,7 +118,7 @@ class PageWriterTest {
     }
 
     private static Page failure() {
-        return Page.writing()
+        return Page.builder()
                 .line(Span.bad("✗ "), Span.strong("writes succeed while one voter is down"))
                 .indented(
                         12,
@@ -140,6 +140,6 @@ class PageWriterTest {
                 .verbatim(
                         Tone.FAINT,
                         "  zk1 ──→ zk2\n   │\n  zk3   a line that is left alone however wide the window may be today\n")
-                .done();
+                .build();
     }
 }

@@ -287,7 +287,7 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     private void showWhenDone(CompletableFuture<Outcome> outcome) {
-        CompletableFuture<Void> unused = outcome.thenAccept(done -> screen.happened(done.page()));
+        CompletableFuture<Void> unused = outcome.thenAccept(done -> screen.showEvent(done.page()));
     }
 
     private Duration patience() {

@@ -359,7 +359,7 @@ final class Connection {
 
     private void show(Inbox inbox) {
         for (Inbox.Message message : inbox.messages()) {
-            screen.happened(Page.of(Span.strong("Your teacher: "), Span.plain(message.text())));
+            screen.showEvent(Page.of(Span.strong("Your teacher: "), Span.plain(message.text())));
             update(current -> current.withLastMessage(message.id()));
         }
     }
@@ -368,7 +368,7 @@ final class Connection {
     private void disconnected(String reason) {
         connected = false;
         if (problem.isEmpty() && !stopped && membership.state() == State.JOINED) {
-            screen.happened(Page.of(
+            screen.showEvent(Page.of(
                     Span.warning(reason),
                     Span.plain(" You can keep working: Quorumbook reconnects by itself, until you /leave.")));
         }
@@ -378,7 +378,7 @@ final class Connection {
     /** Called only when everything is sent, because a server with a full disk accepts connections but refuses updates. */
     private void recovered() {
         if (problem.isPresent()) {
-            screen.happened(Page.of(Span.faint("Connected to your class again.")));
+            screen.showEvent(Page.of(Span.faint("Connected to your class again.")));
         }
         problem = Optional.empty();
         backoff.reset();
@@ -399,7 +399,7 @@ final class Connection {
 
     private void report(Outcome failure) {
         if (!joined.complete(failure)) {
-            screen.happened(failure.page());
+            screen.showEvent(failure.page());
         }
     }
 

@@ -31,15 +31,15 @@ final class FeedbackPage {
                     Span.plain(
                             "Your teacher has released no feedback for this workbook. If you handed in from another computer, ask your teacher to merge your two rows."));
         }
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         for (Feedback.GradedAssignment assignment : feedback.assignments()) {
             page.gap().line(Span.title(heading(assignment.name(), assignment.grade())));
             assignment.exercises().forEach(exercise -> add(exercise, folder, page));
         }
-        return page.done();
+        return page.build();
     }
 
-    private static void add(Feedback.GradedExercise exercise, Optional<Path> folder, Page.Writing page) {
+    private static void add(Feedback.GradedExercise exercise, Optional<Path> folder, Page.Builder page) {
         page.indented(2, Span.plain("  "), Span.strong(heading(exercise.id(), exercise.grade())));
         exercise.notes().forEach(note -> page.indented(4, Span.plain("    "), Span.warning(safe(note))));
         List<String> comment = exercise.comment().lines().toList();

@@ -107,7 +107,7 @@ final class MembershipFile {
 
     private void warn(IOException e) {
         if (!failing) {
-            screen.happened(Page.of(Span.warning(Texts.of(
+            screen.showEvent(Page.of(Span.warning(Texts.of(
                     "Your place in a class is not saved ({0}). You can take part until you exit. For later"
                             + " starts, free some disk space or delete that file.",
                     e.getMessage()))));

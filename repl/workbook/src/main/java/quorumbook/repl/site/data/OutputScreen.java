@@ -34,7 +34,7 @@ final class OutputScreen implements Screen {
     }
 
     @Override
-    public void happened(Page page) {
+    public void showEvent(Page page) {
         show(page);
     }
 

@@ -81,10 +81,10 @@ final class AnswerCommand implements CommandHandler<Workbook> {
             return Reply.refused("No solution is available for this lesson. Try /hint, or /skip to move on.");
         }
         workbook.lesson().noteAnswerOpened(workbook.lesson().id());
-        return Reply.done(Page.writing()
+        return Reply.done(Page.builder()
                 .line(Span.plain("This is one possible solution. You can type it in, or write your own:"))
                 .verbatim(Tone.CODE, answer.get())
                 .line(Span.faint("Files from /save and /submit note whether you opened /answer."))
-                .done());
+                .build());
     }
 }

@@ -158,7 +158,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             String message = Message.of(
                     "Your solution could not be saved ({0}). It stays in memory until you exit; /submit writes it to a file.",
                     Submission.describeFailure(e));
-            workbook.screen().happened(Page.of(Span.warning(message)));
+            workbook.screen().showEvent(Page.of(Span.warning(message)));
         }
     }
 }

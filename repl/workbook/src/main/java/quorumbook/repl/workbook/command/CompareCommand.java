@@ -80,7 +80,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .or(() -> history.map(passed -> passed.given().seed()))
                 .orElse(0L);
         RecordedAnswers answers = RecordedAnswers.of(content, id);
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         Optional<String> own = solution.map(text -> passedVersion(workbook, content.lesson(id), lab, text));
         page.line(Span.title("Your solution"));
         own.ifPresentOrElse(
@@ -102,7 +102,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                     .page(history.map(passed -> survived(ProgramComparison.of(passed, model)))
                             .orElse(missing));
         }
-        return page.done();
+        return page.build();
     }
 
     /** Extracts the code to show from a stored solution, which may contain every input of the attempt because a grader repeats them all. */
@@ -161,11 +161,11 @@ final class CompareCommand implements CommandHandler<Workbook> {
                                 count(phase.modelRequests()))
                         .subList(0, columns))
                 .toList();
-        return Page.writing()
+        return Page.builder()
                 .line(Span.title("What your program survived"))
                 .table(header.subList(0, columns), rows)
                 .line(Span.faint(aboutRequests(comparison)))
-                .done();
+                .build();
     }
 
     private static Span count(Optional<Long> count) {
@@ -182,7 +182,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
     }
 
     private static Page others(List<OtherSolution> all, Optional<String> own, int limit, String lesson) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         List<OtherSolution> others = new ArrayList<>();
         for (OtherSolution each : all) {
             if (own.isPresent() && each.code().map(CompareCommand::compact).equals(own.map(CompareCommand::compact))) {
@@ -206,7 +206,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
             page.gap()
                     .line(Span.faint(Message.of("/compare {0} --all shows {1} more.", lesson, others.size() - limit)));
         }
-        return page.done();
+        return page.build();
     }
 
     private static String compact(String code) {

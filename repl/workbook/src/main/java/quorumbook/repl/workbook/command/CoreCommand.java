@@ -36,12 +36,12 @@ final class CoreCommand implements CommandHandler<Workbook> {
         List<List<Span>> rows = syllabus.corePath().stream()
                 .map(entry -> LessonsCommand.row(workbook, entry))
                 .toList();
-        return Reply.done(Page.writing()
+        return Reply.done(Page.builder()
                 .table(List.of(), rows)
                 .gap()
                 .page(length(syllabus))
                 .page(legend(workbook))
-                .done());
+                .build());
     }
 
     /** Empty unless every lesson of the path has an estimate. */
@@ -69,7 +69,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
     static Page ending(Workbook workbook) {
         Syllabus syllabus = workbook.book().syllabus();
         List<String> unsolved = unsolved(workbook).map(syllabus::shortName).toList();
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(
                         unsolved.isEmpty()
                                 ? Span.good("You have finished the core path, and solved all its exercises.")
@@ -82,7 +82,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
                 .findFirst()
                 .ifPresent(id -> page.line(Span.plain(Message.of(
                         "For the other lessons, type /core off, and then /goto {0}.", syllabus.shortName(id)))));
-        return page.done();
+        return page.build();
     }
 
     /** Explains the asterisk that marks the core path in a list of lessons. */

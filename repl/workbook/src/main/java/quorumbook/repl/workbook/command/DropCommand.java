@@ -19,7 +19,7 @@ final class DropCommand implements CommandHandler<AttemptSession> {
         if (arguments.isEmpty()) {
             return Reply.refused("Type /drop and the name of a variable, method or class. /list shows them.");
         }
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         for (String name : NAME_OR_SIGNATURE
                 .matcher(arguments.text())
                 .results()
@@ -28,10 +28,10 @@ final class DropCommand implements CommandHandler<AttemptSession> {
             if (!session.drop(name)) {
                 return Reply.failed(page.line(Span.bad(
                                 Message.of("You have defined nothing named {0}. /list shows your definitions.", name)))
-                        .done());
+                        .build());
             }
             page.line(Span.plain(Message.of("Dropped {0}.", name)));
         }
-        return Reply.done(page.done());
+        return Reply.done(page.build());
     }
 }

@@ -39,7 +39,7 @@ final class DueDates {
         if (dates.isEmpty() && others.isEmpty()) {
             return Page.empty();
         }
-        Page.Writing page = Page.writing().line(Span.title("Your class's assignments"));
+        Page.Builder page = Page.builder().line(Span.title("Your class's assignments"));
         for (DueDate date : dates) {
             String time = DueTime.format(date.due().atZone(ZoneId.systemDefault()));
             page.indented(
@@ -60,7 +60,7 @@ final class DueDates {
         return page.page(offlineNote(workbook))
                 .line(Span.faint("/submit --class hands in your work, and /feedback shows your points."))
                 .gap()
-                .done();
+                .build();
     }
 
     /** A note if the class is not connected, because another computer may have replaced a hand-in since the last response. */

@@ -37,9 +37,9 @@ final class FailureOffer {
         try {
             Path file = AtomicFiles.write(workbook.failureFile(), failure.get().document());
             // Wrapping would break the address.
-            return Page.writing()
+            return Page.builder()
                     .verbatim(Tone.PLAIN, Message.of("See every step: {0}", file.toUri()))
-                    .done();
+                    .build();
         } catch (IOException | RuntimeException e) {
             // The verdict can still be shown without this page.
             LoggerFactory.getLogger(FailureOffer.class).warn("The page of a failing case was not written.", e);

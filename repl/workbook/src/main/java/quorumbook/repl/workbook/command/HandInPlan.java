@@ -105,7 +105,7 @@ final class HandInPlan {
             return workbook.navigator().work(id);
         } catch (IllegalArgumentException e) {
             Unexpected.logUnlessRefusal(e);
-            workbook.screen().happened(Page.of(Span.warning(String.valueOf(e.getMessage()))));
+            workbook.screen().showEvent(Page.of(Span.warning(String.valueOf(e.getMessage()))));
             return Optional.empty();
         }
     }
@@ -115,7 +115,7 @@ final class HandInPlan {
             return workbook.solutions().of(exercise);
         } catch (IOException e) {
             workbook.screen()
-                    .happened(Page.of(Span.warning(Message.of(
+                    .showEvent(Page.of(Span.warning(Message.of(
                             "Your solution of {0} cannot be read ({1}).", exercise, Submission.describeFailure(e)))));
             return Optional.empty();
         }
@@ -152,7 +152,7 @@ final class HandInPlan {
 
     /** @param command the command as it was typed, without {@code --replace} */
     Page warnings(String command) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         for (LessonId id : submissions.keySet()) {
             page.page(
                     hasPassed(id)
@@ -196,6 +196,6 @@ final class HandInPlan {
             page.line(Span.warning(
                     Message.of("Your class also expects {0}, for which this workbook has no work.", missing)));
         }
-        return page.done();
+        return page.build();
     }
 }

@@ -62,11 +62,11 @@ final class HintCommand implements CommandHandler<Workbook> {
         String which = workbook.screen().isInPage()
                 ? Message.of("hint {0} of {1}", rung + 1, ladder.size())
                 : Message.of("hint {0} of {1}, {2}", rung + 1, ladder.size(), check.get());
-        return Reply.done(Page.writing()
+        return Reply.done(Page.builder()
                 .page(rung == 0 ? aboutAnException(workbook, check.get()) : Page.empty())
                 .line(Span.faint(which))
                 .markdown(ladder.get(rung))
-                .done());
+                .build());
     }
 
     /** A note if the program threw an exception. The lesson's hints are about the check's claim, and do not explain that failure. */

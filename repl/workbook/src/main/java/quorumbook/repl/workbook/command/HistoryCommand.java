@@ -30,6 +30,6 @@ final class HistoryCommand implements CommandHandler<AttemptSession> {
         }
         return rows.isEmpty()
                 ? Reply.refused(Message.of("There is no line {0}; the last is {1}.", arguments.first(), typed.size()))
-                : Reply.done(Page.writing().table(List.of(), rows).done());
+                : Reply.done(Page.builder().table(List.of(), rows).build());
     }
 }

@@ -41,7 +41,7 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
                             Span.faint(
                                     "No job is running. To start one, put & after a call of an exercise's program, after /open FILE, or after a kafka-console-consumer line.")));
         }
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         if (arguments.isEmpty()) {
             jobs.running().forEach((number, command) -> page.line(Span.code("[" + number + "] " + command)));
             java.ifPresent(any -> page.line(Span.plain("Threads of your Java still run. /jobs stop ends them.")));
@@ -54,6 +54,6 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
                 }
             });
         }
-        return Reply.done(page.done());
+        return Reply.done(page.build());
     }
 }

@@ -23,14 +23,14 @@ final class LanguageCommand implements CommandHandler<Workbook> {
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) {
         List<String> tags = workbook.book().languages().tags();
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         if (arguments.isEmpty()) {
             page.table(
                     List.of(),
                     tags.stream()
                             .map(tag -> List.of(Span.code("/language " + tag), Span.plain(Translator.ownName(tag))))
                             .toList());
-            return Reply.done(page.line(current()).done());
+            return Reply.done(page.line(current()).build());
         }
         String name = tags.stream()
                 .filter(tag -> Translator.ownName(tag).equalsIgnoreCase(arguments.text()))
@@ -50,7 +50,7 @@ final class LanguageCommand implements CommandHandler<Workbook> {
                 page.gap().page(workbook.lesson().page());
             }
         }
-        return Reply.done(page.done());
+        return Reply.done(page.build());
     }
 
     private static Span current() {

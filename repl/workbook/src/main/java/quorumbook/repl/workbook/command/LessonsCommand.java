@@ -50,13 +50,13 @@ final class LessonsCommand implements CommandHandler<Workbook> {
                 rows.add(List.of(Span.plain("")));
             }
         }
-        return Reply.done(Page.writing()
+        return Reply.done(Page.builder()
                 .page(DueDates.page(workbook))
                 .table(List.of(), rows)
                 .line(Span.faint(Message.of(
                         "You are in {0}. /goto NAME opens a lesson.",
                         workbook.lesson().id())))
-                .done()
+                .build()
                 .then(CoreCommand.legend(workbook)));
     }
 

@@ -20,6 +20,6 @@ final class ListCommand implements CommandHandler<Workbook> {
             return Reply.done(Page.of(Span.faint("No Java typed in this attempt yet.")));
         }
         return Reply.done(
-                Page.writing().verbatim(Tone.CODE, String.join("\n", snippets)).done());
+                Page.builder().verbatim(Tone.CODE, String.join("\n", snippets)).build());
     }
 }

@@ -41,7 +41,7 @@ final class PlayCommand implements CommandHandler<Workbook> {
             workbook.startPlayground(PlayOptions.parse(arguments).cluster());
         }
         Cluster cluster = workbook.session().attempt().cluster();
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .line(
                         Span.strong("Playground: "),
                         Span.plain(Texts.of("{0}, as {1}.", cluster.spec().describe(), Texts.of(cluster.runtime()))));
@@ -55,11 +55,11 @@ final class PlayCommand implements CommandHandler<Workbook> {
                 .gap()
                 .line(Span.plain("There is no exercise, and nothing is saved. /help lists the commands."))
                 .line(Span.plain("/back ends these servers and goes to your lesson. /exit leaves."))
-                .done());
+                .build());
     }
 
     static Page addresses(Cluster cluster) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         if (!cluster.connectString().isEmpty()) {
             page.verbatim(Tone.CODE, "ZooKeeper  " + cluster.connectString());
         }
@@ -74,7 +74,7 @@ final class PlayCommand implements CommandHandler<Workbook> {
                         port.number(), port.node(), actual)));
             }
         }
-        return page.done();
+        return page.build();
     }
 
     private static String snippet(Cluster cluster) {

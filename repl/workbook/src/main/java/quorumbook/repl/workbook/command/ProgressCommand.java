@@ -37,7 +37,7 @@ final class ProgressCommand implements CommandHandler<Workbook> {
                     Span.plain(
                             lesson.map(each -> Integer.toString(each.hints())).orElse("0"))));
         }
-        return Reply.done(Page.writing()
+        return Reply.done(Page.builder()
                 .table(List.of("exercise", "", "checks", "hints"), rows)
                 .line(Span.plain(Message.of(
                         followsCorePath
@@ -45,6 +45,6 @@ final class ProgressCommand implements CommandHandler<Workbook> {
                                 : "{0} of {1} solved.",
                         solved,
                         rows.size())))
-                .done());
+                .build());
     }
 }

@@ -64,14 +64,14 @@ final class QuizRound {
         List<Question.Option> shown = new ArrayList<>(question.options());
         Collections.shuffle(shown);
         workbook.screen()
-                .show(Page.writing()
+                .show(Page.builder()
                         .gap()
                         .line(Span.title(heading))
                         .markdown(question.text())
                         .gap()
                         .options(shown.stream().map(Question.Option::text).toList())
                         .gap()
-                        .done());
+                        .build());
         Optional<Question.Option> chosen = choice(shown.size()).map(shown::get);
         chosen.ifPresent(option -> {
             workbook.quizzes().answer(item, question.options().indexOf(option));
@@ -113,7 +113,7 @@ final class QuizRound {
                 shown.stream().filter(Question.Option::isRight).findFirst().orElseThrow();
         Part.Options options =
                 new Part.Options(shown.stream().map(Question.Option::text).toList());
-        Page.Writing page = Page.writing()
+        Page.Builder page = Page.builder()
                 .page(new Page(List.of(new Part.Choice(options, shown.indexOf(chosen), shown.indexOf(right)))))
                 .line(chosen.isRight() ? Span.good("✓ That is right.") : Span.bad("✗ That is not right."))
                 .markdown(chosen.explanation());
@@ -121,7 +121,7 @@ final class QuizRound {
             page.line(Span.good(Message.of("The right answer is {0}.", Part.Options.label(shown.indexOf(right)))))
                     .markdown(right.explanation());
         }
-        return page.done();
+        return page.build();
     }
 
     /** Shows the recorded failure that a question refers to. Without recordings, as in the student edition, only the check is named. */
@@ -132,7 +132,7 @@ final class QuizRound {
             Page run = Verdicts.claims(recorded.get());
             return workbook.screen().isInPage()
                     ? new Page(List.of(new Part.Folded(title, run.translatedText(), "")))
-                    : Page.writing().gap().line(Span.title(title)).page(run).done();
+                    : Page.builder().gap().line(Span.title(title)).page(run).build();
         }
         return workbook.book().lab(lesson).stream()
                 .flatMap(lab -> lab.checksWithExtended().stream())
@@ -155,10 +155,10 @@ final class QuizRound {
         if (answered == 0) {
             return Page.empty();
         }
-        return Page.writing()
+        return Page.builder()
                 .gap()
                 .line(Span.strong(Message.of("You got {0} of {1} right.", right, answered)))
                 .page(ReviewCommand.outlook(workbook.quizzes()))
-                .done();
+                .build();
     }
 }

@@ -72,7 +72,7 @@ final class RestoreCommand implements CommandHandler<Workbook> {
                         .mute(Message.of("restoring line {0} of {1}; Ctrl-C stops this line", done + 1, inputs.size()));
             } else {
                 workbook.screen()
-                        .show(Page.writing().verbatim(Tone.CODE, "> " + input).done());
+                        .show(Page.builder().verbatim(Tone.CODE, "> " + input).build());
             }
             return Optional.of(input);
         }
@@ -93,7 +93,7 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         }
 
         private Page summary() {
-            Page.Writing page = Page.writing()
+            Page.Builder page = Page.builder()
                     .line(Span.good(Message.of("Your lines have run again ({0}). /history lists them.", done)));
             if (failed > 0) {
                 page.line(Span.faint(Message.of(
@@ -107,7 +107,7 @@ final class RestoreCommand implements CommandHandler<Workbook> {
                                     : Message.of(
                                             "/goto {0} {1} shows the part where you stopped.",
                                             name, reading.step() + 1)))
-                    .done();
+                    .build();
         }
     }
 }

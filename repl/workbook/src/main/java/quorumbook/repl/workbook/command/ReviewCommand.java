@@ -28,13 +28,13 @@ final class ReviewCommand implements CommandHandler<Workbook> {
             Collections.shuffle(due);
             return QuizRound.run(workbook, due);
         }
-        Page.Writing page = Page.writing().line(Span.plain("No question is due."));
+        Page.Builder page = Page.builder().line(Span.plain("No question is due."));
         page.page(outlook(quizzes));
         quizzes.firstUnanswered()
                 .ifPresent(lesson -> page.line(Span.plain(Message.of(
                         "/quiz {0} has questions that you have not answered yet.",
                         workbook.book().syllabus().shortName(lesson)))));
-        return Reply.done(page.done());
+        return Reply.done(page.build());
     }
 
     /** A line that says when the next review is due. */

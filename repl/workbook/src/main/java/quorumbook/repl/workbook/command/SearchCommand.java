@@ -40,7 +40,7 @@ final class SearchCommand implements CommandHandler<Workbook> {
                     Span.plain(Message.of("No lesson contains '{0}'. Try fewer or shorter words.", arguments.text()))));
         }
         Syllabus syllabus = workbook.book().syllabus();
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         if (results.isUnknownError()) {
             page.line(
                     Span.plain(
@@ -62,11 +62,11 @@ final class SearchCommand implements CommandHandler<Workbook> {
         if (!others.isEmpty()) {
             page.line(Span.faint(Message.of("These lessons match too: {0}.", others)));
         }
-        return Reply.done(page.done());
+        return Reply.done(page.build());
     }
 
     /** Shows a glossary entry with its lessons, except for those that a teacher's course does not have. */
-    private static void explain(Glossary.Entry entry, CourseContent content, Page.Writing page) {
+    private static void explain(Glossary.Entry entry, CourseContent content, Page.Builder page) {
         page.line(Span.faint(String.join(", ", entry.terms())));
         page.markdown(entry.text(Translator.current()));
         for (LessonId lesson : entry.lessons()) {

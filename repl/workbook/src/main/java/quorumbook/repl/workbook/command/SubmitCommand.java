@@ -75,13 +75,13 @@ final class SubmitCommand implements CommandHandler<Workbook> {
     }
 
     private static Page ownFileNotes(Workbook workbook, Path folder, Predicate<LessonId> hasOwnFile) {
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         workbook.book().exercises().stream()
                 .filter(hasOwnFile.and(workbook.standing()::isSolved))
                 .forEach(id -> page.line(Span.warning(Message.of(
                         "Your solution of {0} is not written, because the folder has {1}. To hand in the solution that passed, remove that file and type /submit again.",
                         id, program(folder, id)))));
-        return page.done();
+        return page.build();
     }
 
     private static HandInPlan.Earlier inClass(ClassroomLink classroom, LessonId id, String work) {
@@ -107,7 +107,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
 
     private static Reply writeAll(Workbook workbook, Path folder, HandInPlan plan) throws InterruptedException {
         Map<LessonId, String> submissions = plan.submissions();
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         for (Map.Entry<LessonId, String> each : submissions.entrySet()) {
             Path file = file(folder, each.getKey());
             try {
@@ -131,13 +131,13 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         LessonId first = submissions.keySet().iterator().next();
         return Reply.done(page.page(
                         whatNext(folder, Submission.checkCommand(first, file(folder, first)), plan.hasPassed(first)))
-                .done());
+                .build());
     }
 
     private static Reply handIn(Workbook workbook, HandInPlan plan) throws InterruptedException {
         Map<String, String> texts = new LinkedHashMap<>();
         Set<String> onlyIfNew = new TreeSet<>();
-        Page.Writing warnings = Page.writing();
+        Page.Builder warnings = Page.builder();
         plan.submissions().forEach((exercise, text) -> {
             texts.put(exercise.toString(), text);
             if (!plan.mayReplace(exercise)) {
@@ -158,7 +158,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                     Span.faint(
                             "The grader runs your lines again on new servers. To try that first, type /save FILE, and run the command that it shows."));
         }
-        return JoinCommand.reply(new Outcome(outcome.succeeded(), outcome.page().then(warnings.done())));
+        return JoinCommand.reply(new Outcome(outcome.succeeded(), outcome.page().then(warnings.build())));
     }
 
     private static boolean hasNewerWork(Workbook workbook, HandInPlan plan) throws InterruptedException {
@@ -200,7 +200,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         }
     }
 
-    private static void write(Path file, String submission, Page.Writing page) throws IOException {
+    private static void write(Path file, String submission, Page.Builder page) throws IOException {
         Optional<Path> older = keepOlder(file, submission);
         Submission.write(file, submission);
         page.aboutFile(
@@ -215,7 +215,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
     }
 
     private static Page whatNext(Path folder, String check, boolean hasPassed) {
-        return Page.writing()
+        return Page.builder()
                 .line(
                         Span.plain(
                                 hasPassed
@@ -226,6 +226,6 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                         Span.plain("Type /submit again when you have solved more, then hand in the folder "),
                         Span.code(folder.toString()),
                         Span.plain("."))
-                .done();
+                .build();
     }
 }

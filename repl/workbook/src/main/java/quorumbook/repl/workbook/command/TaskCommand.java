@@ -31,13 +31,13 @@ final class TaskCommand implements CommandHandler<Workbook> {
         Lab exercise = session.exercise();
         if (arguments.text().equals(DETAILS)) {
             return Reply.done(Reading.details(workbook.lesson().content())
-                    .map(details -> Page.writing().markdown(details).done())
+                    .map(details -> Page.builder().markdown(details).build())
                     .orElseGet(() -> Page.of(Span.plain("This check has no further details. /task shows the task."))));
         }
         if (!arguments.isEmpty()) {
             return Reply.refused("Type /task to see the task, or /task details to see how it is checked.");
         }
-        Page.Writing page = Page.writing().page(workbook.lesson().reading().task());
+        Page.Builder page = Page.builder().page(workbook.lesson().reading().task());
         LinesToTry.of(workbook.lesson().content())
                 .ifPresent(lines -> page.gap().markdown(lines.markdown()).line(Span.faint("/try runs these steps.")));
         if (!session.given().values().isEmpty()) {
@@ -55,6 +55,6 @@ final class TaskCommand implements CommandHandler<Workbook> {
                                         .orElse(Page.empty()))
                                 .page(ScreenVerdict.of(report, any -> List.of(), NextSteps.of(session), Page.empty())),
                         () -> page.line(Span.plain("You have not checked this attempt yet.")));
-        return Reply.done(page.page(workbook.lesson().programSummary()).done());
+        return Reply.done(page.page(workbook.lesson().programSummary()).build());
     }
 }

@@ -64,7 +64,7 @@ final class TimelineCommand implements CommandHandler<Workbook> {
             return Reply.refused(
                     Message.of("Cannot write {0} ({1}). Name another file.", file, String.valueOf(e.getMessage())));
         }
-        return Reply.done(Page.writing()
+        return Reply.done(Page.builder()
                 .aboutFile(
                         file,
                         0,
@@ -72,6 +72,6 @@ final class TimelineCommand implements CommandHandler<Workbook> {
                         Span.code(file.toString()),
                         Span.plain(". Open it in any browser: "),
                         Span.code(file.toAbsolutePath().toUri().toString()))
-                .done());
+                .build());
     }
 }

@@ -100,11 +100,11 @@ final class TryRun implements Reply.Scripts {
         if (step == 0) {
             cleanUp();
         }
-        screen.show(Page.writing()
+        screen.show(Page.builder()
                 .gap()
                 .line(Span.title(Message.of("Step {0} of {1}", step + 1, english.size())))
                 .markdown(translated.get(step).text())
-                .done());
+                .build());
         output = Optional.of(
                 new StepOutput(english.get(step).promised(), program.file().name()));
         return english.get(step).lines();
@@ -136,7 +136,7 @@ final class TryRun implements Reply.Scripts {
         }
         // Do not scan the echo of the input, because it may itself contain the expected text.
         screen.setReader(Optional.empty());
-        screen.show(Page.writing().verbatim(Tone.CODE, input).done());
+        screen.show(Page.builder().verbatim(Tone.CODE, input).build());
         screen.setReader(output.map(each -> each));
         hasFailed |= run.get() == Turn.FAILED;
         return hasFailed ? Turn.FAILED : Turn.DONE;

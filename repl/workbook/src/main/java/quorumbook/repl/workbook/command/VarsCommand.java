@@ -16,7 +16,7 @@ final class VarsCommand implements CommandHandler<Workbook> {
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
         workbook.definitions(); // Restores the definitions of an earlier start.
-        Page.Writing page = Page.writing();
+        Page.Builder page = Page.builder();
         List<List<Span>> given = rows(workbook.session().given());
         page.table(List.of(), given);
         List<List<Span>> variables = new ArrayList<>();
@@ -28,7 +28,7 @@ final class VarsCommand implements CommandHandler<Workbook> {
         page.table(List.of(), variables);
         boolean none = given.isEmpty() && variables.isEmpty();
         return Reply.done(
-                none ? Page.of(Span.faint("No values are given here, and no variables defined yet.")) : page.done());
+                none ? Page.of(Span.faint("No values are given here, and no variables defined yet.")) : page.build());
     }
 
     static List<List<Span>> rows(Given given) {

@@ -126,9 +126,9 @@ final class WatchCommand implements CommandHandler<Workbook> {
             Evaluation evaluation = workbook.session().interpreters().define(sources);
             if (evaluation.hadNoEffect()) {
                 workbook.screen()
-                        .show(Page.writing()
+                        .show(Page.builder()
                                 .verbatim(Tone.BAD, Texts.join("\n", evaluation.shown()))
-                                .done());
+                                .build());
             }
             return !evaluation.hadNoEffect();
         }

@@ -87,13 +87,13 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
                 Span.plain(opening ? "Opening the workbook in the browser:" : "Open the workbook in a browser:");
         Span ofFailure = Span.plain(
                 opening ? "Opening the failing case in the browser:" : "Open the failing case in a browser:");
-        return Reply.done(Page.writing()
+        return Reply.done(Page.builder()
                 .line(showsFailure ? ofFailure : ofWorkbook)
                 .verbatim(Tone.CODE, page.get().address().toString())
                 .line(Span.strong(lifetime(workbook)))
                 .line(Span.faint("The address works on this machine, or through a forwarded port."))
                 .line(Span.faint("Keep it to yourself: whoever opens it can run code as you."))
-                .done());
+                .build());
     }
 
     private String lifetime(Workbook workbook) {

@@ -156,7 +156,7 @@ public final class LearnerProgram {
 
     /** Creates the file, and returns the lines that are shown after the task: the methods to write, and the file's path. */
     public Page summary() {
-        Page.Writing page = Page.writing().gap();
+        Page.Builder page = Page.builder().gap();
         List<ParsedInput> methods = starter.requiredMethods();
         if (!methods.isEmpty()) {
             page.line(Span.strong("What to write:"));
@@ -174,7 +174,7 @@ public final class LearnerProgram {
         // Wrapping would break the path.
         return page.line(Span.strong("Your program is this file. Open it with /edit, or in any editor:"))
                 .verbatim(Tone.PLAIN, "  " + file.path())
-                .done();
+                .build();
     }
 
     public void prepareCompiler() {

@@ -170,7 +170,7 @@ public final class LessonDefinitions {
         if (next.stream()
                 .map(ParsedInput::of)
                 .anyMatch(each -> declared.stream().anyMatch(each::redefines))) {
-            screen.happened(Page.of(Span.warning(Texts.of(
+            screen.showEvent(Page.of(Span.warning(Texts.of(
                     "This replaces a definition that you made in another workbook. The earlier code is saved as {0}.",
                     files(lesson).orElseThrow().keepCopy(lesson, InputReader.write(stored))))));
         }
@@ -189,7 +189,7 @@ public final class LessonDefinitions {
     private void warn(String sentence) {
         if (!hasWarned) {
             hasWarned = true;
-            screen.happened(Page.of(Span.warning(sentence)));
+            screen.showEvent(Page.of(Span.warning(sentence)));
         }
     }
 

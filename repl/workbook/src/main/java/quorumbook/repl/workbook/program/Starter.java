@@ -63,11 +63,11 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
      */
     String withTask(String code) {
         String rules = tasks.rules().apply(Translator.current().lesson(content.lesson(lesson)));
-        Page task = Page.writing()
+        Page task = Page.builder()
                 .markdown(withoutValues(rules))
                 .gap()
                 .line(Span.plain("/task shows this task with your values and your last result."))
-                .done();
+                .build();
         String comment = new PageWriter(new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS))
                 .text(task, WIDTH - 3)
                 .lines()

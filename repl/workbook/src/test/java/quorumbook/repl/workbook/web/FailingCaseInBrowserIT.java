@@ -86,7 +86,7 @@ class FailingCaseInBrowserIT extends PageInBrowser {
         clickOn("nav [data-view='cluster']");
         awaitText("#result", "Step through the failing case");
         assertFitsAProjector("failing-case-cluster");
-        workbook.screen().happened(Page.of(Span.plain("a later message")));
+        workbook.screen().showEvent(Page.of(Span.plain("a later message")));
         await("transcript.innerText.includes('a later message')");
         type("/reset");
         await("document.querySelector('nav [data-view=case]').hidden && !document.querySelector('.failure')");

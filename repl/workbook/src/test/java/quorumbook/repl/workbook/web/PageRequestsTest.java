@@ -130,9 +130,9 @@ class PageRequestsTest extends WorkbookWithPage {
     void aWrittenFileIsOfferedOnlyAsADownload() throws Exception {
         Path written = Files.writeString(folder.resolve("case.html"), "<script>");
         workbook.screen()
-                .show(Page.writing()
+                .show(Page.builder()
                         .aboutFile(written, 0, Span.plain("written"))
-                        .done());
+                        .build());
         String link = "download?file=" + Sha256.of(written.toString());
         assertThat(get(address).body()).contains(link);
         HttpResponse<String> response = get(address.resolve(link));
@@ -145,7 +145,7 @@ class PageRequestsTest extends WorkbookWithPage {
     void outputStaysTextAndIsBounded() throws Exception {
         workbook.screen().stream(
                 Screen.Stream.OUT, "too early\n" + "<img src=x>\n".repeat(CommandOutput.MAX_LINES) + "/wipe zk1\n");
-        workbook.screen().happened(Page.of(Span.plain("<img src=y>")).then(Page.markdown("<img src=z>")));
+        workbook.screen().showEvent(Page.of(Span.plain("<img src=y>")).then(Page.markdown("<img src=z>")));
         assertThat(get(address).body())
                 .contains("&lt;img src=x", "&lt;img src=y", "&lt;img src=z", "The earlier lines", ">/wipe zk1</span>")
                 .doesNotContain("<img", "too early");
