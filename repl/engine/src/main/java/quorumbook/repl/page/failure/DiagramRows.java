@@ -70,13 +70,14 @@ final class DiagramRows {
     }
 
     private void add(Event event) {
-        // Steps are merged in by time, because they have their own order, and a step for a Kafka client's call has no event in the episode.
+        // Steps are merged in by time, because they have their own order, and a step for a Kafka client's call has no
+        // event in the episode.
         while (!steps.isEmpty() && !steps.element().at().isAfter(event.at())) {
             addStep(steps.remove());
         }
         if (!operations.accept(event)) {
             addWritesUntil(event.at());
-            ofOther(event).ifPresent(mark -> addRow(Row.of(event, mark)));
+            markOfOtherEvent(event).ifPresent(mark -> addRow(Row.of(event, mark)));
         }
     }
 
@@ -119,7 +120,7 @@ final class DiagramRows {
     private List<Mark> marks(Step step) {
         Lane worker = Lane.program(step.worker());
         if (step.event() instanceof Event.Requested request) {
-            return exchange(step, request.ok(), episode.isLost(request));
+            return requestAndReply(step, request.ok(), episode.isLost(request));
         }
         if (step.event() instanceof Event.Called call && lastStepHasExceptionOf(call)) {
             return List.of(Mark.note(Shape.NOTE, worker, Texts.of("{0} threw an exception", call.method())));
@@ -144,7 +145,7 @@ final class DiagramRows {
         return call.end() == Event.CallEnd.THREW && findings.stream().anyMatch(text -> text.contains(call.value()));
     }
 
-    private List<Mark> exchange(Step step, boolean ok, boolean lost) {
+    private List<Mark> requestAndReply(Step step, boolean ok, boolean lost) {
         Lane worker = Lane.program(step.worker());
         if (step.reply().isEmpty()) {
             // A producer with acks=0 gets no reply.
@@ -155,7 +156,7 @@ final class DiagramRows {
                 new Mark(Shape.REQUEST, worker, server, step.label()), new Mark(reply, server, worker, step.reply()));
     }
 
-    private Optional<Mark> ofOther(Event event) {
+    private Optional<Mark> markOfOtherEvent(Event event) {
         if (event instanceof Event.Gone gone) {
             Lane worker = Lane.program(gone.client());
             String why = Texts.of(gone.why());
@@ -163,35 +164,37 @@ final class DiagramRows {
                     Mark.note(Shape.END, worker, why.equals("killed") ? Texts.of("{0} {1}", worker.name(), why) : why));
         }
         // In a fault search the steps already describe the faults, and the state panel shows the state at every step.
-        return episode.isSearched() ? Optional.empty() : ofScript(event);
+        return episode.isSearchCase() ? Optional.empty() : markOfScriptedEvent(event);
     }
 
-    private Optional<Mark> ofScript(Event event) {
+    private Optional<Mark> markOfScriptedEvent(Event event) {
         if (event instanceof Event.LogSeen log && episode.named().contains(log)) {
-            return lossIn(log);
+            return markOfLostRecords(log);
         }
         if (event instanceof Event.Inflicted fault) {
-            return ofLab(Shape.DISTURBANCE, onServer(fault.proofs()).orElse(fault.fault()));
+            return exerciseMark(
+                    Shape.DISTURBANCE, describeServerAction(fault.proofs()).orElse(fault.fault()));
         }
         if (event instanceof Event.Healed healed) {
-            return ofLab(
-                    Shape.SCENARIO, onServer(healed.proofs()).orElse(Texts.of("Fault ended: {0}", healed.fault())));
+            return exerciseMark(
+                    Shape.SCENARIO,
+                    describeServerAction(healed.proofs()).orElse(Texts.of("Fault ended: {0}", healed.fault())));
         }
         if (event instanceof Event.Phase phase) {
-            return ofLab(Shape.SCENARIO, Texts.of("The next steps test this: {0}", Texts.of(phase.name())));
+            return exerciseMark(Shape.SCENARIO, Texts.of("The next steps test this: {0}", Texts.of(phase.name())));
         }
         return Optional.empty();
     }
 
     /** Describes an action on one node in the words of the commands that the learner knows, such as "kafka1 killed". */
-    private static Optional<String> onServer(List<Proof> proofs) {
+    private static Optional<String> describeServerAction(List<Proof> proofs) {
         return proofs.stream()
                 .filter(proof -> proofs.size() == 1 && Verb.of(proof) != Verb.OTHER)
                 .map(proof -> Texts.of("{0} {1}", proof.node(), Texts.of(proof.verb())))
                 .findFirst();
     }
 
-    private Optional<Mark> lossIn(Event.LogSeen log) {
+    private Optional<Mark> markOfLostRecords(Event.LogSeen log) {
         return SentRecords.of(
                         history.part(
                                 history.events().indexOf(episode.events().get(0)),
@@ -208,7 +211,7 @@ final class DiagramRows {
                                 sent.acknowledged().size())));
     }
 
-    private static Optional<Mark> ofLab(Shape shape, String text) {
+    private static Optional<Mark> exerciseMark(Shape shape, String text) {
         return Optional.of(Mark.note(shape, Lane.LAB, text));
     }
 

@@ -26,11 +26,16 @@ import quorumbook.labs.search.Steps;
  * event that the check names to the last.
  *
  * @param named the events that the check names
- * @param isSearched whether this is a case of a fault search
+ * @param isSearchCase whether this is a case of a fault search
  * @param writes empty unless this is a case of a fault search
  */
 record Episode(
-        List<Event> events, List<Step> steps, List<Event> named, boolean isSearched, List<Write> writes, Lane server) {
+        List<Event> events,
+        List<Step> steps,
+        List<Event> named,
+        boolean isSearchCase,
+        List<Write> writes,
+        Lane server) {
     /** Empty if the failure has nothing to do with a program, such as a wrong prediction. */
     static Optional<Episode> of(History history, List<Integer> failure, String system) {
         List<Event> all = history.withoutOutput().events();
@@ -46,22 +51,22 @@ record Episode(
                 .filter(index -> all.get(index) instanceof Event.Phase || isFailedSearch(all.get(index)))
                 .max()
                 .orElse(trial);
-        boolean isSearched = isFailedSearch(all.get(begin));
+        boolean isSearchCase = isFailedSearch(all.get(begin));
         List<Event> named = indices.stream().map(all::get).toList();
         List<Event> events =
                 withOperationsThatMatter(all.subList(begin, indices.get(indices.size() - 1) + 1), named, history);
         List<Write> writes = all.subList(begin, all.size()).stream()
-                .filter(event -> isSearched && event instanceof Event.WritesSeen)
+                .filter(event -> isSearchCase && event instanceof Event.WritesSeen)
                 .limit(1)
                 .flatMap(event -> ((Event.WritesSeen) event).writes().stream())
                 .toList();
         Lane server = new Lane(Lane.Role.SERVER, system);
-        List<Step> steps = isSearched
+        List<Step> steps = isSearchCase
                 ? Counterexample.at(history, failure).map(Counterexample::steps).orElse(List.of())
                 : Steps.of(events);
         CausalOrder order = CausalOrder.of(history);
-        return Optional.of(new Episode(events, steps, named, isSearched, order.placed(writes), server))
-                .filter(episode -> isSearched || events.stream().anyMatch(Episode::isOfClient));
+        return Optional.of(new Episode(events, steps, named, isSearchCase, order.placed(writes), server))
+                .filter(episode -> isSearchCase || events.stream().anyMatch(Episode::isOfClient));
     }
 
     /**
@@ -94,7 +99,7 @@ record Episode(
 
     /** The step at which the page of a search's case opens. Empty for a scripted trial. */
     Optional<Step> opening() {
-        return new Counterexample(steps).opening().filter(any -> isSearched);
+        return new Counterexample(steps).opening().filter(any -> isSearchCase);
     }
 
     /**
@@ -144,7 +149,7 @@ record Episode(
     List<Event.ClientCalled> lostCommits(History history) {
         List<Event.ClientCalled> lost = new ArrayList<>();
         for (Event event : events) {
-            if (isSearched && event instanceof Event.Gone gone) {
+            if (isSearchCase && event instanceof Event.Gone gone) {
                 Instant since = events.stream()
                         .filter(each -> each instanceof Event.Requested request
                                 && request.worker().equals(gone.client())
