@@ -21,7 +21,7 @@ import quorumbook.repl.attempt.command.NextSteps;
 import quorumbook.repl.attempt.command.ScreenVerdict;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.page.Page;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.proof.Answer;
 
@@ -45,7 +45,7 @@ class OneScreenTest {
                         .then(Measurements.of(answer.lab(), report));
                 Page page = above.then(ScreenVerdict.of(report, any -> List.of(100), NextSteps.DEFAULT, above));
                 failures++;
-                if (new PageWriter(Look.plain()).rows(page, 80).size() + ROWS_AROUND > ROWS) {
+                if (new PageWriter(DisplayMode.plain()).rows(page, 80).size() + ROWS_AROUND > ROWS) {
                     tooLong.add(answer.id());
                 }
                 assertShowsCause(answer, report, page.plainText());

@@ -19,7 +19,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.Break;
 import quorumbook.repl.page.timeline.HtmlPage;
@@ -34,10 +34,10 @@ class RecordedTimelinesTest {
     private static final int ROWS = 21;
 
     private static final Set<String> VERBS = Set.of("killed", "stopped", "started", "restarted");
-    private static final List<Look> LOOKS = List.of(
-            new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS),
-            new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.APPENDS),
-            Look.plain());
+    private static final List<DisplayMode> LOOKS = List.of(
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE),
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.WORDS, DisplayMode.Redrawing.APPEND_ONLY),
+            DisplayMode.plain());
 
     @TestFactory
     Stream<DynamicTest> theKeyMomentsAreOnOneScreen() {
@@ -55,8 +55,8 @@ class RecordedTimelinesTest {
         Timeline timeline = Timeline.of(report.history(), breaks);
         Page page = SummaryPage.of(timeline);
 
-        for (Look look : LOOKS) {
-            assertThat(new PageWriter(look).rows(page, 80))
+        for (DisplayMode displayMode : LOOKS) {
+            assertThat(new PageWriter(displayMode).rows(page, 80))
                     .hasSizeLessThanOrEqualTo(ROWS)
                     .allMatch(row -> row.columns() <= 80);
         }

@@ -39,7 +39,7 @@ import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.failure.FailurePage;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.SummaryPage;
 import quorumbook.repl.page.timeline.Timeline;
@@ -157,7 +157,7 @@ class TranslationsTest {
     }
 
     private static Optional<String> englishOn(Report report) {
-        String page = new PageWriter(Look.plain()).text(Verdicts.page(report), Look.PROSE_COLUMNS);
+        String page = new PageWriter(DisplayMode.plain()).text(Verdicts.page(report), DisplayMode.PROSE_COLUMNS);
         return ENGLISH.matcher(page)
                 .results()
                 .map(MatchResult::group)

@@ -19,7 +19,7 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.testing.Checkout;
 
 class DoctorCliTest {
@@ -41,7 +41,7 @@ class DoctorCliTest {
         int code = DoctorCli.examine(
                 new Places(folder, folder, impossible),
                 RuntimeChoice.PROCESSES,
-                new PlainScreen(Look.of(Map.of(), Look.Output.PIPE), stream, stream));
+                new PlainScreen(DisplayMode.of(Map.of(), DisplayMode.Output.PIPE), stream, stream));
 
         assertThat(code).isEqualTo(4);
         assertThat(said.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))

@@ -9,7 +9,7 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.snippet.OpenedFiles;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /** Shows compile errors. */
@@ -30,7 +30,8 @@ public final class CompileErrors {
         for (int index = 0; index < errors.size(); index++) {
             CompileProblem error = errors.get(index);
             Page longer = page.then(one(explained.add(error.advice()) ? error : error.withAdvice("")));
-            if (index > 0 && new PageWriter(Look.plain()).rows(longer, COLUMNS).size() > ROWS) {
+            if (index > 0
+                    && new PageWriter(DisplayMode.plain()).rows(longer, COLUMNS).size() > ROWS) {
                 int rest = errors.size() - index;
                 return page.then(Page.of(Span.faint(
                         rest == 1

@@ -9,12 +9,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 final class CompileErrorsTest {
     private static List<String> rows(List<CompileProblem> errors, int width) {
-        return new PageWriter(Look.plain())
+        return new PageWriter(DisplayMode.plain())
                 .text(CompileErrors.page(errors), width)
                 .lines()
                 .toList();

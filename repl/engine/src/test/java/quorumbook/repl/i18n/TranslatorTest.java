@@ -17,7 +17,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 class TranslatorTest {
@@ -43,7 +43,7 @@ class TranslatorTest {
         try (Translator.Scope ignored = chinese.selectForThread()) {
             Page page = Page.of(Span.plain(Texts.of("it returned {0}", "no leader")));
             assertThat(page.plainText()).isEqualTo("it returned no leader");
-            assertThat(new PageWriter(Look.plain()).text(page, 80)).isEqualTo("它返回了没有 Leader\n");
+            assertThat(new PageWriter(DisplayMode.plain()).text(page, 80)).isEqualTo("它返回了没有 Leader\n");
         }
         assertThat(Translator.current()).isSameAs(Translator.ENGLISH);
     }
@@ -132,7 +132,7 @@ class TranslatorTest {
         assertThat(marks.text(Texts.of("{0}  {1}", "It ended.", "id"))).isEqualTo("已结束。  id");
         try (Translator.Scope ignored = marks.selectForThread()) {
             Page page = Page.of(Span.plain("It ended."), Span.plain(" "), Span.code("/hint"));
-            assertThat(new PageWriter(Look.plain()).text(page, 80)).isEqualTo("已结束。/hint\n");
+            assertThat(new PageWriter(DisplayMode.plain()).text(page, 80)).isEqualTo("已结束。/hint\n");
         }
     }
 

@@ -13,15 +13,15 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Page;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.site.data.LessonData;
 
 /** Measures the English lessons in a terminal of 80 by 24. */
 class LessonHeightsTest {
     private static final CourseContent BOOK = CourseContent.in(Path.of(System.getProperty("quorumbook.home")));
-    private static final PageWriter TERMINAL =
-            new PageWriter(new Look(Look.Colours.ON, Look.Signs.GLYPHS, Look.Motion.REPAINTS));
+    private static final PageWriter TERMINAL = new PageWriter(
+            new DisplayMode(DisplayMode.Colours.ON, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE));
     private static final int SCREEN = 23;
 
     static List<LessonId> lessons() {

@@ -17,14 +17,14 @@ import quorumbook.repl.cli.terminal.editor.BuiltInEditor;
 import quorumbook.repl.cli.terminal.editor.ExternalEditor;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Screen.EditResult;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 
 /**
  * Runs the user's editor in the terminal, or the built-in editor if none is configured or it does not start.
  *
  * @param original the terminal's settings before the workbook switched to raw mode
  */
-record Editors(Terminal terminal, Attributes original, Look look, Optional<ExternalEditor> external) {
+record Editors(Terminal terminal, Attributes original, DisplayMode displayMode, Optional<ExternalEditor> external) {
     /** JLine polls for 100 ms at a time. */
     private static final Duration LAST_POLL = Duration.ofMillis(250);
 
@@ -36,9 +36,10 @@ record Editors(Terminal terminal, Attributes original, Look look, Optional<Exter
                 return result.get();
             }
             // A serial line, or a container that has just started, may report a window without rows.
-            boolean canShow =
-                    look.motion() == Look.Motion.REPAINTS && terminal.getRows() > 3 && terminal.getColumns() > 20;
-            return canShow ? BuiltInEditor.edit(terminal, look, file, line, notes) : EditResult.NO_EDITOR;
+            boolean canShow = displayMode.motion() == DisplayMode.Redrawing.IN_PLACE
+                    && terminal.getRows() > 3
+                    && terminal.getColumns() > 20;
+            return canShow ? BuiltInEditor.edit(terminal, displayMode, file, line, notes) : EditResult.NO_EDITOR;
         } catch (IOException e) {
             throw new UncheckedIOException(Texts.of("Cannot edit {0}: {1}", file, e.getMessage()), e);
         }

@@ -13,7 +13,7 @@ import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 
 /** The read-eval-print loop: reads inputs and submits them to the {@link Conversation} until the user exits. */
 public final class InteractivePrompt {
@@ -107,15 +107,16 @@ public final class InteractivePrompt {
 
     /** Prints the status and the input that Enter would run as ordinary lines, if the terminal cannot display them in place. */
     private void announce(String offered) {
-        Look look = screen.displayMode();
+        DisplayMode displayMode = screen.displayMode();
         if (!screen.updater().hasStatusLine()) {
-            String sentence = StatusFormat.sentence(conversation.status(), look);
+            String sentence = StatusFormat.sentence(conversation.status(), displayMode);
             if (!sentence.equals(lastStatus)) {
                 screen.printLine(sentence);
                 lastStatus = sentence;
             }
         }
-        boolean isOfferInvisible = look.colours() == Look.Colours.OFF || look.motion() == Look.Motion.APPENDS;
+        boolean isOfferInvisible = displayMode.colours() == DisplayMode.Colours.OFF
+                || displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY;
         if (isOfferInvisible && Conversation.needsMore(offered)) {
             screen.show(Page.of(Span.faint("Type your answer: "), Span.code(offered + "…")));
         } else if (isOfferInvisible && !offered.isEmpty()) {

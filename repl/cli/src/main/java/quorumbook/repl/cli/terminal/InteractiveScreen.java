@@ -24,7 +24,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Status;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
@@ -34,7 +34,7 @@ import quorumbook.repl.page.look.PageWriter;
 public final class InteractiveScreen implements Screen, AutoCloseable {
     private final Terminal terminal;
     private final Attributes attributesBefore;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final Keyboard keyboard;
     private final PageWriter writer;
     private final ScrollArea scrollArea;
@@ -49,18 +49,18 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
 
     private InteractiveScreen(Terminal terminal, Map<String, String> environment) {
         this.terminal = terminal;
-        look = Terminals.displayMode(terminal, environment);
+        displayMode = Terminals.displayMode(terminal, environment);
         keyboard = Terminals.isDumb(environment) ? Keyboard.COOKED : Keyboard.RAW;
-        writer = new PageWriter(look);
+        writer = new PageWriter(displayMode);
         scrollArea = new ScrollArea(terminal);
         keys = new Keys(terminal, keyboard);
-        updater = new ScreenUpdater(terminal, look, scrollArea);
-        printer = new TerminalPrinter(scrollArea, updater, look);
+        updater = new ScreenUpdater(terminal, displayMode, scrollArea);
+        printer = new TerminalPrinter(scrollArea, updater, displayMode);
         ctrlC = new CtrlCHandler(keys);
-        pagedOutput = new PagedOutput(terminal, look, scrollArea, printer, keys, ctrlC, updater);
+        pagedOutput = new PagedOutput(terminal, displayMode, scrollArea, printer, keys, ctrlC, updater);
         // Stay in raw mode until close(), so that keys typed between prompts are neither echoed nor lost.
         attributesBefore = keyboard == Keyboard.COOKED ? terminal.getAttributes() : terminal.enterRawMode();
-        editors = new Editors(terminal, attributesBefore, look, ExternalEditor.of(environment));
+        editors = new Editors(terminal, attributesBefore, displayMode, ExternalEditor.of(environment));
     }
 
     /** Opens the terminal of this process. Empty unless both standard input and standard output are a terminal. */
@@ -72,8 +72,8 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         });
     }
 
-    public Look displayMode() {
-        return look;
+    public DisplayMode displayMode() {
+        return displayMode;
     }
 
     Terminal terminal() {
@@ -142,7 +142,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     /** Any key or Ctrl-C stops following. The last version of the page stays in the scrolling output. */
     @Override
     public void follow(Callable<Page> shown) throws Exception {
-        PageFollower follower = new PageFollower(terminal, look, keys);
+        PageFollower follower = new PageFollower(terminal, displayMode, keys);
         Runnable before = ctrlC.replaceAction(() -> {
             if (keyboard == Keyboard.COOKED) {
                 // The kernel has echoed ^C and left the cursor after it, so start a new line.
@@ -153,7 +153,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         keys.takeTyped();
         updater.phase("");
         try {
-            if (look.motion() == Look.Motion.APPENDS) {
+            if (displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY) {
                 follower.followByAppending(shown, printer::print);
             } else {
                 printer.print(updater.whileSuspended(() -> follower.followByRedrawing(shown)));

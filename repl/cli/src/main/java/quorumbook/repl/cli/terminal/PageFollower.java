@@ -8,7 +8,7 @@ import org.jline.terminal.Terminal;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /** Shows a changing page until a key is pressed, either on the terminal's alternate screen or by appending the new rows. */
@@ -18,14 +18,14 @@ final class PageFollower {
     private static final String LEAVE_ALTERNATE_SCREEN = "\u001b[?25h\u001b[?1049l";
 
     private final Terminal terminal;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final PageWriter writer;
     private final Keys keys;
 
-    PageFollower(Terminal terminal, Look look, Keys keys) {
+    PageFollower(Terminal terminal, DisplayMode displayMode, Keys keys) {
         this.terminal = terminal;
-        this.look = look;
-        this.writer = new PageWriter(look);
+        this.displayMode = displayMode;
+        this.writer = new PageWriter(displayMode);
         this.keys = keys;
     }
 
@@ -53,7 +53,7 @@ final class PageFollower {
             screen.append(row).append("\u001b[K\r\n");
         }
         String left = room < rows.size() ? Texts.of("{0} more rows. ", rows.size() - room) : "";
-        String hint = Columns.cut(look.words(Texts.of("{0}Any key ends this.", left)), columns(), "");
+        String hint = Columns.cut(displayMode.displayText(Texts.of("{0}Any key ends this.", left)), columns(), "");
         screen.append("\u001b[J\u001b[").append(height).append(";1H").append(hint);
         write(screen.toString());
     }
@@ -83,12 +83,12 @@ final class PageFollower {
 
     private List<String> rows(Page page) {
         return writer.rows(page, columns()).stream()
-                .map(row -> row.painted(look.colours()))
+                .map(row -> row.styled(displayMode.colours()))
                 .toList();
     }
 
     private int columns() {
-        return terminal.getColumns() > 0 ? terminal.getColumns() : Look.UNKNOWN_COLUMNS;
+        return terminal.getColumns() > 0 ? terminal.getColumns() : DisplayMode.UNKNOWN_COLUMNS;
     }
 
     private void write(String text) {

@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.jline.terminal.Terminal;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.RemoteCommands;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.Row;
 
 /** Prints rows, and uses the {@link Pager} to show them one screen at a time if they do not fit into the window. */
 final class PagedOutput {
     private final Terminal terminal;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final ScrollArea scrollArea;
     private final TerminalPrinter printer;
     private final Keys keys;
@@ -20,14 +20,14 @@ final class PagedOutput {
 
     PagedOutput(
             Terminal terminal,
-            Look look,
+            DisplayMode displayMode,
             ScrollArea scrollArea,
             TerminalPrinter printer,
             Keys keys,
             CtrlCHandler ctrlC,
             ScreenUpdater updater) {
         this.terminal = terminal;
-        this.look = look;
+        this.displayMode = displayMode;
         this.scrollArea = scrollArea;
         this.printer = printer;
         this.keys = keys;
@@ -37,7 +37,7 @@ final class PagedOutput {
 
     int columns() {
         int columns = terminal.getColumns();
-        return columns > 0 ? columns : Look.UNKNOWN_COLUMNS;
+        return columns > 0 ? columns : DisplayMode.UNKNOWN_COLUMNS;
     }
 
     /** The height of the scrolling area. It excludes the status line even on the first page, before that line appears with the prompt. */
@@ -49,11 +49,11 @@ final class PagedOutput {
     /** Prints all rows at once if they fit, if the terminal only appends text, or if the user has already typed ahead. */
     void show(List<Row> rows, Optional<RemoteCommands> remote) {
         List<String> all = rendered(rows);
-        List<String> compacted = look.motion() == Look.Motion.APPENDS
+        List<String> compacted = displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY
                 ? all
                 : Pager.withoutSurplusEmptyRows(all, columns(), windowRows());
         boolean fits = Pager.firstScreen(compacted, columns(), windowRows()) >= compacted.size();
-        if (fits || look.motion() == Look.Motion.APPENDS || !keys.isEmpty()) {
+        if (fits || displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY || !keys.isEmpty()) {
             printer.print(compacted);
             return;
         }
@@ -76,10 +76,11 @@ final class PagedOutput {
             int left = rows.size() - shown;
             Pager.Scroll scroll = updater.whileTyping(
                     new PagerQuestion(
-                            scrollArea, look.words(Texts.of("-- {0} more: Space, Enter, b (back), q --", left))),
+                            scrollArea,
+                            displayMode.displayText(Texts.of("-- {0} more: Space, Enter, b (back), q --", left))),
                     pager::readScroll);
             if (scroll == Pager.Scroll.QUIT) {
-                printer.print(List.of(look.words("…")));
+                printer.print(List.of(displayMode.displayText("…")));
                 return;
             }
             if (scroll == Pager.Scroll.PAGE_BACK || scroll == Pager.Scroll.ROW_BACK) {
@@ -114,6 +115,6 @@ final class PagedOutput {
     }
 
     private List<String> rendered(List<Row> rows) {
-        return rows.stream().map(row -> row.painted(look.colours())).toList();
+        return rows.stream().map(row -> row.styled(displayMode.colours())).toList();
     }
 }

@@ -132,7 +132,7 @@ final class Pager {
     }
 
     private static int heightOf(String row, int columns) {
-        int width = Columns.ofPainted(row);
+        int width = Columns.ofStyled(row);
         return Math.max(1, (width + columns - 1) / columns);
     }
 

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
-import quorumbook.repl.page.look.Harmless;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
+import quorumbook.repl.page.look.EscapeFilter;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
@@ -18,23 +18,23 @@ public final class PlainScreen implements Screen {
     private final PrintStream out;
     private final PrintStream err;
     private final PageWriter writer;
-    private final Harmless outFilter;
-    private final Harmless errFilter;
+    private final EscapeFilter outFilter;
+    private final EscapeFilter errFilter;
     private boolean outAtLineStart = true;
     private boolean errAtLineStart = true;
     private String phase = "";
 
-    public PlainScreen(Look look, PrintStream out, PrintStream err) {
+    public PlainScreen(DisplayMode displayMode, PrintStream out, PrintStream err) {
         this.out = out;
         this.err = err;
-        writer = new PageWriter(look);
-        outFilter = new Harmless(look.colours());
-        errFilter = new Harmless(look.colours());
+        writer = new PageWriter(displayMode);
+        outFilter = new EscapeFilter(displayMode.colours());
+        errFilter = new EscapeFilter(displayMode.colours());
     }
 
     /** The screen of a program whose output goes to a pipe or a file. */
     public static PlainScreen ofStandardStreams() {
-        return new PlainScreen(StandardStreams.look(System.getenv(), Look.Output.PIPE), System.out, System.err);
+        return new PlainScreen(StandardStreams.look(System.getenv(), DisplayMode.Output.PIPE), System.out, System.err);
     }
 
     @Override
@@ -42,11 +42,11 @@ public final class PlainScreen implements Screen {
         if (page.isEmpty()) {
             return;
         }
-        out.print(outFilter.settle());
+        out.print(outFilter.reset());
         if (!outAtLineStart) {
             out.print('\n');
         }
-        out.print(writer.text(page, Look.UNKNOWN_COLUMNS));
+        out.print(writer.text(page, DisplayMode.UNKNOWN_COLUMNS));
         out.flush();
         outAtLineStart = true;
     }
@@ -55,9 +55,9 @@ public final class PlainScreen implements Screen {
     public synchronized void stream(Stream stream, String english) {
         String text = Translator.current().value(english);
         if (stream == Stream.OUT) {
-            outAtLineStart = print(out, outFilter.pass(text), outAtLineStart);
+            outAtLineStart = print(out, outFilter.filter(text), outAtLineStart);
         } else {
-            errAtLineStart = print(err, errFilter.pass(text), errAtLineStart);
+            errAtLineStart = print(err, errFilter.filter(text), errAtLineStart);
         }
     }
 

@@ -12,7 +12,7 @@ import org.jline.terminal.spi.TerminalProvider;
 import org.jline.utils.AttributedString;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 
 /**
  * A {@link Screen} for long, non-interactive work. Pages scroll, and progress lines below them are updated in place if the terminal allows
@@ -24,15 +24,15 @@ public final class ProgressScreen implements Screen {
 
     private final PlainScreen pages;
     private final PrintStream err;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final IntSupplier columns;
     private List<String> lines = List.of();
     private int shownLineCount;
 
-    ProgressScreen(Look look, PrintStream out, PrintStream err, IntSupplier columns) {
-        this.pages = new PlainScreen(look, out, err);
+    ProgressScreen(DisplayMode displayMode, PrintStream out, PrintStream err, IntSupplier columns) {
+        this.pages = new PlainScreen(displayMode, out, err);
         this.err = err;
-        this.look = look;
+        this.displayMode = displayMode;
         this.columns = columns;
     }
 
@@ -40,20 +40,23 @@ public final class ProgressScreen implements Screen {
     public static ProgressScreen ofStandardStreams(Map<String, String> environment) {
         TerminalProvider provider = Terminals.provider();
         boolean isErrTerminal = provider.isSystemStream(SystemStream.Error);
-        Look look = StandardStreams.look(environment, isErrTerminal ? Look.Output.TERMINAL : Look.Output.PIPE);
+        DisplayMode displayMode = StandardStreams.look(
+                environment, isErrTerminal ? DisplayMode.Output.TERMINAL : DisplayMode.Output.PIPE);
         boolean areBothTerminals = isErrTerminal && provider.isSystemStream(SystemStream.Output);
-        Look shown = areBothTerminals ? look : new Look(Look.Colours.OFF, look.signs(), look.motion());
+        DisplayMode shown = areBothTerminals
+                ? displayMode
+                : new DisplayMode(DisplayMode.Colours.OFF, displayMode.signs(), displayMode.motion());
         return new ProgressScreen(shown, System.out, System.err, () -> width(provider));
     }
 
     private static int width(TerminalProvider provider) {
         int width = provider.systemStreamWidth(SystemStream.Error);
-        return width > 0 ? width : Look.UNKNOWN_COLUMNS;
+        return width > 0 ? width : DisplayMode.UNKNOWN_COLUMNS;
     }
 
     /** Whether progress lines are updated in place. If so, they may change every second. Otherwise, callers should update them rarely. */
     public boolean isRepainted() {
-        return look.motion() == Look.Motion.REPAINTS;
+        return displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
     }
 
     @Override
@@ -80,7 +83,7 @@ public final class ProgressScreen implements Screen {
             pages.busy(phase);
             return;
         }
-        lines = look.words(phase).lines().toList();
+        lines = displayMode.displayText(phase).lines().toList();
         render();
     }
 

@@ -22,8 +22,8 @@ import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Suggestion;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.Lexer;
-import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.Row;
 
 /**
@@ -41,7 +41,7 @@ final class PromptLineEditor extends LineEditor {
             LineReader.COMPLETION_STYLE_GROUP, "bold");
 
     private final Conversation conversation;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final Consumer<Page> showPage;
     private String offered = "";
     private String lastTabPosition = "";
@@ -52,11 +52,11 @@ final class PromptLineEditor extends LineEditor {
             BottomLine bottom,
             Runnable onResize,
             Conversation conversation,
-            Look look,
+            DisplayMode displayMode,
             Consumer<Page> showPage) {
         super(terminal, bottom, onResize, conversation::remoteCommands);
         this.conversation = conversation;
-        this.look = look;
+        this.displayMode = displayMode;
         this.showPage = showPage;
         setParser(new TypedLine.Reader(conversation));
         setCompleter((reader, line, candidates) -> {
@@ -65,7 +65,7 @@ final class PromptLineEditor extends LineEditor {
             }
         });
         setHighlighter(new Colouring());
-        if (look.colours() == Look.Colours.OFF) {
+        if (displayMode.colours() == DisplayMode.Colours.OFF) {
             variables.putAll(WITHOUT_COLOURS);
         }
         widgets.put(COMPLETE, this::completeOrExplain);
@@ -103,7 +103,7 @@ final class PromptLineEditor extends LineEditor {
             return true;
         }
         boolean accepted = super.acceptLine();
-        if (state != State.DONE && look.motion() != Look.Motion.APPENDS) {
+        if (state != State.DONE && displayMode.motion() != DisplayMode.Redrawing.APPEND_ONLY) {
             String note = Translator.current().text(Texts.of("This input is not complete yet. Ctrl-C discards it."));
             post = () -> new AttributedString(note, AttributedStyle.DEFAULT.faint());
         }
@@ -145,7 +145,7 @@ final class PromptLineEditor extends LineEditor {
         boolean done;
         if (suggestions.isEmpty() || again && isComplete(suggestions)) {
             done = explain();
-        } else if (look.motion() == Look.Motion.APPENDS && suggestions.size() > 1) {
+        } else if (displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY && suggestions.size() > 1) {
             done = completeWithoutMenu(suggestions);
         } else {
             done = completeWord();
@@ -213,16 +213,17 @@ final class PromptLineEditor extends LineEditor {
     private final class Colouring implements Highlighter {
         @Override
         public AttributedString highlight(LineReader reader, String buffer) {
-            if (look.colours() == Look.Colours.OFF) {
+            if (displayMode.colours() == DisplayMode.Colours.OFF) {
                 return new AttributedString(buffer);
             }
             if (buffer.isEmpty()) {
                 return offered.isEmpty()
                         ? AttributedString.EMPTY
-                        : faint(offered + look.words(Conversation.needsMore(offered) ? "…" : " ⏎"));
+                        : faint(offered + displayMode.displayText(Conversation.needsMore(offered) ? "…" : " ⏎"));
             }
             Lexer lexer = Language.of(buffer) == Language.JAVA ? Lexer.JAVA : Lexer.COMMAND;
-            AttributedString coloured = AttributedString.fromAnsi(new Row(lexer.runs(buffer)).painted(look.colours()));
+            AttributedString coloured =
+                    AttributedString.fromAnsi(new Row(lexer.runs(buffer)).styled(displayMode.colours()));
             // Drop the colours if they changed the text, as happens with a tab or a control character in the input.
             return coloured.toString().equals(buffer) ? coloured : new AttributedString(buffer);
         }

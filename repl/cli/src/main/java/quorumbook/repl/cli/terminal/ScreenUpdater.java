@@ -15,7 +15,7 @@ import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 
 /**
  * Updates the window periodically, on one thread: the status line, the spinner, and output that arrives while the user types.
@@ -33,7 +33,7 @@ final class ScreenUpdater implements AutoCloseable {
     private static final String SPINNER = "⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏";
 
     private final Terminal terminal;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final ScrollArea scrollArea;
     private final BottomLine bottom;
     private final ScheduledThreadPoolExecutor executor;
@@ -57,12 +57,12 @@ final class ScreenUpdater implements AutoCloseable {
         static final Phase NONE = new Phase("", Instant.EPOCH);
     }
 
-    ScreenUpdater(Terminal terminal, Look look, ScrollArea scrollArea) {
+    ScreenUpdater(Terminal terminal, DisplayMode displayMode, ScrollArea scrollArea) {
         this.terminal = terminal;
-        this.look = look;
+        this.displayMode = displayMode;
         this.scrollArea = scrollArea;
         bottom = new BottomLine(terminal);
-        repaints = look.motion() == Look.Motion.REPAINTS;
+        repaints = displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
         size = terminal.getSize();
         executor = DaemonThreads.scheduler("screen", 1);
         Future<?> unused =
@@ -113,7 +113,7 @@ final class ScreenUpdater implements AutoCloseable {
         synchronized (pendingOutput) {
             pendingOutput.append(text);
             if (suspended && pendingOutput.length() > MAX_WAITING_CHARACTERS) {
-                pendingOutput.replace(0, MAX_WAITING_CHARACTERS / 2, look.words("…"));
+                pendingOutput.replace(0, MAX_WAITING_CHARACTERS / 2, displayMode.displayText("…"));
             }
         }
         updateSoon();
@@ -272,7 +272,7 @@ final class ScreenUpdater implements AutoCloseable {
             // Read the status at every update. The servers' state is already delayed, and the total delay must stay
             // within half a second.
             String phaseWords = isTyping() ? phase.words() : "";
-            bottom.show(StatusFormat.line(status.get(), phaseWords, look, size.getColumns() - 1), size);
+            bottom.show(StatusFormat.line(status.get(), phaseWords, displayMode, size.getColumns() - 1), size);
         }
         if (resized) {
             activeInput.redraw(size);
@@ -288,17 +288,19 @@ final class ScreenUpdater implements AutoCloseable {
         if (!repaints) {
             if (!current.words().equals(announced)) {
                 scrollArea.freshLine();
-                scrollArea.write(look.words(Texts.of("{0} …", current.words())) + "\n");
+                scrollArea.write(displayMode.displayText(Texts.of("{0} …", current.words())) + "\n");
             }
         } else {
-            String spin =
-                    look.signs() == Look.Signs.GLYPHS ? SPINNER.charAt(spinnerFrame++ % SPINNER.length()) + " " : "";
+            String spin = displayMode.signs() == DisplayMode.Symbols.GLYPHS
+                    ? SPINNER.charAt(spinnerFrame++ % SPINNER.length()) + " "
+                    : "";
             String seconds = elapsed.toSeconds() >= 2 ? " " + elapsed.toSeconds() + " s" : "";
             // Leave the last column free. A full row would wrap, and each frame of the spinner would stay on the
             // screen.
             int room = size.getColumns() - 1 - spin.length() - seconds.length();
-            scrollArea.showTemporaryLine(
-                    spin + Columns.cut(look.words(current.words()), room, look.words("…")) + seconds);
+            scrollArea.showTemporaryLine(spin
+                    + Columns.cut(displayMode.displayText(current.words()), room, displayMode.displayText("…"))
+                    + seconds);
         }
         announced = current.words();
     }

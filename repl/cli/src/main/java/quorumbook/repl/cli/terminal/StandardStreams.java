@@ -4,17 +4,17 @@ import java.nio.charset.Charset;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 
 /** Determines what {@code System.out} and {@code System.err} can display. In a Windows console they use its code page, unlike JLine. */
 final class StandardStreams {
     private StandardStreams() {}
 
-    static Look look(Map<String, String> environment, Look.Output output) {
-        Look look = Look.of(environment, output);
+    static DisplayMode look(Map<String, String> environment, DisplayMode.Output output) {
+        DisplayMode displayMode = DisplayMode.of(environment, output);
         return canEncodeGlyphs(System.getProperties())
-                ? look
-                : new Look(look.colours(), Look.Signs.WORDS, look.motion());
+                ? displayMode
+                : new DisplayMode(displayMode.colours(), DisplayMode.Symbols.WORDS, displayMode.motion());
     }
 
     static boolean canEncodeGlyphs(Properties system) {

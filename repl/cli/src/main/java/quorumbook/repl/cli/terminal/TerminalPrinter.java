@@ -2,27 +2,27 @@ package quorumbook.repl.cli.terminal;
 
 import java.util.List;
 import quorumbook.repl.page.Screen;
-import quorumbook.repl.page.look.Harmless;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
+import quorumbook.repl.page.look.EscapeFilter;
 import quorumbook.repl.page.look.OutputWrapping;
 
 /** Writes rendered rows and program output to the {@link ScrollArea}. Program output is sanitized, and rows always start on a new line. */
 final class TerminalPrinter {
     private final ScrollArea scrollArea;
     private final ScreenUpdater updater;
-    private final Look look;
-    private final Harmless out;
-    private final Harmless err;
+    private final DisplayMode displayMode;
+    private final EscapeFilter out;
+    private final EscapeFilter err;
 
     /** Guarded by {@link ScrollArea#lock}. */
     private final OutputWrapping wrapping = new OutputWrapping();
 
-    TerminalPrinter(ScrollArea scrollArea, ScreenUpdater updater, Look look) {
+    TerminalPrinter(ScrollArea scrollArea, ScreenUpdater updater, DisplayMode displayMode) {
         this.scrollArea = scrollArea;
         this.updater = updater;
-        this.look = look;
-        this.out = new Harmless(look.colours());
-        this.err = new Harmless(look.colours());
+        this.displayMode = displayMode;
+        this.out = new EscapeFilter(displayMode.colours());
+        this.err = new EscapeFilter(displayMode.colours());
     }
 
     /** Prints rows that are already rendered. */
@@ -52,7 +52,7 @@ final class TerminalPrinter {
         scrollArea.lock.lock();
         try {
             scrollArea.write(wrapping.takeUnfinished());
-            scrollArea.writeEscapeSequence(out.settle() + err.settle());
+            scrollArea.writeEscapeSequence(out.reset() + err.reset());
             scrollArea.freshLine();
         } finally {
             scrollArea.lock.unlock();
@@ -60,12 +60,12 @@ final class TerminalPrinter {
     }
 
     void stream(Screen.Stream stream, String text, int columns) {
-        Harmless filter = stream == Screen.Stream.OUT ? out : err;
+        EscapeFilter filter = stream == Screen.Stream.OUT ? out : err;
         String clean;
         synchronized (filter) {
-            clean = filter.pass(text);
+            clean = filter.filter(text);
         }
-        if (stream == Screen.Stream.ERR && look.colours() == Look.Colours.ON && !clean.isEmpty()) {
+        if (stream == Screen.Stream.ERR && displayMode.colours() == DisplayMode.Colours.ON && !clean.isEmpty()) {
             clean = "\u001b[31m" + clean + "\u001b[0m";
         }
         if (updater.isTyping()) {
@@ -75,8 +75,8 @@ final class TerminalPrinter {
         scrollArea.lock.lock();
         try {
             updater.redrawIfResized();
-            boolean wraps = stream == Screen.Stream.OUT && look.motion() == Look.Motion.REPAINTS;
-            scrollArea.write(wraps ? wrapping.pass(clean, columns) : wrapping.takeUnfinished() + clean);
+            boolean wraps = stream == Screen.Stream.OUT && displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
+            scrollArea.write(wraps ? wrapping.wrap(clean, columns) : wrapping.takeUnfinished() + clean);
         } finally {
             scrollArea.lock.unlock();
         }

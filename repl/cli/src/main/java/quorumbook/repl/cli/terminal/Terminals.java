@@ -17,7 +17,7 @@ import org.jline.terminal.spi.TerminalProvider;
 import org.jline.utils.InfoCmp;
 import org.jline.utils.OSUtils;
 import org.slf4j.LoggerFactory;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 
 /** Opens the terminal in which this process was started, and determines its capabilities. */
 final class Terminals {
@@ -133,14 +133,16 @@ final class Terminals {
     }
 
     /** The display options that the user's environment variables and this terminal allow. */
-    static Look displayMode(Terminal terminal, Map<String, String> environment) {
-        Look look = Look.of(environment, Look.Output.TERMINAL);
+    static DisplayMode displayMode(Terminal terminal, Map<String, String> environment) {
+        DisplayMode displayMode = DisplayMode.of(environment, DisplayMode.Output.TERMINAL);
         boolean usesStty = terminal instanceof TerminalExt found
                 && found.getProvider() != null
                 && "exec".equals(found.getProvider().name());
         // With stty, each query of the window's size starts a process, which is too slow for a status line that is
         // redrawn constantly.
-        return usesStty ? new Look(look.colours(), look.signs(), Look.Motion.APPENDS) : look;
+        return usesStty
+                ? new DisplayMode(displayMode.colours(), displayMode.signs(), DisplayMode.Redrawing.APPEND_ONLY)
+                : displayMode;
     }
 
     /** Whether the terminal can only append text. */

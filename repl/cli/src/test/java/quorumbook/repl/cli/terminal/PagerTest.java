@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import quorumbook.repl.page.look.Ink;
 import quorumbook.repl.page.look.Row;
-import quorumbook.repl.page.look.Run;
+import quorumbook.repl.page.look.StyledText;
+import quorumbook.repl.page.look.TextStyle;
 
 class PagerTest {
     @Test
@@ -51,7 +51,7 @@ class PagerTest {
 
     private static List<Row> steps(int count, int height) {
         return IntStream.rangeClosed(1, count * height)
-                .mapToObj(row -> new Row(List.of(new Run(Ink.PLAIN, "row")), row % height != 0, List.of()))
+                .mapToObj(row -> new Row(List.of(new StyledText(TextStyle.PLAIN, "row")), row % height != 0, List.of()))
                 .toList();
     }
 }

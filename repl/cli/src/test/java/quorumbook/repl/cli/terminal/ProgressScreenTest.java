@@ -8,7 +8,7 @@ import java.io.PrintStream;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 
 class ProgressScreenTest {
     private static final String ERASE = "\r\u001b[K";
@@ -17,7 +17,10 @@ class ProgressScreenTest {
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
     private final PrintStream terminal = new PrintStream(written, true, UTF_8);
     private final ProgressScreen screen = new ProgressScreen(
-            new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS), terminal, terminal, () -> 10);
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE),
+            terminal,
+            terminal,
+            () -> 10);
 
     @Test
     void aShorterBlockErasesEveryLineOfALongerOne() {

@@ -12,7 +12,7 @@ import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen.Stream;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 
 class ScriptedRunTest {
     private final CapturingScreen screen = new CapturingScreen();
@@ -59,7 +59,7 @@ class ScriptedRunTest {
     void aPlainScreenKeepsOutputAndErrorsApartAndItsLinesWhole() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        PlainScreen plain = new PlainScreen(Look.plain(), utf8(out), utf8(err));
+        PlainScreen plain = new PlainScreen(DisplayMode.plain(), utf8(out), utf8(err));
         plain.stream(Stream.OUT, "no line end");
         plain.busy("electing");
         plain.busy("electing");

@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
@@ -64,7 +64,7 @@ public final class ScreenVerdict {
     }
 
     private static int rows(Page page) {
-        return new PageWriter(Look.plain()).rows(page, COLUMNS).size();
+        return new PageWriter(DisplayMode.plain()).rows(page, COLUMNS).size();
     }
 
     /** Lists all checks, and explains the first problem. The others get one line each, and skipped ones are only counted. */

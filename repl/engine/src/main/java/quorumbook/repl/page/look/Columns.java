@@ -17,7 +17,7 @@ public final class Columns {
     }
 
     /** The width of text that may contain ANSI colour codes, which take no columns. */
-    public static int ofPainted(String text) {
+    public static int ofStyled(String text) {
         return of(text.indexOf('\u001b') < 0 ? text : text.replaceAll("\u001b\\[[0-9;]*m", ""));
     }
 

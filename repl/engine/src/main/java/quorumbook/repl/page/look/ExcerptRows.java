@@ -10,10 +10,12 @@ final class ExcerptRows {
 
     private ExcerptRows() {}
 
-    static List<Row> of(Part.Excerpt excerpt, Look look, int width) {
-        String before = shown(excerpt.line().substring(0, excerpt.from()), look).stripLeading();
-        String marked = shown(excerpt.line().substring(excerpt.from(), excerpt.to()), look);
-        String rest = shown(excerpt.line().substring(excerpt.from()), look).stripTrailing();
+    static List<Row> of(Part.Excerpt excerpt, DisplayMode displayMode, int width) {
+        String before =
+                shown(excerpt.line().substring(0, excerpt.from()), displayMode).stripLeading();
+        String marked = shown(excerpt.line().substring(excerpt.from(), excerpt.to()), displayMode);
+        String rest =
+                shown(excerpt.line().substring(excerpt.from()), displayMode).stripTrailing();
         int room = width - Columns.of(excerpt.margin());
         // A mark after the end of the line needs a column too.
         int reserved = Math.max(1, Math.min(Columns.of(rest), room / 2));
@@ -21,12 +23,12 @@ final class ExcerptRows {
         String right = Columns.cut(rest, room - Columns.of(left), CUT);
         String marks = Part.Excerpt.marks(Math.min(Columns.of(marked), Columns.of(right)));
         return List.of(
-                Row.of(Ink.of(Tone.PLAIN), excerpt.margin() + left + right),
-                Row.of(Ink.of(Tone.BAD), excerpt.margin() + " ".repeat(Columns.of(left)) + marks));
+                Row.of(TextStyle.of(Tone.PLAIN), excerpt.margin() + left + right),
+                Row.of(TextStyle.of(Tone.BAD), excerpt.margin() + " ".repeat(Columns.of(left)) + marks));
     }
 
-    private static String shown(String code, Look look) {
-        return look.words(Harmless.inLine(code));
+    private static String shown(String code, DisplayMode displayMode) {
+        return displayMode.displayText(EscapeFilter.escapeControls(code));
     }
 
     private static String reversed(String text) {

@@ -21,34 +21,35 @@ final class FigureRows {
     private static final int NARROWEST_LANE = 11;
 
     private final Figure figure;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final int width;
     private final FigureWords words;
     private final List<Row> rows = new ArrayList<>();
 
-    private FigureRows(Figure figure, Look look, int width) {
-        this.figure = figure.withTexts(text -> look.words(Harmless.inLine(text)));
-        this.look = look;
+    private FigureRows(Figure figure, DisplayMode displayMode, int width) {
+        this.figure = figure.withTexts(text -> displayMode.displayText(EscapeFilter.escapeControls(text)));
+        this.displayMode = displayMode;
         this.width = width;
         this.words = new FigureWords(this.figure, Translator.current());
     }
 
-    static List<Row> of(Figure figure, Look look, int width) {
-        FigureRows set = new FigureRows(figure, look, width);
-        set.addLeading(Wrapping.rows(List.of(new Run(Ink.STRONG, set.words.title())), width, 0));
-        boolean isDrawn = !look.isSpoken() && (figure.kind() == Figure.Kind.LANES ? set.addLanes() : set.addFrames());
+    static List<Row> of(Figure figure, DisplayMode displayMode, int width) {
+        FigureRows renderer = new FigureRows(figure, displayMode, width);
+        renderer.addLeading(Wrapping.rows(List.of(new StyledText(TextStyle.STRONG, renderer.words.title())), width, 0));
+        boolean isDrawn = !displayMode.isForScreenReader()
+                && (figure.kind() == Figure.Kind.LANES ? renderer.addLanes() : renderer.addFrames());
         if (!isDrawn) {
-            set.addWords();
+            renderer.addWords();
         }
-        return set.rows;
+        return renderer.rows;
     }
 
     private boolean addLanes() {
         int count = figure.start().rows().size();
         int besideWidth = width - GAP - Math.max(NARROWEST_CAPTION, width * 2 / 5);
         boolean isBeside = besideWidth >= Math.max(3, count) * NARROWEST_LANE
-                && new LanesDrawing(figure, look, besideWidth).fits();
-        LanesDrawing drawing = new LanesDrawing(figure, look, isBeside ? besideWidth : width - INDENT);
+                && new LanesDrawing(figure, displayMode, besideWidth).fits();
+        LanesDrawing drawing = new LanesDrawing(figure, displayMode, isBeside ? besideWidth : width - INDENT);
         if (!drawing.fits()) {
             return false;
         }
@@ -70,7 +71,7 @@ final class FigureRows {
 
     private boolean addFrames() {
         Optional<RowsDrawing> fitting = List.of(false, true).stream()
-                .map(isNarrow -> new RowsDrawing(figure, look, width - INDENT, isNarrow))
+                .map(isNarrow -> new RowsDrawing(figure, displayMode, width - INDENT, isNarrow))
                 .filter(drawing -> widthOf(drawing) <= width - INDENT)
                 .findFirst();
         if (fitting.isEmpty()) {
@@ -97,7 +98,8 @@ final class FigureRows {
         for (int step = 0; step < steps(); step++) {
             List<Row> all = new ArrayList<>(caption(step, width));
             for (String change : words.changes(step)) {
-                all.addAll(Wrapping.rows(List.of(Run.plain(" ".repeat(INDENT) + "- " + change)), width, INDENT + 2));
+                all.addAll(Wrapping.rows(
+                        List.of(StyledText.plain(" ".repeat(INDENT) + "- " + change)), width, INDENT + 2));
             }
             addStep(all, List.of());
         }
@@ -115,10 +117,12 @@ final class FigureRows {
     }
 
     private List<Row> caption(int step, int columns) {
-        List<Row> lines = new MarkdownRows(look).rows(figure.frames().get(step).caption(), columns - INDENT);
+        List<Row> lines =
+                new MarkdownRows(displayMode).rows(figure.frames().get(step).caption(), columns - INDENT);
         return IntStream.range(0, lines.size())
                 .mapToObj(line -> lines.get(line)
-                        .after(List.of(line == 0 ? new Run(Ink.TITLE, (step + 1) + ". ") : spaces(INDENT))))
+                        .withMargin(List.of(
+                                line == 0 ? new StyledText(TextStyle.TITLE, (step + 1) + ". ") : spaces(INDENT))))
                 .toList();
     }
 
@@ -129,8 +133,8 @@ final class FigureRows {
             joined.add(
                     line < right.size()
                             ? right.get(line)
-                                    .after(List.of(spaces(column - first.columns())))
-                                    .after(first.runs())
+                                    .withMargin(List.of(spaces(column - first.columns())))
+                                    .withMargin(first.runs())
                             : first);
         }
         return joined;
@@ -142,8 +146,8 @@ final class FigureRows {
         return all;
     }
 
-    private static Run spaces(int count) {
-        return Run.plain(" ".repeat(Math.max(0, count)));
+    private static StyledText spaces(int count) {
+        return StyledText.plain(" ".repeat(Math.max(0, count)));
     }
 
     /** Adds rows that the pager keeps on the same screen as the first step. */

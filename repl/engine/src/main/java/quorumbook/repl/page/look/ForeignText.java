@@ -23,7 +23,7 @@ public final class ForeignText {
 
     /** The text as a terminal without colours shows it, with its line breaks and tabs. */
     public static String printed(String text) {
-        return replace(new Harmless(Look.Colours.OFF).pass(text), ForeignText::isMalformed, REPLACEMENT);
+        return replace(new EscapeFilter(DisplayMode.Colours.OFF).filter(text), ForeignText::isMalformed, REPLACEMENT);
     }
 
     /** The first {@code kept} code points, and an ellipsis if there are more. */

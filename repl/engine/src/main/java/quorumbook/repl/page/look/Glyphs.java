@@ -47,7 +47,7 @@ final class Glyphs {
             case '≠' -> words.append("!=");
             case '≈' -> words.append('~');
             case '\u00a0' -> words.append(' ');
-            default -> words.append(isBoxDrawing(c) ? line(c) : Character.toString(c));
+            default -> words.append(isBoxDrawing(c) ? boxDrawingAsAscii(c) : Character.toString(c));
         }
     }
 
@@ -55,7 +55,7 @@ final class Glyphs {
         return c >= 0x2500 && c <= 0x257f;
     }
 
-    private static String line(int c) {
+    private static String boxDrawingAsAscii(int c) {
         return switch (c) {
             case '─', '━', '═', '╌', '┄', '┈', '╴', '╶' -> "-";
             case '│', '┃', '║', '╎', '┆', '┊', '╵', '╷' -> "|";

@@ -11,55 +11,56 @@ import java.util.stream.Stream;
 final class Grid {
     private static final int NARROWEST = 6;
 
-    private final List<List<Run>> header;
-    private final List<List<List<Run>>> rows;
-    private final Rules rules;
+    private final List<List<StyledText>> header;
+    private final List<List<List<StyledText>>> rows;
+    private final Separator separator;
 
     /** The separator between two columns. */
-    enum Rules {
-        BLANKS("  "),
+    enum Separator {
+        SPACES("  "),
         LINES(" │ ");
 
         private final String between;
 
-        Rules(String between) {
+        Separator(String between) {
             this.between = between;
         }
     }
 
-    Grid(List<List<Run>> header, List<List<List<Run>>> rows, Rules rules) {
+    Grid(List<List<StyledText>> header, List<List<List<StyledText>>> rows, Separator separator) {
         this.header = header;
         this.rows = rows;
-        this.rules = rules;
+        this.separator = separator;
     }
 
-    List<Row> rows(Look look, int width) {
-        int fullWidth = IntStream.of(widths(Integer.MAX_VALUE)).sum() + (columnCount() - 1) * rules.between.length();
-        boolean isTooNarrow = width < Math.min(fullWidth, columnCount() * (NARROWEST + rules.between.length()));
-        if (look.isSpoken() || isTooNarrow) {
-            return spoken(width);
+    List<Row> rows(DisplayMode displayMode, int width) {
+        int fullWidth =
+                IntStream.of(widths(Integer.MAX_VALUE)).sum() + (columnCount() - 1) * separator.between.length();
+        boolean isTooNarrow = width < Math.min(fullWidth, columnCount() * (NARROWEST + separator.between.length()));
+        if (displayMode.isForScreenReader() || isTooNarrow) {
+            return asSentences(width);
         }
         int[] widths = widths(width);
         List<Row> drawn = new ArrayList<>();
         if (!header.isEmpty()) {
-            draw(header, widths, look, drawn);
-            if (rules == Rules.LINES) {
-                drawn.add(rule(widths, look));
+            draw(header, widths, displayMode, drawn);
+            if (separator == Separator.LINES) {
+                drawn.add(rule(widths, displayMode));
             }
         }
-        for (List<List<Run>> row : rows) {
+        for (List<List<StyledText>> row : rows) {
             if (isHeading(row)) {
                 List<Row> heading = Wrapping.rows(row.get(0), width, 0);
                 drawn.addAll(heading.isEmpty() ? List.of(Row.EMPTY) : heading);
             } else {
-                draw(row, widths, look, drawn);
+                draw(row, widths, displayMode, drawn);
             }
         }
         return drawn;
     }
 
-    private boolean isHeading(List<List<Run>> row) {
-        return rules == Rules.BLANKS && row.size() == 1 && columnCount() > 1;
+    private boolean isHeading(List<List<StyledText>> row) {
+        return separator == Separator.SPACES && row.size() == 1 && columnCount() > 1;
     }
 
     private int columnCount() {
@@ -71,20 +72,20 @@ final class Grid {
     }
 
     /** Renders each row as a sentence, such as "server: zk1; role: leader", for a screen reader or a very narrow window. */
-    private List<Row> spoken(int width) {
+    private List<Row> asSentences(int width) {
         List<Row> spoken = new ArrayList<>();
-        for (List<List<Run>> row : rows) {
-            List<Run> sentence = new ArrayList<>();
+        for (List<List<StyledText>> row : rows) {
+            List<StyledText> sentence = new ArrayList<>();
             for (int i = 0; i < row.size(); i++) {
-                if (Row.EMPTY.after(row.get(i)).columns() == 0) {
+                if (Row.EMPTY.withMargin(row.get(i)).columns() == 0) {
                     continue;
                 }
                 if (!sentence.isEmpty()) {
-                    sentence.add(Run.plain(i == 1 && header.isEmpty() ? ": " : "; "));
+                    sentence.add(StyledText.plain(i == 1 && header.isEmpty() ? ": " : "; "));
                 }
                 if (i < header.size()) {
                     sentence.addAll(header.get(i));
-                    sentence.add(Run.plain(": "));
+                    sentence.add(StyledText.plain(": "));
                 }
                 sentence.addAll(row.get(i));
             }
@@ -95,25 +96,26 @@ final class Grid {
 
     private int[] widths(int width) {
         int[] widths = new int[columnCount()];
-        int[] words = new int[widths.length];
+        int[] wordWidths = new int[widths.length];
         Stream.concat(Stream.of(header), rows.stream().filter(row -> !isHeading(row)))
                 .forEach(row -> {
-                    widen(widths, row, cell -> Row.EMPTY.after(cell).columns());
-                    // A word that is wider than half of the window may always be split, so that it leaves room for the other columns.
-                    widen(words, row, cell -> Math.min(Wrapping.widestWord(cell), width / 2));
+                    widen(widths, row, cell -> Row.EMPTY.withMargin(cell).columns());
+                    // A word that is wider than half of the window may always be split, so that it leaves room for the
+                    // other columns.
+                    widen(wordWidths, row, cell -> Math.min(Wrapping.widestWord(cell), width / 2));
                 });
-        int room = width - rules.between.length() * (widths.length - 1);
+        int room = width - separator.between.length() * (widths.length - 1);
         // First shrink without splitting words, because a name that is split can be neither read nor copied.
-        narrow(widths, room, words);
+        narrow(widths, room, wordWidths);
         narrow(widths, room, new int[widths.length]);
         return widths;
     }
 
     /** Shrinks the widest column that is above its minimum, until all columns fit or all are at their minimum. */
-    private static void narrow(int[] widths, int room, int[] least) {
+    private static void narrow(int[] widths, int room, int[] minimums) {
         while (IntStream.of(widths).sum() > room) {
             OptionalInt widest = IntStream.range(0, widths.length)
-                    .filter(i -> widths[i] > Math.max(NARROWEST, least[i]))
+                    .filter(i -> widths[i] > Math.max(NARROWEST, minimums[i]))
                     .reduce((one, other) -> widths[other] >= widths[one] ? other : one);
             if (widest.isEmpty()) {
                 return;
@@ -122,25 +124,25 @@ final class Grid {
         }
     }
 
-    private static void widen(int[] widths, List<List<Run>> row, ToIntFunction<List<Run>> columns) {
+    private static void widen(int[] widths, List<List<StyledText>> row, ToIntFunction<List<StyledText>> columns) {
         for (int i = 0; i < row.size(); i++) {
             widths[i] = Math.max(widths[i], columns.applyAsInt(row.get(i)));
         }
     }
 
-    private void draw(List<List<Run>> row, int[] widths, Look look, List<Row> drawn) {
+    private void draw(List<List<StyledText>> row, int[] widths, DisplayMode displayMode, List<Row> drawn) {
         List<List<Row>> cells = new ArrayList<>();
         for (int i = 0; i < row.size(); i++) {
             cells.add(Wrapping.rows(row.get(i), widths[i], 0));
         }
         int height = cells.stream().mapToInt(List::size).max().orElse(0);
         for (int line = 0; line < height; line++) {
-            drawn.add(line(cells, line, widths, look));
+            drawn.add(line(cells, line, widths, displayMode));
         }
     }
 
-    private Row line(List<List<Row>> cells, int line, int[] widths, Look look) {
-        List<Run> runs = new ArrayList<>();
+    private Row line(List<List<Row>> cells, int line, int[] widths, DisplayMode displayMode) {
+        List<StyledText> runs = new ArrayList<>();
         int last = lastColumn(cells, line);
         for (int i = 0; i <= last; i++) {
             Row cell = i < cells.size() && line < cells.get(i).size()
@@ -148,8 +150,10 @@ final class Grid {
                     : Row.EMPTY;
             runs.addAll(cell.runs());
             if (i < last) {
-                runs.add(Run.plain(" ".repeat(Math.max(0, widths[i] - cell.columns()))));
-                runs.add(new Run(rules == Rules.LINES ? Ink.FAINT : Ink.PLAIN, look.words(rules.between)));
+                runs.add(StyledText.plain(" ".repeat(Math.max(0, widths[i] - cell.columns()))));
+                runs.add(new StyledText(
+                        separator == Separator.LINES ? TextStyle.FAINT : TextStyle.PLAIN,
+                        displayMode.displayText(separator.between)));
             }
         }
         return new Row(runs);
@@ -157,7 +161,7 @@ final class Grid {
 
     /** The last column to draw. Empty trailing columns are omitted, unless the table has lines between its columns. */
     private int lastColumn(List<List<Row>> cells, int line) {
-        if (rules == Rules.LINES) {
+        if (separator == Separator.LINES) {
             return columnCount() - 1;
         }
         int last = 0;
@@ -167,11 +171,11 @@ final class Grid {
         return last;
     }
 
-    private Row rule(int[] widths, Look look) {
+    private Row rule(int[] widths, DisplayMode displayMode) {
         StringBuilder rule = new StringBuilder();
         for (int i = 0; i < widths.length; i++) {
             rule.append(i > 0 ? "─┼─" : "").append("─".repeat(widths[i]));
         }
-        return Row.of(Ink.FAINT, look.words(rule.toString()));
+        return Row.of(TextStyle.FAINT, displayMode.displayText(rule.toString()));
     }
 }

@@ -15,75 +15,76 @@ import org.commonmark.node.Text;
 
 /** Converts the inline content of one Markdown block, such as emphasis, code and links, to styled text. */
 final class Inlines {
-    private final Look look;
-    private final List<Run> runs = new ArrayList<>();
+    private final DisplayMode displayMode;
+    private final List<StyledText> runs = new ArrayList<>();
 
-    private Inlines(Look look) {
-        this.look = look;
+    private Inlines(DisplayMode displayMode) {
+        this.displayMode = displayMode;
     }
 
-    static List<Run> of(Node parent, Ink ink, Look look) {
-        Inlines inlines = new Inlines(look);
-        inlines.children(parent, ink);
+    static List<StyledText> of(Node parent, TextStyle style, DisplayMode displayMode) {
+        Inlines inlines = new Inlines(displayMode);
+        inlines.children(parent, style);
         return inlines.runs;
     }
 
-    private void children(Node parent, Ink ink) {
+    private void children(Node parent, TextStyle style) {
         for (Node child = parent.getFirstChild(); child != null; child = child.getNext()) {
-            inline(child, ink);
+            inline(child, style);
         }
     }
 
-    private void inline(Node node, Ink ink) {
+    private void inline(Node node, TextStyle style) {
         if (node instanceof Text text) {
-            add(ink, text.getLiteral());
+            add(style, text.getLiteral());
         } else if (node instanceof Code code) {
             code(code.getLiteral());
         } else if (node instanceof StrongEmphasis) {
-            children(node, Ink.STRONG);
+            children(node, TextStyle.STRONG);
         } else if (node instanceof Emphasis) {
-            children(node, ink == Ink.PLAIN ? Ink.EMPHASIS : ink);
+            children(node, style == TextStyle.PLAIN ? TextStyle.EMPHASIS : style);
         } else if (node instanceof Link link) {
-            link(link, ink);
+            link(link, style);
         } else if (node instanceof Image) {
-            add(ink, "[");
-            children(node, ink);
-            add(ink, "]");
+            add(style, "[");
+            children(node, style);
+            add(style, "]");
         } else if (node instanceof SoftLineBreak) {
-            softBreak(node, ink);
+            softBreak(node, style);
         } else if (node instanceof HardLineBreak) {
-            runs.add(new Run(ink, "\n"));
+            runs.add(new StyledText(style, "\n"));
         } else if (!(node instanceof HtmlInline)) {
-            children(node, ink);
+            children(node, style);
         }
     }
 
-    private void add(Ink ink, String text) {
-        runs.add(new Run(ink, look.words(Harmless.inLine(text))));
+    private void add(TextStyle style, String text) {
+        runs.add(new StyledText(style, displayMode.displayText(EscapeFilter.escapeControls(text))));
     }
 
     /** Without colours, the backticks are kept to distinguish code from prose. */
     private void code(String code) {
-        String text = Harmless.inLine(code);
-        runs.add(new Run(Ink.CODE, look.colours() == Look.Colours.ON ? text : "`" + text + "`"));
+        String text = EscapeFilter.escapeControls(code);
+        runs.add(new StyledText(
+                TextStyle.CODE, displayMode.colours() == DisplayMode.Colours.ON ? text : "`" + text + "`"));
     }
 
-    private void link(Link link, Ink ink) {
+    private void link(Link link, TextStyle style) {
         int before = runs.size();
-        children(link, ink == Ink.PLAIN ? Ink.LINK : ink);
+        children(link, style == TextStyle.PLAIN ? TextStyle.LINK : style);
         String address = link.getDestination();
         StringBuilder shown = new StringBuilder();
-        runs.subList(before, runs.size()).forEach(run -> shown.append(run.text()));
+        runs.subList(before, runs.size()).forEach(styled -> shown.append(styled.text()));
         // Show only absolute URLs. A relative link works on a Git host, but not in a terminal.
         if (address.contains("://") && !shown.toString().equals(address)) {
-            add(Ink.FAINT, " <" + address + ">");
+            add(TextStyle.FAINT, " <" + address + ">");
         }
     }
 
     /** A line break in the Markdown source becomes a space, except between two wide characters, as in Chinese. */
-    private void softBreak(Node node, Ink ink) {
+    private void softBreak(Node node, TextStyle style) {
         if (!(endsWide(node.getPrevious()) && startsWide(node.getNext()))) {
-            runs.add(new Run(ink, " "));
+            runs.add(new StyledText(style, " "));
         }
     }
 

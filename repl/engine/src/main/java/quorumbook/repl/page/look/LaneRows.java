@@ -15,42 +15,45 @@ final class LaneRows {
 
     private LaneRows() {}
 
-    static List<Row> of(Part.Lanes lanes, Look look, int width) {
-        boolean drawn = look.signs() == Look.Signs.GLYPHS && look.motion() == Look.Motion.REPAINTS;
+    static List<Row> of(Part.Lanes lanes, DisplayMode displayMode, int width) {
+        boolean drawn = displayMode.signs() == DisplayMode.Symbols.GLYPHS
+                && displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
         List<Row> rows = new ArrayList<>();
         for (Part.LaneRow row : lanes.rows()) {
-            if (drawn && fits(row, look, width)) {
-                draw(row, look, width, rows);
+            if (drawn && fits(row, displayMode, width)) {
+                draw(row, displayMode, width, rows);
             } else if (!row.lead().isEmpty()) {
-                List<Run> words = Stream.concat(row.lead().stream(), row.text().stream())
-                        .map(span -> Run.of(span, look))
+                List<StyledText> words = Stream.concat(row.lead().stream(), row.text().stream())
+                        .map(span -> StyledText.of(span, displayMode))
                         .toList();
-                rows.addAll(Wrapping.rows(words, width, columns(row.lead(), look)));
+                rows.addAll(Wrapping.rows(words, width, columns(row.lead(), displayMode)));
             }
         }
         return rows;
     }
 
-    private static boolean fits(Part.LaneRow row, Look look, int width) {
-        int room = width - columns(row.lead(), look) - columns(row.picture(), look);
+    private static boolean fits(Part.LaneRow row, DisplayMode displayMode, int width) {
+        int room = width - columns(row.lead(), displayMode) - columns(row.picture(), displayMode);
         return room >= (row.text().isEmpty() ? 0 : NARROWEST_TEXT);
     }
 
-    private static void draw(Part.LaneRow row, Look look, int width, List<Row> rows) {
-        Row lead = Row.of(row.lead(), look);
-        Row picture = Row.of(row.picture(), look);
+    private static void draw(Part.LaneRow row, DisplayMode displayMode, int width, List<Row> rows) {
+        Row lead = Row.of(row.lead(), displayMode);
+        Row picture = Row.of(row.picture(), displayMode);
         int room = width - lead.columns() - picture.columns();
-        List<Run> text = row.text().stream().map(span -> Run.of(span, look)).toList();
-        List<Run> margin = new ArrayList<>(lead.runs());
+        List<StyledText> text = row.text().stream()
+                .map(span -> StyledText.of(span, displayMode))
+                .toList();
+        List<StyledText> margin = new ArrayList<>(lead.runs());
         margin.addAll(picture.runs());
         for (Row line : Wrapping.rows(text, room, 0)) {
-            rows.add(line.after(margin));
-            margin = new ArrayList<>(List.of(Run.plain(" ".repeat(lead.columns()))));
-            margin.addAll(Row.of(row.below(), look).runs());
+            rows.add(line.withMargin(margin));
+            margin = new ArrayList<>(List.of(StyledText.plain(" ".repeat(lead.columns()))));
+            margin.addAll(Row.of(row.below(), displayMode).runs());
         }
     }
 
-    private static int columns(List<Span> spans, Look look) {
-        return Row.of(spans, look).columns();
+    private static int columns(List<Span> spans, DisplayMode displayMode) {
+        return Row.of(spans, displayMode).columns();
     }
 }

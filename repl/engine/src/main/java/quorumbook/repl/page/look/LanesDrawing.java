@@ -10,13 +10,13 @@ import quorumbook.repl.page.figure.FigureWords;
 /** Draws a figure of the kind "lanes" for a terminal: one sequence diagram, to which each step adds its rows. */
 final class LanesDrawing {
     private final FigureLayout layout;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final int width;
     private final int laneWidth;
 
-    LanesDrawing(Figure figure, Look look, int width) {
+    LanesDrawing(Figure figure, DisplayMode displayMode, int width) {
         this.layout = new FigureLayout(figure);
-        this.look = look;
+        this.displayMode = displayMode;
         this.width = width;
         this.laneWidth = width / figure.start().rows().size();
     }
@@ -24,24 +24,29 @@ final class LanesDrawing {
     /** Whether every name and status fits its lane without splitting a word. */
     boolean fits() {
         return layout.laneHeads().stream()
-                .allMatch(
-                        lane -> Wrapping.widestWord(List.of(Run.plain(lane.name() + " " + lane.status()))) < laneWidth);
+                .allMatch(lane ->
+                        Wrapping.widestWord(List.of(StyledText.plain(lane.name() + " " + lane.status()))) < laneWidth);
     }
 
     List<Row> head() {
-        Canvas canvas = new Canvas(look);
+        Canvas canvas = new Canvas(displayMode);
         List<Figure.Row> lanes = layout.laneHeads();
         for (int lane = 0; lane < lanes.size(); lane++) {
             Figure.Row head = lanes.get(lane);
-            int below = centred(canvas, x(lane), 0, laneWidth - 1, new Run(Ink.STRONG, head.name()));
-            centred(canvas, x(lane), below, laneWidth - 1, new Run(RowsDrawing.ink(head.role()), head.status()));
+            int below = centred(canvas, x(lane), 0, laneWidth - 1, new StyledText(TextStyle.STRONG, head.name()));
+            centred(
+                    canvas,
+                    x(lane),
+                    below,
+                    laneWidth - 1,
+                    new StyledText(RowsDrawing.style(head.role()), head.status()));
         }
         return canvas.rows();
     }
 
     /** @param height the minimum number of rows, to which the lifelines are extended */
     List<Row> step(int step, int height) {
-        Canvas canvas = new Canvas(look);
+        Canvas canvas = new Canvas(displayMode);
         for (FigureLayout.Happening happening : layout.happenings(step)) {
             int top = canvas.height();
             event(canvas, happening, top);
@@ -57,10 +62,11 @@ final class LanesDrawing {
         int room = Math.min(width, Math.max(2 * laneWidth, 26));
         switch (event.type()) {
             case MESSAGE, LOST_MESSAGE -> message(canvas, event, y);
-            case NOTE -> centred(canvas, x, y, room, new Run(Ink.CODE, "[" + event.label() + "]"));
+            case NOTE -> centred(canvas, x, y, room, new StyledText(TextStyle.CODE, "[" + event.label() + "]"));
             case STATUS -> {
-                Ink ink = RowsDrawing.ink(happening.lanes().get(event.lane()).role());
-                centred(canvas, x, y, room, new Run(ink, "(" + FigureWords.status(event) + ")"));
+                TextStyle style =
+                        RowsDrawing.style(happening.lanes().get(event.lane()).role());
+                centred(canvas, x, y, room, new StyledText(style, "(" + FigureWords.status(event) + ")"));
             }
         }
     }
@@ -68,7 +74,7 @@ final class LanesDrawing {
     /** The label is placed inside the arrow if there is room, and otherwise above it. */
     private void message(Canvas canvas, Event event, int top) {
         boolean isLost = event.type() == Event.Type.LOST_MESSAGE;
-        Ink ink = isLost ? Ink.BAD : Ink.PLAIN;
+        TextStyle style = isLost ? TextStyle.BAD : TextStyle.PLAIN;
         int from = x(event.lane());
         List<Integer> tips = event.to().stream()
                 .map(lane -> x(lane) + Integer.signum(event.lane() - lane) * (isLost ? laneWidth / 4 + 1 : 1))
@@ -78,25 +84,27 @@ final class LanesDrawing {
         int right = Math.max(from, Collections.max(tips));
         int length = Columns.of(event.label());
         boolean isInline = length + 5 <= Math.abs(nearest - from);
-        int y = isInline ? top : centred(canvas, (left + right + 1) / 2, top, width, new Run(ink, event.label()));
-        canvas.draw(left, y, ink, "─".repeat(right - left + 1));
-        canvas.draw(from, y, ink, from == left ? "├" : from == right ? "┤" : "┼");
-        tips.forEach(tip -> canvas.draw(tip, y, ink, isLost ? "✕" : tip > from ? "►" : "◄"));
-        event.to().forEach(lane -> canvas.draw(x(lane), y, Ink.FAINT, "│"));
+        int y = isInline
+                ? top
+                : centred(canvas, (left + right + 1) / 2, top, width, new StyledText(style, event.label()));
+        canvas.draw(left, y, style, "─".repeat(right - left + 1));
+        canvas.draw(from, y, style, from == left ? "├" : from == right ? "┤" : "┼");
+        tips.forEach(tip -> canvas.draw(tip, y, style, isLost ? "✕" : tip > from ? "►" : "◄"));
+        event.to().forEach(lane -> canvas.draw(x(lane), y, TextStyle.FAINT, "│"));
         if (isInline && length > 0) {
-            canvas.put((from + nearest - length - 1) / 2, y, ink, " " + event.label() + " ");
+            canvas.put((from + nearest - length - 1) / 2, y, style, " " + event.label() + " ");
         }
     }
 
     /** Writes the text centred on column {@code x}, and returns the row below it. */
-    private int centred(Canvas canvas, int x, int top, int room, Run text) {
+    private int centred(Canvas canvas, int x, int top, int room, StyledText text) {
         int y = top;
         for (Row line : text.text().isEmpty() ? List.<Row>of() : Wrapping.rows(List.of(text), room, 0)) {
             int start = Math.max(0, Math.min(x - line.columns() / 2, width - line.columns()));
-            int end = canvas.put(start, y, text.ink(), line.text());
+            int end = canvas.put(start, y, text.style(), line.text());
             // Put a space on both sides, because a lifeline that touches a word looks like one of its letters.
-            canvas.put(end, y, Ink.PLAIN, " ");
-            canvas.put(Math.max(0, start - 1), y++, Ink.PLAIN, start > 0 ? " " : "");
+            canvas.put(end, y, TextStyle.PLAIN, " ");
+            canvas.put(Math.max(0, start - 1), y++, TextStyle.PLAIN, start > 0 ? " " : "");
         }
         return y;
     }
@@ -107,7 +115,7 @@ final class LanesDrawing {
                 Figure.Row row = lanes.get(lane);
                 String sign = row.role().isOutOfService() || row.change() == Figure.Change.REMOVED ? "┊" : "│";
                 if (row.isShown()) {
-                    canvas.drawBehind(x(lane), y, Ink.FAINT, sign);
+                    canvas.drawBehind(x(lane), y, TextStyle.FAINT, sign);
                 }
             }
         }

@@ -30,61 +30,61 @@ public enum Lexer {
     }
 
     /** Highlights a fenced code block in the given language. Code in an unknown language stays plain. */
-    static List<Run> code(String language, String text) {
+    static List<StyledText> code(String language, String text) {
         return switch (language) {
             case "java", "jshell" -> JAVA.runs(text);
             case "zk", "kafka", "sh", "bash", "shell", "console", "command", "commands", "jsh" -> COMMAND.runs(text);
-            default -> List.of(Run.plain(text));
+            default -> List.of(StyledText.plain(text));
         };
     }
 
     /** Splits the text into styled pieces, which concatenate to the original text. */
-    public List<Run> runs(String text) {
+    public List<StyledText> runs(String text) {
         if (this == COMMAND) {
             return words(text);
         }
         return JavaScanner.regions(text).stream()
                 .flatMap(region -> switch (region.kind()) {
                     case CODE -> words(region.in(text)).stream();
-                    case COMMENT -> Stream.of(new Run(Ink.COMMENT, region.in(text)));
-                    case STRING, CHARACTER, TEXT_BLOCK -> Stream.of(new Run(Ink.STRING, region.in(text)));
+                    case COMMENT -> Stream.of(new StyledText(TextStyle.COMMENT, region.in(text)));
+                    case STRING, CHARACTER, TEXT_BLOCK -> Stream.of(new StyledText(TextStyle.STRING, region.in(text)));
                 })
                 .toList();
     }
 
-    private List<Run> words(String text) {
-        List<Run> runs = new ArrayList<>();
+    private List<StyledText> words(String text) {
+        List<StyledText> runs = new ArrayList<>();
         Matcher matcher = pattern.matcher(text);
         int end = 0;
         while (matcher.find()) {
             if (matcher.start() > end) {
-                runs.add(Run.plain(text.substring(end, matcher.start())));
+                runs.add(StyledText.plain(text.substring(end, matcher.start())));
             }
-            runs.add(new Run(ink(matcher), matcher.group()));
+            runs.add(new StyledText(style(matcher), matcher.group()));
             end = matcher.end();
         }
         if (end < text.length()) {
-            runs.add(Run.plain(text.substring(end)));
+            runs.add(StyledText.plain(text.substring(end)));
         }
         return runs;
     }
 
-    private Ink ink(Matcher matcher) {
+    private TextStyle style(Matcher matcher) {
         if (matcher.group("number") != null) {
-            return Ink.NUMBER;
+            return TextStyle.NUMBER;
         }
         if (this == JAVA) {
-            return Ink.KEYWORD;
+            return TextStyle.KEYWORD;
         }
         if (matcher.group("comment") != null) {
-            return Ink.COMMENT;
+            return TextStyle.COMMENT;
         }
         if (matcher.group("string") != null) {
-            return Ink.STRING;
+            return TextStyle.STRING;
         }
         if (matcher.group("option") != null) {
-            return Ink.OPTION;
+            return TextStyle.OPTION;
         }
-        return matcher.group("command") != null ? Ink.COMMAND : Ink.CODE;
+        return matcher.group("command") != null ? TextStyle.COMMAND : TextStyle.CODE;
     }
 }

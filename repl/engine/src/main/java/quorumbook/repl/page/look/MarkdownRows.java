@@ -24,10 +24,10 @@ final class MarkdownRows {
             Parser.builder().extensions(List.of(TablesExtension.create())).build();
     private static final String CODE_MARGIN = "    ";
 
-    private final Look look;
+    private final DisplayMode displayMode;
 
-    MarkdownRows(Look look) {
-        this.look = look;
+    MarkdownRows(DisplayMode displayMode) {
+        this.displayMode = displayMode;
     }
 
     List<Row> rows(String source, int width) {
@@ -39,7 +39,8 @@ final class MarkdownRows {
         for (int index = 0; index < options.texts().size(); index++) {
             String marker = Part.Options.label(index) + ". ";
             List<Row> text = rows(options.texts().get(index), width - marker.length());
-            rows.addAll(inside(text, new Run(Ink.STRONG, marker), Run.plain(" ".repeat(marker.length()))));
+            rows.addAll(withMargins(
+                    text, new StyledText(TextStyle.STRONG, marker), StyledText.plain(" ".repeat(marker.length()))));
         }
         return rows;
     }
@@ -63,7 +64,7 @@ final class MarkdownRows {
 
     private List<Row> block(Node node, int width) {
         if (node instanceof Paragraph) {
-            return Wrapping.rows(Inlines.of(node, Ink.PLAIN, look), width, 0);
+            return Wrapping.rows(Inlines.of(node, TextStyle.PLAIN, displayMode), width, 0);
         }
         if (node instanceof Heading heading) {
             return heading(heading, width);
@@ -73,7 +74,8 @@ final class MarkdownRows {
         }
         if (node instanceof FencedCodeBlock code) {
             String language = code.getInfo().strip().split("\\s", 2)[0];
-            boolean wraps = List.of("java", "kafka").contains(language) && look.motion() != Look.Motion.APPENDS;
+            boolean wraps = List.of("java", "kafka").contains(language)
+                    && displayMode.motion() != DisplayMode.Redrawing.APPEND_ONLY;
             return code(
                     language,
                     wraps ? CodeWrapping.of(code.getLiteral(), width - CODE_MARGIN.length()) : code.getLiteral());
@@ -82,14 +84,15 @@ final class MarkdownRows {
             return code("", code.getLiteral());
         }
         if (node instanceof BlockQuote) {
-            Run bar = new Run(Ink.FAINT, look.signs() == Look.Signs.GLYPHS ? "│ " : "> ");
-            return inside(blocks(node, width - 2, Spacing.LOOSE), bar, bar);
+            StyledText bar =
+                    new StyledText(TextStyle.FAINT, displayMode.signs() == DisplayMode.Symbols.GLYPHS ? "│ " : "> ");
+            return withMargins(blocks(node, width - 2, Spacing.LOOSE), bar, bar);
         }
         if (node instanceof TableBlock table) {
             return table(table, width);
         }
         if (node instanceof ThematicBreak) {
-            return List.of(Row.of(Ink.FAINT, look.words("─").repeat(width)));
+            return List.of(Row.of(TextStyle.FAINT, displayMode.displayText("─").repeat(width)));
         }
         // An HTML block, such as a comment, has no meaning in a terminal.
         return node instanceof HtmlBlock ? List.of() : blocks(node, width, Spacing.LOOSE);
@@ -97,11 +100,13 @@ final class MarkdownRows {
 
     /** Without colours a main heading is underlined, because it would otherwise look like ordinary text. */
     private List<Row> heading(Heading heading, int width) {
-        Ink ink = heading.getLevel() <= 2 ? Ink.TITLE : Ink.STRONG;
-        List<Row> rows = new ArrayList<>(Wrapping.rows(Inlines.of(heading, ink, look), width, 0));
-        if (look.colours() == Look.Colours.OFF && !look.isSpoken() && heading.getLevel() <= 2) {
+        TextStyle style = heading.getLevel() <= 2 ? TextStyle.TITLE : TextStyle.STRONG;
+        List<Row> rows = new ArrayList<>(Wrapping.rows(Inlines.of(heading, style, displayMode), width, 0));
+        if (displayMode.colours() == DisplayMode.Colours.OFF
+                && !displayMode.isForScreenReader()
+                && heading.getLevel() <= 2) {
             int columns = rows.stream().mapToInt(Row::columns).max().orElse(0);
-            rows.add(Row.of(Ink.PLAIN, (heading.getLevel() == 1 ? "=" : "-").repeat(columns)));
+            rows.add(Row.of(TextStyle.PLAIN, (heading.getLevel() == 1 ? "=" : "-").repeat(columns)));
         }
         return rows;
     }
@@ -111,69 +116,69 @@ final class MarkdownRows {
         List<Row> rows = new ArrayList<>();
         int number = list instanceof OrderedList ordered ? ordered.getMarkerStartNumber() : 0;
         for (Node item = list.getFirstChild(); item != null; item = item.getNext()) {
-            String marker = list instanceof OrderedList ? number++ + ". " : look.words("• ");
-            Run first = new Run(Ink.FAINT, marker);
-            Run rest = Run.plain(" ".repeat(Columns.of(marker)));
+            String marker = list instanceof OrderedList ? number++ + ". " : displayMode.displayText("• ");
+            StyledText first = new StyledText(TextStyle.FAINT, marker);
+            StyledText rest = StyledText.plain(" ".repeat(Columns.of(marker)));
             if (!rows.isEmpty() && spacing == Spacing.LOOSE) {
                 rows.add(Row.EMPTY);
             }
-            rows.addAll(inside(blocks(item, width - Columns.of(marker), spacing), first, rest));
+            rows.addAll(withMargins(blocks(item, width - Columns.of(marker), spacing), first, rest));
         }
         return rows;
     }
 
-    private List<Row> inside(List<Row> rows, Run first, Run rest) {
+    private List<Row> withMargins(List<Row> rows, StyledText first, StyledText rest) {
         List<Row> margined = new ArrayList<>();
         for (Row row : rows) {
-            Run margin = margined.isEmpty() ? first : rest;
+            StyledText margin = margined.isEmpty() ? first : rest;
             boolean bare = row.runs().isEmpty() && margin.text().isBlank();
-            margined.add(bare ? row : row.after(List.of(margin)));
+            margined.add(bare ? row : row.withMargin(List.of(margin)));
         }
         return margined;
     }
 
     private List<Row> code(String language, String literal) {
-        String text = Harmless.inLine(literal.stripTrailing());
+        String text = EscapeFilter.escapeControls(literal.stripTrailing());
         List<Row> rows = new ArrayList<>();
-        List<Run> line = new ArrayList<>();
-        for (Run run : Lexer.code(language, text)) {
-            String[] pieces = run.text().split("\n", -1);
+        List<StyledText> line = new ArrayList<>();
+        for (StyledText styled : Lexer.code(language, text)) {
+            String[] pieces = styled.text().split("\n", -1);
             for (int i = 0; i < pieces.length; i++) {
                 if (i > 0) {
                     rows.add(codeRow(line));
                     line.clear();
                 }
-                line.add(new Run(run.ink(), look.words(pieces[i])));
+                line.add(new StyledText(styled.style(), displayMode.displayText(pieces[i])));
             }
         }
         rows.add(codeRow(line));
         return rows;
     }
 
-    private static Row codeRow(List<Run> line) {
+    private static Row codeRow(List<StyledText> line) {
         Row row = new Row(line);
-        return row.text().isEmpty() ? Row.EMPTY : row.after(List.of(Run.plain(CODE_MARGIN)));
+        return row.text().isEmpty() ? Row.EMPTY : row.withMargin(List.of(StyledText.plain(CODE_MARGIN)));
     }
 
     private List<Row> table(TableBlock table, int width) {
-        List<List<Run>> header = List.of();
-        List<List<List<Run>>> body = new ArrayList<>();
+        List<List<StyledText>> header = List.of();
+        List<List<List<StyledText>>> body = new ArrayList<>();
         for (Node part = table.getFirstChild(); part != null; part = part.getNext()) {
             for (Node row = part.getFirstChild(); row != null; row = row.getNext()) {
                 if (part instanceof TableHead) {
-                    header = cells(row, Ink.STRONG);
+                    header = cells(row, TextStyle.STRONG);
                 } else {
-                    body.add(cells(row, Ink.PLAIN));
+                    body.add(cells(row, TextStyle.PLAIN));
                 }
             }
         }
-        return new Grid(header, body, Grid.Rules.LINES).rows(look, width);
+        return new Grid(header, body, Grid.Separator.LINES).rows(displayMode, width);
     }
 
-    private List<List<Run>> cells(Node row, Ink ink) {
-        List<List<Run>> cells = new ArrayList<>();
+    private List<List<StyledText>> cells(Node row, TextStyle style) {
+        List<List<StyledText>> cells = new ArrayList<>();
         for (Node cell = row.getFirstChild(); cell != null; cell = cell.getNext()) {
-            cells.add(Inlines.of(cell, ink, look));
+            cells.add(Inlines.of(cell, style, displayMode));
         }
         return cells;
     }

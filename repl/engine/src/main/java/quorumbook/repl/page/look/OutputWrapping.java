@@ -21,7 +21,7 @@ public final class OutputWrapping {
     /**
      * Wraps the next chunk of the stream. kafka-topics prints a topic's line field by field, so that line is buffered until it is complete.
      */
-    public String pass(String chunk, int width) {
+    public String wrap(String chunk, int width) {
         String text = takeUnfinished() + chunk;
         int end = text.lastIndexOf('\n') + 1;
         String lines = of(text.substring(0, end), width);
@@ -58,7 +58,7 @@ public final class OutputWrapping {
         String row = "";
         for (String each : fields) {
             String field = each.replace("\t", "  ");
-            if (!row.isBlank() && Columns.ofPainted(row + field.stripTrailing()) > width) {
+            if (!row.isBlank() && Columns.ofStyled(row + field.stripTrailing()) > width) {
                 rows.append(row.stripTrailing()).append('\n');
                 row = INDENT;
             }

@@ -11,14 +11,14 @@ import quorumbook.repl.page.Tone;
 
 /** Renders a {@link Page} as rows of a given width. Code and program output are wrapped only in a terminal. */
 public final class PageWriter {
-    private final Look look;
+    private final DisplayMode displayMode;
 
-    public PageWriter(Look look) {
-        this.look = look;
+    public PageWriter(DisplayMode displayMode) {
+        this.displayMode = displayMode;
     }
 
     public List<Row> rows(Page page, int width) {
-        int prose = Math.min(width, Look.PROSE_COLUMNS);
+        int prose = Math.min(width, DisplayMode.PROSE_COLUMNS);
         List<Row> rows = new ArrayList<>();
         page.parts().forEach(part -> rows.addAll(rows(part, prose, width)));
         return rows;
@@ -27,7 +27,7 @@ public final class PageWriter {
     /** The page as text for the terminal, with a line break after each row. */
     public String text(Page page, int width) {
         return rows(page, width).stream()
-                .map(row -> row.painted(look.colours()) + "\n")
+                .map(row -> row.styled(displayMode.colours()) + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -36,58 +36,61 @@ public final class PageWriter {
             return Wrapping.rows(runs(line), prose, line.indent());
         }
         if (part instanceof Part.Markdown markdown) {
-            return new MarkdownRows(look).rows(Translator.current().value(markdown.source()), prose);
+            return new MarkdownRows(displayMode).rows(Translator.current().value(markdown.source()), prose);
         }
         if (part instanceof Part.Options options) {
-            return new MarkdownRows(look).rows(options, prose);
+            return new MarkdownRows(displayMode).rows(options, prose);
         }
         if (part instanceof Part.Verbatim verbatim) {
-            Ink ink = Ink.of(verbatim.tone());
+            TextStyle style = TextStyle.of(verbatim.tone());
             String text = Translator.current().value(verbatim.text()).stripTrailing();
-            if (look.motion() == Look.Motion.REPAINTS) {
+            if (displayMode.motion() == DisplayMode.Redrawing.IN_PLACE) {
                 text = verbatim.tone() == Tone.CODE ? CodeWrapping.of(text, width) : OutputWrapping.of(text, width);
             }
             return text.lines()
-                    .map(line -> line.isEmpty() ? Row.EMPTY : Row.of(ink, look.words(Harmless.inLine(line))))
+                    .map(line -> line.isEmpty()
+                            ? Row.EMPTY
+                            : Row.of(style, displayMode.displayText(EscapeFilter.escapeControls(line))))
                     .toList();
         }
         if (part instanceof Part.Folded folded) {
             return rows(Page.of(Span.faint(folded.pointer())), width);
         }
         if (part instanceof Part.Table table) {
-            return grid(table).rows(look, width);
+            return grid(table).rows(displayMode, width);
         }
         if (part instanceof Part.Excerpt excerpt) {
-            return ExcerptRows.of(excerpt, look, width);
+            return ExcerptRows.of(excerpt, displayMode, width);
         }
         if (part instanceof Part.Lanes lanes) {
-            return LaneRows.of(lanes, look, width);
+            return LaneRows.of(lanes, displayMode, width);
         }
         if (part instanceof Part.Drawing drawing) {
-            return FigureRows.of(drawing.figure(), look, prose);
+            return FigureRows.of(drawing.figure(), displayMode, prose);
         }
         return List.of(Row.EMPTY);
     }
 
-    private List<Run> runs(Part.Line line) {
-        List<Run> runs = new ArrayList<>();
+    private List<StyledText> runs(Part.Line line) {
+        List<StyledText> runs = new ArrayList<>();
         String previous = "";
         for (Span span : line.spans()) {
-            Run run = Run.of(span, look);
-            runs.add(new Run(run.ink(), Translator.current().after(previous, run.text())));
-            previous = run.text();
+            StyledText styled = StyledText.of(span, displayMode);
+            runs.add(new StyledText(styled.style(), Translator.current().after(previous, styled.text())));
+            previous = styled.text();
         }
         return runs;
     }
 
     private Grid grid(Part.Table table) {
-        List<List<Run>> header = table.header().stream()
-                .map(cell -> List.of(Run.of(Span.strong(cell), look)))
+        List<List<StyledText>> header = table.header().stream()
+                .map(cell -> List.of(StyledText.of(Span.strong(cell), displayMode)))
                 .toList();
-        List<List<List<Run>>> rows = table.rows().stream()
-                .map(row ->
-                        row.stream().map(cell -> List.of(Run.of(cell, look))).toList())
+        List<List<List<StyledText>>> rows = table.rows().stream()
+                .map(row -> row.stream()
+                        .map(cell -> List.of(StyledText.of(cell, displayMode)))
+                        .toList())
                 .toList();
-        return new Grid(header, rows, Grid.Rules.BLANKS);
+        return new Grid(header, rows, Grid.Separator.SPACES);
     }
 }

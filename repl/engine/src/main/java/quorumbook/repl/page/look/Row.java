@@ -11,14 +11,14 @@ import quorumbook.repl.page.Span;
  * @param keepsWithNext whether the pager should avoid ending a screen after this row
  * @param heading the rows that are repeated above this row if it begins a screen
  */
-public record Row(List<Run> runs, boolean keepsWithNext, List<Row> heading) {
+public record Row(List<StyledText> runs, boolean keepsWithNext, List<Row> heading) {
     static final Row EMPTY = new Row(List.of());
 
     public Row {
         runs = List.copyOf(runs);
     }
 
-    public Row(List<Run> runs) {
+    public Row(List<StyledText> runs) {
         this(runs, false, List.of());
     }
 
@@ -26,16 +26,17 @@ public record Row(List<Run> runs, boolean keepsWithNext, List<Row> heading) {
         return new Row(runs, true, heading);
     }
 
-    static Row of(Run... runs) {
+    static Row of(StyledText... runs) {
         return new Row(List.of(runs));
     }
 
-    static Row of(Ink ink, String text) {
-        return of(new Run(ink, text));
+    static Row of(TextStyle style, String text) {
+        return of(new StyledText(style, text));
     }
 
-    public static Row of(List<Span> spans, Look look) {
-        return new Row(spans.stream().map(span -> Run.of(span, look)).toList());
+    public static Row of(List<Span> spans, DisplayMode displayMode) {
+        return new Row(
+                spans.stream().map(span -> StyledText.of(span, displayMode)).toList());
     }
 
     /** Truncates the row to that many columns, including the ellipsis that is appended if anything is cut off. */
@@ -43,41 +44,41 @@ public record Row(List<Run> runs, boolean keepsWithNext, List<Row> heading) {
         if (columns() <= columns) {
             return this;
         }
-        List<Run> kept = new ArrayList<>();
+        List<StyledText> kept = new ArrayList<>();
         int room = Math.max(0, columns - Columns.of(ellipsis));
-        for (Run run : runs) {
-            String text = Columns.cut(run.text(), room, "");
-            kept.add(new Run(run.ink(), text));
+        for (StyledText styled : runs) {
+            String text = Columns.cut(styled.text(), room, "");
+            kept.add(new StyledText(styled.style(), text));
             room -= Columns.of(text);
-            if (text.length() < run.text().length()) {
+            if (text.length() < styled.text().length()) {
                 break;
             }
         }
-        kept.add(Run.plain(ellipsis));
+        kept.add(StyledText.plain(ellipsis));
         return new Row(kept);
     }
 
     /** Returns a copy of this row with the margin in front. */
-    Row after(List<Run> margin) {
-        List<Run> all = new ArrayList<>(margin);
+    Row withMargin(List<StyledText> margin) {
+        List<StyledText> all = new ArrayList<>(margin);
         all.addAll(runs);
         return new Row(all);
     }
 
     /** The row's width. A wide character, such as a Chinese one, takes two columns. */
     public int columns() {
-        return runs.stream().mapToInt(run -> Columns.of(run.text())).sum();
+        return runs.stream().mapToInt(styled -> Columns.of(styled.text())).sum();
     }
 
     public String text() {
-        return runs.stream().map(Run::text).collect(Collectors.joining());
+        return runs.stream().map(StyledText::text).collect(Collectors.joining());
     }
 
     /** The row as it is sent to the terminal, with colour codes if they are on, and without a line break. */
-    public String painted(Look.Colours colours) {
-        if (colours == Look.Colours.OFF) {
+    public String styled(DisplayMode.Colours colours) {
+        if (colours == DisplayMode.Colours.OFF) {
             return text();
         }
-        return runs.stream().map(run -> run.ink().paint(run.text())).collect(Collectors.joining());
+        return runs.stream().map(styled -> styled.style().apply(styled.text())).collect(Collectors.joining());
     }
 }

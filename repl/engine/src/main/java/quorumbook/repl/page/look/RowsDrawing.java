@@ -24,11 +24,11 @@ final class RowsDrawing {
     private static final int MARGIN = 2;
     private static final int LONGEST_TRACK = 64;
     private static final int SHORTEST_TRACK = 40;
-    private static final Ink NEW = Ink.WARNING;
+    private static final TextStyle NEW = TextStyle.WARNING;
 
     private final FigureLayout layout;
     private final Kind kind;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final int width;
     private final boolean isNarrow;
     private final int nameColumn;
@@ -38,10 +38,10 @@ final class RowsDrawing {
     private final TimeScale scale;
 
     /** @param isNarrow whether contents and groups get lines of their own */
-    RowsDrawing(Figure figure, Look look, int width, boolean isNarrow) {
+    RowsDrawing(Figure figure, DisplayMode displayMode, int width, boolean isNarrow) {
         this.layout = new FigureLayout(figure);
         this.kind = figure.kind();
-        this.look = look;
+        this.displayMode = displayMode;
         this.width = width;
         this.isNarrow = isNarrow;
         this.nameColumn = kind == Kind.SERVERS ? MARGIN + 2 : MARGIN;
@@ -58,14 +58,14 @@ final class RowsDrawing {
         return layout.rows().map(text).mapToInt(Columns::of).reduce(0, Math::max);
     }
 
-    static Ink ink(Role role) {
+    static TextStyle style(Role role) {
         return switch (role) {
-            case LEADER -> Ink.TITLE;
-            case DOWN, ISOLATED -> Ink.BAD;
-            case PAUSED -> Ink.WARNING;
-            case EPHEMERAL -> Ink.GOOD;
-            case WATCHED -> Ink.CODE;
-            case ORDINARY, AXIS -> Ink.PLAIN;
+            case LEADER -> TextStyle.TITLE;
+            case DOWN, ISOLATED -> TextStyle.BAD;
+            case PAUSED -> TextStyle.WARNING;
+            case EPHEMERAL -> TextStyle.GOOD;
+            case WATCHED -> TextStyle.CODE;
+            case ORDINARY, AXIS -> TextStyle.PLAIN;
         };
     }
 
@@ -74,7 +74,7 @@ final class RowsDrawing {
     }
 
     List<Row> frame(Frame frame) {
-        Canvas canvas = new Canvas(look);
+        Canvas canvas = new Canvas(displayMode);
         List<Integer> tops = new ArrayList<>();
         for (Figure.Row row : frame.rows()) {
             int y = canvas.height();
@@ -101,10 +101,10 @@ final class RowsDrawing {
     private int label(Canvas canvas, Figure.Row row, int y) {
         if (kind == Kind.SERVERS) {
             String sign = row.role() == Role.LEADER ? "★" : row.role().isOutOfService() ? "○" : "●";
-            canvas.draw(MARGIN, y, ink(row.role()), sign);
+            canvas.draw(MARGIN, y, style(row.role()), sign);
         }
-        canvas.put(nameColumn, y, isFaded(row) ? Ink.FAINT : Ink.STRONG, row.name());
-        canvas.put(statusColumn, y, ink(row.role()), status(row));
+        canvas.put(nameColumn, y, isFaded(row) ? TextStyle.FAINT : TextStyle.STRONG, row.name());
+        canvas.put(statusColumn, y, style(row.role()), status(row));
         return isNarrow ? y + 1 : y;
     }
 
@@ -112,11 +112,11 @@ final class RowsDrawing {
         return row.role() == Role.AXIS || row.role().isOutOfService() || row.change() == Change.REMOVED;
     }
 
-    private static Ink ink(Figure.Row row, Item item) {
+    private static TextStyle style(Figure.Row row, Item item) {
         if (item.shape() == Figure.Shape.DISCARDED) {
-            return Ink.BAD;
+            return TextStyle.BAD;
         }
-        return item.isNew() && row.role() != Role.AXIS ? NEW : isFaded(row) ? Ink.FAINT : Ink.PLAIN;
+        return item.isNew() && row.role() != Role.AXIS ? NEW : isFaded(row) ? TextStyle.FAINT : TextStyle.PLAIN;
     }
 
     private void znode(Canvas canvas, Frame frame, Figure.Row row, int y) {
@@ -128,22 +128,22 @@ final class RowsDrawing {
                 case BRANCH -> "├─ ";
                 case LAST_BRANCH -> "└─ ";
             };
-            x = canvas.draw(x, y, Ink.FAINT, signs);
+            x = canvas.draw(x, y, TextStyle.FAINT, signs);
         }
         int indent = x + 2;
-        x = canvas.put(x, y, isFaded(row) ? Ink.FAINT : Ink.STRONG, FigureLayout.znodeName(frame, row));
+        x = canvas.put(x, y, isFaded(row) ? TextStyle.FAINT : TextStyle.STRONG, FigureLayout.znodeName(frame, row));
         for (Item value : row.items()) {
-            x = canvas.put(x, y, ink(row, value), " = " + value.text());
+            x = canvas.put(x, y, style(row, value), " = " + value.text());
         }
         if (!status(row).isEmpty()) {
-            canvas.put(isNarrow ? indent : x + 2, isNarrow ? y + 1 : y, ink(row.role()), "(" + status(row) + ")");
+            canvas.put(isNarrow ? indent : x + 2, isNarrow ? y + 1 : y, style(row.role()), "(" + status(row) + ")");
         }
     }
 
     private void content(Canvas canvas, Figure.Row row, int y) {
         switch (kind) {
             case LOGS -> row.items().forEach(item -> cell(canvas, row, item, y));
-            case TIMELINE -> scale.place(row).forEach(bar -> bar(canvas, bar, ink(row, bar.item()), y + bar.level()));
+            case TIMELINE -> scale.place(row).forEach(bar -> bar(canvas, bar, style(row, bar.item()), y + bar.level()));
             default -> items(canvas, row, y);
         }
     }
@@ -157,15 +157,16 @@ final class RowsDrawing {
                 x = contentColumn;
                 y++;
             }
-            x = canvas.put(x, y, ink(row, item), text) + 1;
+            x = canvas.put(x, y, style(row, item), text) + 1;
         }
     }
 
     private void cell(Canvas canvas, Figure.Row row, Item item, int y) {
         if (item.shape() == Figure.Shape.BOUNDARY) {
-            canvas.draw(x(item.from()), y, Ink.PLAIN, "‖");
+            canvas.draw(x(item.from()), y, TextStyle.PLAIN, "‖");
         } else {
-            canvas.put(x(item.from()) + 1, y, ink(row, item), row.role() == Role.AXIS ? " " + item.text() : cell(item));
+            canvas.put(
+                    x(item.from()) + 1, y, style(row, item), row.role() == Role.AXIS ? " " + item.text() : cell(item));
         }
     }
 
@@ -178,21 +179,21 @@ final class RowsDrawing {
         };
     }
 
-    private void bar(Canvas canvas, TimeScale.Placed bar, Ink ink, int y) {
+    private void bar(Canvas canvas, TimeScale.Placed bar, TextStyle style, int y) {
         int x = contentColumn + bar.start();
         int length = bar.end() - bar.start();
         String text = bar.item().text();
         switch (bar.form()) {
             case BAR, EMPTY_BAR -> {
-                canvas.draw(x, y, ink, length < 2 ? "│" : "[" + "─".repeat(length - 2) + "]");
+                canvas.draw(x, y, style, length < 2 ? "│" : "[" + "─".repeat(length - 2) + "]");
                 String label = Columns.of(text) + 4 <= length && !text.isEmpty() ? " " + text + " " : text;
                 if (bar.form() == TimeScale.Form.BAR) {
-                    canvas.put(x + (length - Columns.of(label)) / 2, y, ink, label);
+                    canvas.put(x + (length - Columns.of(label)) / 2, y, style, label);
                 }
             }
-            case LABEL -> canvas.put(x, y, ink, text);
-            case MOMENT -> canvas.put(canvas.draw(x, y, ink, "◆"), y, ink, " " + text);
-            case LATE_MOMENT -> canvas.draw(canvas.put(x, y, ink, text + " "), y, ink, "◆");
+            case LABEL -> canvas.put(x, y, style, text);
+            case MOMENT -> canvas.put(canvas.draw(x, y, style, "◆"), y, style, " " + text);
+            case LATE_MOMENT -> canvas.draw(canvas.put(x, y, style, text + " "), y, style, "◆");
         }
     }
 
@@ -207,25 +208,26 @@ final class RowsDrawing {
                 .sorted(Comparator.comparingInt(Figure.Mark::at).reversed())
                 .toList();
         for (Figure.Mark mark : marks) {
-            Ink ink = mark.isNew() ? NEW : Ink.GOOD;
+            TextStyle style = mark.isNew() ? NEW : TextStyle.GOOD;
             int x = x(mark.at());
             int y = canvas.height();
             int length = Columns.of(mark.label()) + 1;
             for (int above = 0; above < y; above++) {
-                canvas.drawBehind(x, above, ink, "│");
+                canvas.drawBehind(x, above, style, "│");
             }
             boolean isLate = x + length >= width && x >= length;
-            canvas.draw(x, y, ink, isLate ? "┘" : "└");
-            canvas.put(isLate ? x - length : x + 2, y, ink, mark.label());
+            canvas.draw(x, y, style, isLate ? "┘" : "└");
+            canvas.put(isLate ? x - length : x + 2, y, style, mark.label());
         }
     }
 
     private void groups(Canvas canvas, Frame frame, List<Integer> tops) {
         if (isNarrow) {
             for (Figure.Group group : frame.groups()) {
-                Run words = new Run(group.isNew() ? NEW : Ink.GOOD, FigureWords.group(group, frame));
+                StyledText words =
+                        new StyledText(group.isNew() ? NEW : TextStyle.GOOD, FigureWords.group(group, frame));
                 Wrapping.rows(List.of(words), width - MARGIN, 2)
-                        .forEach(line -> canvas.put(MARGIN, canvas.height(), words.ink(), line.text()));
+                        .forEach(line -> canvas.put(MARGIN, canvas.height(), words.style(), line.text()));
             }
             return;
         }
@@ -238,13 +240,13 @@ final class RowsDrawing {
                 level = outline.level();
                 x = canvas.width() + 1;
             }
-            Ink ink = outline.group().isNew() ? NEW : Ink.GOOD;
+            TextStyle style = outline.group().isNew() ? NEW : TextStyle.GOOD;
             int top = tops.get(outline.first());
             int bottom = tops.get(outline.last());
             for (int y = top; y <= bottom; y++) {
-                canvas.draw(x, y, ink, top == bottom ? "─┤" : y == top ? "─┐" : y == bottom ? "─┘" : " │");
+                canvas.draw(x, y, style, top == bottom ? "─┤" : y == top ? "─┐" : y == bottom ? "─┘" : " │");
             }
-            canvas.put(x + 3, (top + bottom) / 2, ink, outline.group().label());
+            canvas.put(x + 3, (top + bottom) / 2, style, outline.group().label());
         }
     }
 
@@ -255,7 +257,9 @@ final class RowsDrawing {
             switch (shape) {
                 case UNSAFE -> keys.add(key("( )", Texts.of("not yet safe")));
                 case DISCARDED -> keys.add(key("~ ~", Texts.of("discarded")));
-                case BOUNDARY -> keys.add(key(look.signs() == Look.Signs.WORDS ? "#" : "‖", Texts.of("a new segment")));
+                case BOUNDARY ->
+                    keys.add(key(
+                            displayMode.signs() == DisplayMode.Symbols.WORDS ? "#" : "‖", Texts.of("a new segment")));
                 default -> {}
             }
         });
@@ -264,7 +268,7 @@ final class RowsDrawing {
         }
         return keys.isEmpty()
                 ? List.of()
-                : Wrapping.rows(List.of(new Run(Ink.FAINT, String.join("   ", keys))), width, 0);
+                : Wrapping.rows(List.of(new StyledText(TextStyle.FAINT, String.join("   ", keys))), width, 0);
     }
 
     private static String key(String sign, String meaning) {

@@ -15,55 +15,56 @@ final class Wrapping {
     private static final String CLOSING = "，。、；：？！）」』】》〉”’…～·,.;:?!)]}%";
     private static final String OPENING = "（「『【《〈“‘([{";
 
-    private final int[] points;
-    private final Ink[] inks;
+    private final int[] codePoints;
+    private final TextStyle[] styles;
 
-    private Wrapping(List<Run> runs) {
-        points = runs.stream().flatMapToInt(run -> run.text().codePoints()).toArray();
-        inks = new Ink[points.length];
+    private Wrapping(List<StyledText> runs) {
+        codePoints =
+                runs.stream().flatMapToInt(styled -> styled.text().codePoints()).toArray();
+        styles = new TextStyle[codePoints.length];
         int at = 0;
-        for (Run run : runs) {
-            int length = run.text().codePointCount(0, run.text().length());
-            Arrays.fill(inks, at, at + length, run.ink());
+        for (StyledText styled : runs) {
+            int length = styled.text().codePointCount(0, styled.text().length());
+            Arrays.fill(styles, at, at + length, styled.style());
             at += length;
         }
     }
 
     /** Wraps to at most {@code width} columns. All rows but the first are indented by {@code indent} columns. */
-    static List<Row> rows(List<Run> runs, int width, int indent) {
+    static List<Row> rows(List<StyledText> runs, int width, int indent) {
         int safeIndent = Math.max(0, Math.min(indent, width / 2));
         List<Row> rows = new ArrayList<>();
-        for (List<Run> line : lines(runs)) {
+        for (List<StyledText> line : lines(runs)) {
             new Wrapping(line).wrap(Math.max(NARROWEST, width), safeIndent, rows);
         }
         return rows;
     }
 
     /** The width of the widest piece of text that has no break opportunity. */
-    static int widestWord(List<Run> runs) {
+    static int widestWord(List<StyledText> runs) {
         Wrapping text = new Wrapping(runs);
         int widest = 0;
         int word = 0;
-        for (int i = 0; i < text.points.length; i++) {
-            word = text.points[i] == ' ' || text.points[i] == '\n' ? 0 : word + Columns.of(text.points[i]);
+        for (int i = 0; i < text.codePoints.length; i++) {
+            word = text.codePoints[i] == ' ' || text.codePoints[i] == '\n' ? 0 : word + Columns.of(text.codePoints[i]);
             widest = Math.max(widest, word);
             word = text.mayBreakAfter(i) ? 0 : word;
         }
         return widest;
     }
 
-    private static List<List<Run>> lines(List<Run> runs) {
-        List<List<Run>> lines = new ArrayList<>();
-        List<Run> line = new ArrayList<>();
-        for (Run run : runs) {
-            String rest = run.text();
+    private static List<List<StyledText>> lines(List<StyledText> runs) {
+        List<List<StyledText>> lines = new ArrayList<>();
+        List<StyledText> line = new ArrayList<>();
+        for (StyledText styled : runs) {
+            String rest = styled.text();
             for (int end = rest.indexOf('\n'); end >= 0; end = rest.indexOf('\n')) {
-                line.add(new Run(run.ink(), rest.substring(0, end)));
+                line.add(new StyledText(styled.style(), rest.substring(0, end)));
                 lines.add(line);
                 line = new ArrayList<>();
                 rest = rest.substring(end + 1);
             }
-            line.add(new Run(run.ink(), rest));
+            line.add(new StyledText(styled.style(), rest));
         }
         lines.add(line);
         return lines;
@@ -76,21 +77,21 @@ final class Wrapping {
             int end = end(start, Math.max(NARROWEST, width - margin));
             rows.add(row(margin, start, end));
             start = end;
-            while (start < points.length && points[start] == ' ') {
+            while (start < codePoints.length && codePoints[start] == ' ') {
                 start++;
             }
             margin = indent;
-        } while (start < points.length);
+        } while (start < codePoints.length);
     }
 
     /** The end index of the row that begins at {@code start}. */
     private int end(int start, int room) {
         int taken = 0;
         int lastBreak = -1;
-        for (int i = start; i < points.length; i++) {
-            taken += Columns.of(points[i]);
+        for (int i = start; i < codePoints.length; i++) {
+            taken += Columns.of(codePoints[i]);
             if (taken > room) {
-                if (points[i] == ' ') {
+                if (codePoints[i] == ' ') {
                     return i;
                 }
                 return lastBreak > start ? lastBreak : endInsideWord(start, Math.max(i, start + 1));
@@ -99,13 +100,13 @@ final class Wrapping {
                 lastBreak = i + 1;
             }
         }
-        return points.length;
+        return codePoints.length;
     }
 
     /** Splits an overlong word after a separator if possible, because a method call or a path is easier to read if its names stay whole. */
     private int endInsideWord(int start, int limit) {
         for (int end = limit; end > (start + limit) / 2; end--) {
-            if (SEPARATORS.indexOf(points[end - 1]) >= 0) {
+            if (SEPARATORS.indexOf(codePoints[end - 1]) >= 0) {
                 return end;
             }
         }
@@ -113,11 +114,11 @@ final class Wrapping {
     }
 
     private boolean mayBreakAfter(int i) {
-        if (i + 1 >= points.length) {
+        if (i + 1 >= codePoints.length) {
             return false;
         }
-        int here = points[i];
-        int next = points[i + 1];
+        int here = codePoints[i];
+        int next = codePoints[i + 1];
         if (here == ' ') {
             return true;
         }
@@ -132,7 +133,7 @@ final class Wrapping {
 
     private boolean isBlank(int start, int end) {
         for (int i = start; i < end; i++) {
-            if (points[i] != ' ') {
+            if (codePoints[i] != ' ') {
                 return false;
             }
         }
@@ -141,17 +142,17 @@ final class Wrapping {
 
     private Row row(int margin, int start, int end) {
         int last = end;
-        while (last > start && points[last - 1] == ' ') {
+        while (last > start && codePoints[last - 1] == ' ') {
             last--;
         }
-        List<Run> runs = new ArrayList<>();
+        List<StyledText> runs = new ArrayList<>();
         if (margin > 0 && last > start) {
-            runs.add(Run.plain(" ".repeat(margin)));
+            runs.add(StyledText.plain(" ".repeat(margin)));
         }
         int from = start;
         for (int i = start + 1; i <= last; i++) {
-            if (i == last || inks[i] != inks[from]) {
-                runs.add(new Run(inks[from], new String(points, from, i - from)));
+            if (i == last || styles[i] != styles[from]) {
+                runs.add(new StyledText(styles[from], new String(codePoints, from, i - from)));
                 from = i;
             }
         }

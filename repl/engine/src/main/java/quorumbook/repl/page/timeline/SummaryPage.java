@@ -15,7 +15,7 @@ import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
@@ -29,9 +29,9 @@ public final class SummaryPage {
 
     private static final int NARROWEST_TEXT = 24;
     private static final int CLAIMS_NAMED = 2;
-    private static final List<Look> LOOKS = List.of(
-            new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS),
-            new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.APPENDS));
+    private static final List<DisplayMode> LOOKS = List.of(
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE),
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.WORDS, DisplayMode.Redrawing.APPEND_ONLY));
 
     private final List<NodeId> servers;
     private final LaneCells cells;
@@ -67,7 +67,8 @@ public final class SummaryPage {
 
     private static boolean fits(Page page) {
         return LOOKS.stream()
-                .allMatch(look -> new PageWriter(look).rows(page, COLUMNS).size() <= ROWS);
+                .allMatch(displayMode ->
+                        new PageWriter(displayMode).rows(page, COLUMNS).size() <= ROWS);
     }
 
     private Page page(Summary summary) {

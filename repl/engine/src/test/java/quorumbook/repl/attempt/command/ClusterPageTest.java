@@ -22,13 +22,15 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.SessionSight;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.GoldenText;
-import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 class ClusterPageTest {
-    private static final Look DRAWN = new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
-    private static final Look SPOKEN = new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.APPENDS);
+    private static final DisplayMode DRAWN =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);
+    private static final DisplayMode SPOKEN =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.WORDS, DisplayMode.Redrawing.APPEND_ONLY);
     private static final long OURS = 0x200001234560001L;
 
     @Test
@@ -70,8 +72,8 @@ class ClusterPageTest {
         assertThat(text(DRAWN, silent)).contains("The brokers did not describe their topics: not within 2 s.");
     }
 
-    private static String text(Look look, ClusterOverview sight) {
-        return new PageWriter(look).text(ClusterPage.of(sight), 80);
+    private static String text(DisplayMode displayMode, ClusterOverview sight) {
+        return new PageWriter(displayMode).text(ClusterPage.of(sight), 80);
     }
 
     private static ClusterOverview ensemble() {

@@ -16,11 +16,12 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.probe.GroupStatus;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 class GroupsPageTest {
-    private static final Look DRAWN = new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
+    private static final DisplayMode DRAWN =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);
 
     @Test
     void aPartitionShowsItsCommittedOffsetLagAndOwner() {

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.replica.LogGrid;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 class ReplicasPageTest {
@@ -41,7 +41,7 @@ class ReplicasPageTest {
         var row = new LogGrid.Row(NodeId.kafka(1), LogGrid.Status.NOT_IN_SYNC, cells);
 
         var page = ReplicasPage.of(new LogGrid(offsets, List.of(row), OptionalLong.of(12)));
-        String text = new PageWriter(Look.plain()).text(page, 80);
+        String text = new PageWriter(DisplayMode.plain()).text(page, 80);
 
         assertThat(text).containsIgnoringWhitespaces("value11:e0 | value12:e0");
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);

@@ -18,9 +18,12 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 
 class FigureRowsTest {
-    private static final Look DRAWN = new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
-    private static final Look ASCII = new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.REPAINTS);
-    private static final Look SPOKEN = new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.APPENDS);
+    private static final DisplayMode DRAWN =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);
+    private static final DisplayMode ASCII =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.WORDS, DisplayMode.Redrawing.IN_PLACE);
+    private static final DisplayMode SPOKEN =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.WORDS, DisplayMode.Redrawing.APPEND_ONLY);
 
     /** How a change is listed where there is no drawing. */
     private static final String IN_WORDS = "\n   - ";
@@ -52,8 +55,8 @@ class FigureRowsTest {
         return FigureParser.parse(kind, text).figure().orElseThrow();
     }
 
-    private static String text(Figure figure, Look look, int width) {
-        return FigureRows.of(figure, look, width).stream()
+    private static String text(Figure figure, DisplayMode displayMode, int width) {
+        return FigureRows.of(figure, displayMode, width).stream()
                 .map(row -> row.text().stripTrailing() + "\n")
                 .collect(Collectors.joining());
     }
@@ -138,10 +141,10 @@ class FigureRowsTest {
     }
 
     private static void assertFits(Figure figure, String where) {
-        for (Look look : List.of(DRAWN, ASCII)) {
-            assertThat(text(figure, look, 80)).as(where).doesNotContain(IN_WORDS);
+        for (DisplayMode displayMode : List.of(DRAWN, ASCII)) {
+            assertThat(text(figure, displayMode, 80)).as(where).doesNotContain(IN_WORDS);
             for (int width : List.of(80, 60, 40)) {
-                assertThat(FigureRows.of(figure, look, width))
+                assertThat(FigureRows.of(figure, displayMode, width))
                         .allSatisfy(row -> assertThat(row.columns())
                                 .as("%s: %s", where, row.text())
                                 .isLessThanOrEqualTo(width));

@@ -9,8 +9,8 @@ class OutputWrappingTest {
 
     @Test
     void aPartitionThatArrivesInPiecesBreaksBetweenItsFields() {
-        String shown = stream.pass("\tTopic: orders-0b0c\tPartition: 0\tLeader: 3", 80)
-                + stream.pass("\tReplicas: 3,1,2\tIsr: 3,1,2\tElr: 1\tLastKnownElr: \n", 80);
+        String shown = stream.wrap("\tTopic: orders-0b0c\tPartition: 0\tLeader: 3", 80)
+                + stream.wrap("\tReplicas: 3,1,2\tIsr: 3,1,2\tElr: 1\tLastKnownElr: \n", 80);
 
         assertThat(shown.lines())
                 .containsExactly(
@@ -30,11 +30,11 @@ class OutputWrappingTest {
     void otherOutputIsNeitherChangedNorDelayed() {
         String records = "key\t{\"name\": \"a long value\"}\n\nnext\t";
 
-        assertThat(stream.pass(records, 10)).isEqualTo(records);
+        assertThat(stream.wrap(records, 10)).isEqualTo(records);
     }
 
     @Test
     void aLineThatNeverEndsIsNotLost() {
-        assertThat(stream.pass("Topic: ", 80) + stream.takeUnfinished()).isEqualTo("Topic: ");
+        assertThat(stream.wrap("Topic: ", 80) + stream.takeUnfinished()).isEqualTo("Topic: ");
     }
 }

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
-import quorumbook.repl.page.look.Look.Colours;
-import quorumbook.repl.page.look.Look.Motion;
-import quorumbook.repl.page.look.Look.Signs;
+import quorumbook.repl.page.look.DisplayMode.Colours;
+import quorumbook.repl.page.look.DisplayMode.Redrawing;
+import quorumbook.repl.page.look.DisplayMode.Symbols;
 
 class PageWriterTest {
-    private static final Look COLOURED = new Look(Colours.ON, Signs.GLYPHS, Motion.REPAINTS);
-    private static final Look BARE = new Look(Colours.OFF, Signs.GLYPHS, Motion.REPAINTS);
-    private static final Look SPOKEN = new Look(Colours.OFF, Signs.WORDS, Motion.APPENDS);
+    private static final DisplayMode COLOURED = new DisplayMode(Colours.ON, Symbols.GLYPHS, Redrawing.IN_PLACE);
+    private static final DisplayMode BARE = new DisplayMode(Colours.OFF, Symbols.GLYPHS, Redrawing.IN_PLACE);
+    private static final DisplayMode SPOKEN = new DisplayMode(Colours.OFF, Symbols.WORDS, Redrawing.APPEND_ONLY);
 
     @Test
     void aLessonAt80ColumnsWithoutColours() throws IOException {
@@ -68,7 +68,7 @@ class PageWriterTest {
         Page prose = Page.markdown(GoldenText.resource("lesson.md").replaceAll("(?s)```.*?```", ""));
         for (int width = 20; width <= 120; width++) {
             assertThat(new PageWriter(BARE).rows(prose, width))
-                    .allMatch(fits(Math.min(width, Look.PROSE_COLUMNS)), "fits into " + width);
+                    .allMatch(fits(Math.min(width, DisplayMode.PROSE_COLUMNS)), "fits into " + width);
         }
     }
 

@@ -9,12 +9,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.history.Event;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.GoldenText;
-import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 class SummaryPageTest {
-    private static final Look DRAWN = new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
+    private static final DisplayMode DRAWN =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);
     private static final int ROWS = 21;
 
     @Test

@@ -22,15 +22,19 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.GoldenText;
-import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 class TimelineTest {
-    private static final Look DRAWN = new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
-    private static final Look COLOURED = new Look(Look.Colours.ON, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
-    private static final Look SPOKEN = new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.APPENDS);
-    private static final Look DUMB = new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.APPENDS);
+    private static final DisplayMode DRAWN =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);
+    private static final DisplayMode COLOURED =
+            new DisplayMode(DisplayMode.Colours.ON, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);
+    private static final DisplayMode SPOKEN =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.WORDS, DisplayMode.Redrawing.APPEND_ONLY);
+    private static final DisplayMode DUMB =
+            new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.APPEND_ONLY);
 
     @Test
     void aCrashIsDrawn() throws IOException {
@@ -237,11 +241,11 @@ class TimelineTest {
                 .orElseThrow();
     }
 
-    private static void check(String name, Look look, Page page) throws IOException {
-        GoldenText.check("/quorumbook/repl/page/timeline/" + name, text(look, page));
+    private static void check(String name, DisplayMode displayMode, Page page) throws IOException {
+        GoldenText.check("/quorumbook/repl/page/timeline/" + name, text(displayMode, page));
     }
 
-    private static String text(Look look, Page page) {
-        return new PageWriter(look).text(page, 80);
+    private static String text(DisplayMode displayMode, Page page) {
+        return new PageWriter(displayMode).text(page, 80);
     }
 }

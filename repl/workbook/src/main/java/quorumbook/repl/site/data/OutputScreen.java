@@ -9,21 +9,21 @@ import java.util.function.Supplier;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /** Collects the output of an example, and formats it in each language as a terminal of 80 columns does. Thread-safe. */
 final class OutputScreen implements Screen {
     private static final int MAX_LINES = 60;
 
-    private final PageWriter writer = new PageWriter(Look.plain());
+    private final PageWriter writer = new PageWriter(DisplayMode.plain());
     private final List<Supplier<String>> pieces = new ArrayList<>();
     private boolean isInLine;
 
     @Override
     public synchronized void show(Page page) {
         String lineEnd = isInLine ? "\n" : "";
-        pieces.add(() -> lineEnd + writer.text(page, Look.UNKNOWN_COLUMNS));
+        pieces.add(() -> lineEnd + writer.text(page, DisplayMode.UNKNOWN_COLUMNS));
         isInLine = false;
     }
 

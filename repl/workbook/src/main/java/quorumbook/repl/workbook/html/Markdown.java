@@ -28,8 +28,8 @@ import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.net.http.Templates;
-import quorumbook.repl.page.look.Ink;
 import quorumbook.repl.page.look.Lexer;
+import quorumbook.repl.page.look.TextStyle;
 import quorumbook.repl.page.timeline.Markup;
 
 /**
@@ -141,10 +141,11 @@ public final class Markdown {
         }
         return (language.equals("java") ? Lexer.JAVA : Lexer.COMMAND)
                 .runs(source).stream()
-                        .map(run -> run.ink() == Ink.PLAIN
-                                ? Markup.escaped(run.text())
-                                : Markup.escaped(run.text())
-                                        .replaceAll("[^\n]+", "<span class=\"" + style(run.ink()) + "\">$0</span>"))
+                        .map(styled -> styled.style() == TextStyle.PLAIN
+                                ? Markup.escaped(styled.text())
+                                : Markup.escaped(styled.text())
+                                        .replaceAll(
+                                                "[^\n]+", "<span class=\"" + style(styled.style()) + "\">$0</span>"))
                         .collect(Collectors.joining());
     }
 
@@ -158,8 +159,8 @@ public final class Markdown {
     }
 
     /** The CSS class in {@code book.css} for that kind of token. */
-    public static String style(Ink ink) {
-        return "ink-" + ink.name().toLowerCase(Locale.ROOT);
+    public static String style(TextStyle style) {
+        return "ink-" + style.name().toLowerCase(Locale.ROOT);
     }
 
     /** Whether the text is one non-Java line for the prompt. Abbreviated commands are excluded: they look like paths ({@code /app}). */

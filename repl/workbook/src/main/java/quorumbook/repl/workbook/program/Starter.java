@@ -17,7 +17,7 @@ import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.CodeWrapping;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /** The text that an exercise's file begins with: the task as a comment, and the starter's code, in the current language. */
@@ -68,7 +68,8 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
                 .gap()
                 .line(Span.plain("/task shows this task with your values and your last result."))
                 .build();
-        String comment = new PageWriter(new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS))
+        String comment = new PageWriter(new DisplayMode(
+                        DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE))
                 .text(task, WIDTH - 3)
                 .lines()
                 .map(line -> ("// " + line).stripTrailing() + "\n")

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import quorumbook.repl.page.look.Harmless;
-import quorumbook.repl.page.look.Ink;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
+import quorumbook.repl.page.look.EscapeFilter;
+import quorumbook.repl.page.look.TextStyle;
 
 /** The last lines that a command has shown. Not thread-safe. */
 final class CommandOutput {
@@ -16,14 +16,14 @@ final class CommandOutput {
     private static final int LINES_OF_FLOOD = 40;
 
     private final List<OutputLine> lines = new ArrayList<>();
-    private final Harmless harmless = new Harmless(Look.Colours.OFF);
+    private final EscapeFilter harmless = new EscapeFilter(DisplayMode.Colours.OFF);
     private final StringBuilder unfinished = new StringBuilder();
-    private Ink ink = Ink.PLAIN;
+    private TextStyle style = TextStyle.PLAIN;
     private boolean isCut;
 
     void add(OutputLine line) {
         if (!unfinished.isEmpty()) {
-            print(ink, "\n");
+            print(style, "\n");
         }
         if (line instanceof OutputLine.Options answered && answered.choice().isPresent()) {
             OutputLine asked = new OutputLine.Options(answered.html(), Optional.empty());
@@ -33,11 +33,11 @@ final class CommandOutput {
         }
     }
 
-    void print(Ink ink, String text) {
-        this.ink = ink;
-        harmless.pass(text).chars().forEach(character -> {
+    void print(TextStyle style, String text) {
+        this.style = style;
+        harmless.filter(text).chars().forEach(character -> {
             if (character == '\n') {
-                keep(OutputLine.printed(ink, unfinished.toString()));
+                keep(OutputLine.printed(style, unfinished.toString()));
                 unfinished.setLength(0);
             } else if (unfinished.length() <= MAX_LINE_LENGTH) {
                 unfinished.append(unfinished.length() < MAX_LINE_LENGTH ? (char) character : '…');
@@ -69,10 +69,10 @@ final class CommandOutput {
             all.subList(0, Math.max(0, all.size() - LINES_OF_FLOOD)).clear();
         }
         if (isCut) {
-            all.add(0, OutputLine.printed(Ink.FAINT, "The earlier lines are in the terminal."));
+            all.add(0, OutputLine.printed(TextStyle.FAINT, "The earlier lines are in the terminal."));
         }
         if (!unfinished.isEmpty()) {
-            all.add(OutputLine.printed(ink, unfinished.toString()));
+            all.add(OutputLine.printed(style, unfinished.toString()));
         }
         return all;
     }

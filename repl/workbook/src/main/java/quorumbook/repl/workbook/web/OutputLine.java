@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import quorumbook.repl.page.Part;
-import quorumbook.repl.page.look.Ink;
+import quorumbook.repl.page.look.TextStyle;
 
 /** A piece of what a command has shown, already translated. */
 public sealed interface OutputLine {
@@ -54,7 +54,7 @@ public sealed interface OutputLine {
     /** A row of one cell spans all columns. */
     record Table(List<List<List<Piece>>> rows) implements OutputLine {}
 
-    static OutputLine printed(Ink ink, String text) {
-        return new Text(List.of(new Piece(ink, text, false)), 0, true, Optional.empty());
+    static OutputLine printed(TextStyle style, String text) {
+        return new Text(List.of(new Piece(style, text, false)), 0, true, Optional.empty());
     }
 }

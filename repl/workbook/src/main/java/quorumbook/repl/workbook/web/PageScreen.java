@@ -16,9 +16,9 @@ import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
-import quorumbook.repl.page.look.Ink;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
+import quorumbook.repl.page.look.TextStyle;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.Markdown;
 
@@ -120,9 +120,9 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                     .toList()));
         }
         return new PageWriter(Piece.LOOK)
-                .rows(new Page(List.of(part)), Look.UNKNOWN_COLUMNS).stream()
+                .rows(new Page(List.of(part)), DisplayMode.UNKNOWN_COLUMNS).stream()
                         .map(row -> row.runs().stream()
-                                .map(run -> new Piece(run.ink(), run.text(), false))
+                                .map(styled -> new Piece(styled.style(), styled.text(), false))
                                 .toList())
                         .map(pieces -> new OutputLine.Text(pieces, 0, true, Optional.empty()));
     }
@@ -160,7 +160,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     @Override
     public void streamed(Screen.Stream stream, String text) {
         transcript.print(
-                stream == Screen.Stream.ERR ? Ink.BAD : Ink.PLAIN,
+                stream == Screen.Stream.ERR ? TextStyle.BAD : TextStyle.PLAIN,
                 Translator.current().value(text),
                 isOfJob(text));
     }
@@ -179,7 +179,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     public void answered(String prompt, String answer) {
         // A quiz answer is not echoed, because the option cards show it.
         if (!transcript.isInQuiz()) {
-            transcript.print(Ink.FAINT, prompt + answer + "\n", false);
+            transcript.print(TextStyle.FAINT, prompt + answer + "\n", false);
         }
     }
 

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.page.look.Ink;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.Row;
-import quorumbook.repl.page.look.Run;
+import quorumbook.repl.page.look.StyledText;
+import quorumbook.repl.page.look.TextStyle;
 import quorumbook.repl.workbook.html.Markdown;
 
 /**
@@ -19,8 +19,9 @@ import quorumbook.repl.workbook.html.Markdown;
  *
  * @param isSuggestion whether a click copies it into the page's input
  */
-public record Piece(Ink ink, String text, boolean isSuggestion) {
-    static final Look LOOK = new Look(Look.Colours.ON, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
+public record Piece(TextStyle textStyle, String text, boolean isSuggestion) {
+    static final DisplayMode LOOK =
+            new DisplayMode(DisplayMode.Colours.ON, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);
     private static final Pattern HYPHENATED = Pattern.compile("(?<!\\p{Graph})[\\p{Graph}&&[^-]]*+-\\p{Graph}++");
 
     public Piece {
@@ -30,21 +31,21 @@ public record Piece(Ink ink, String text, boolean isSuggestion) {
 
     /** Splits the span into plain pieces and the commands that it suggests. */
     public static List<Piece> of(Span span) {
-        Run run = Row.of(List.of(span), LOOK).runs().get(0);
+        StyledText styled = Row.of(List.of(span), LOOK).runs().get(0);
         String commands = SuggestedCommands.in(span).stream()
                 .sorted(Comparator.comparing(String::length).reversed())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));
         List<Piece> pieces = new ArrayList<>();
         Matcher found =
-                Pattern.compile("(?<![\\w/])(?:" + commands + ")(?![\\w/])").matcher(run.text());
+                Pattern.compile("(?<![\\w/])(?:" + commands + ")(?![\\w/])").matcher(styled.text());
         int end = 0;
         while (!commands.isEmpty() && found.find()) {
-            pieces.add(new Piece(run.ink(), run.text().substring(end, found.start()), false));
-            pieces.add(new Piece(Ink.CODE, found.group(), true));
+            pieces.add(new Piece(styled.style(), styled.text().substring(end, found.start()), false));
+            pieces.add(new Piece(TextStyle.CODE, found.group(), true));
             end = found.end();
         }
-        pieces.add(new Piece(run.ink(), run.text().substring(end), false));
+        pieces.add(new Piece(styled.style(), styled.text().substring(end), false));
         return pieces;
     }
 
@@ -63,6 +64,6 @@ public record Piece(Ink ink, String text, boolean isSuggestion) {
     }
 
     public String style() {
-        return Markdown.style(ink);
+        return Markdown.style(textStyle);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.attempt.command.Command;
-import quorumbook.repl.page.look.Ink;
+import quorumbook.repl.page.look.TextStyle;
 
 /** The latest inputs with their output, from both the page and the terminal. Later output is added to the last input. Thread-safe. */
 public final class Transcript {
@@ -166,8 +166,8 @@ public final class Transcript {
         add(lines);
     }
 
-    synchronized void print(Ink ink, String text, boolean isOfJob) {
-        output(isOfJob).print(ink, text);
+    synchronized void print(TextStyle style, String text, boolean isOfJob) {
+        output(isOfJob).print(style, text);
     }
 
     synchronized void setPhase(String phase) {

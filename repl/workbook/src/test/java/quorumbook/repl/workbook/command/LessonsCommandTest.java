@@ -6,14 +6,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Suggestion;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.look.Row;
 
 class LessonsCommandTest extends AtThePrompt {
     private List<String> at80Columns(String command) {
         assertThat(dialogue.submit(command)).isEqualTo(Turn.DONE);
-        return new PageWriter(Look.plain())
+        return new PageWriter(DisplayMode.plain())
                 .rows(screen.pages().get(screen.pages().size() - 1), 80).stream()
                         .map(Row::text)
                         .toList();

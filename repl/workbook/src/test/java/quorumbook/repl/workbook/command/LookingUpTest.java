@@ -19,7 +19,7 @@ import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.look.Row;
 import quorumbook.repl.workbook.Workbook;
@@ -107,7 +107,7 @@ class LookingUpTest extends AtThePrompt {
             Page help = new ShortHelpCommand()
                     .run(workbook, new CommandArguments(""))
                     .page();
-            List<Row> rows = new PageWriter(Look.plain()).rows(help, 80);
+            List<Row> rows = new PageWriter(DisplayMode.plain()).rows(help, 80);
             List<String> commands = rows.stream()
                     .map(row -> new CommandArguments(row.text()).first())
                     .filter(word -> word.startsWith("/") && !word.equals("/help"))

@@ -21,7 +21,7 @@ import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Suggestion;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.look.Row;
 
@@ -157,7 +157,7 @@ class PromptConversationTest extends AtThePrompt {
     void whatIsKnownOfACallFitsTheWindow() {
         Page known = dialogue.explain("\"a\".substring(", 14).orElseThrow();
 
-        assertThat(new PageWriter(Look.plain()).rows(known, 30))
+        assertThat(new PageWriter(DisplayMode.plain()).rows(known, 30))
                 .extracting(Row::text)
                 .startsWith("String String.substring(int", "    beginIndex)");
     }

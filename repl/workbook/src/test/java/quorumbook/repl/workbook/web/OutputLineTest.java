@@ -3,11 +3,11 @@ package quorumbook.repl.workbook.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import quorumbook.repl.page.look.Ink;
+import quorumbook.repl.page.look.TextStyle;
 
 class OutputLineTest {
     private static boolean isTableRow(String printed) {
-        return ((OutputLine.Text) OutputLine.printed(Ink.PLAIN, printed)).isTableRow();
+        return ((OutputLine.Text) OutputLine.printed(TextStyle.PLAIN, printed)).isTableRow();
     }
 
     @Test
@@ -21,7 +21,7 @@ class OutputLineTest {
 
     @Test
     void aPathWithAHyphenIsOnePart() {
-        assertThat(new Piece(Ink.PLAIN, "Created /shop/apples-1dfa - done", false).aroundHyphenatedWords())
+        assertThat(new Piece(TextStyle.PLAIN, "Created /shop/apples-1dfa - done", false).aroundHyphenatedWords())
                 .containsExactly("Created ", "/shop/apples-1dfa", " - done");
     }
 }

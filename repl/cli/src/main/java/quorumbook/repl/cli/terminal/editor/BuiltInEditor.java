@@ -24,7 +24,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
@@ -41,7 +41,7 @@ public final class BuiltInEditor extends CodeNano {
     private final EditedFile file;
     private final int firstLine;
     private final List<Screen.LineNote> notes;
-    private final Look look;
+    private final DisplayMode displayMode;
     private final KeyReader reader = new KeyReader(bindingReader);
     private final EditingKeys editing = new EditingKeys(code, reader);
     private Mode mode = Mode.EDIT;
@@ -58,14 +58,19 @@ public final class BuiltInEditor extends CodeNano {
     }
 
     private BuiltInEditor(
-            Terminal terminal, Look look, String name, EditedFile file, int line, List<Screen.LineNote> notes)
+            Terminal terminal,
+            DisplayMode displayMode,
+            String name,
+            EditedFile file,
+            int line,
+            List<Screen.LineNote> notes)
             throws IOException {
         super(terminal, name);
         this.file = file;
-        this.look = look;
+        this.displayMode = displayMode;
         this.notes = notes;
         firstLine = line;
-        highlight = look.colours() == Look.Colours.ON;
+        highlight = displayMode.colours() == DisplayMode.Colours.ON;
         // The key map is the only place where nano's loop lets a subclass handle a key.
         keys = new KeyMap<>() {
             @Override
@@ -77,10 +82,11 @@ public final class BuiltInEditor extends CodeNano {
     }
 
     /** Runs until the user leaves it. The first line is 1. */
-    public static EditResult edit(Terminal terminal, Look look, Path path, int line, List<Screen.LineNote> notes)
+    public static EditResult edit(
+            Terminal terminal, DisplayMode displayMode, Path path, int line, List<Screen.LineNote> notes)
             throws IOException {
         BuiltInEditor editor = new BuiltInEditor(
-                terminal, look, String.valueOf(path.getFileName()), new EditedFile(path), line, notes);
+                terminal, displayMode, String.valueOf(path.getFileName()), new EditedFile(path), line, notes);
         terminal.writer().write(LineReaderImpl.BRACKETED_PASTE_ON);
         try {
             editor.run();
@@ -127,7 +133,7 @@ public final class BuiltInEditor extends CodeNano {
         // Nano puts the cursor behind this text, and counts its characters as columns.
         editMessage = mode == Mode.EDIT
                 ? null
-                : " ".repeat(Math.min(size.getColumns() - 1, Columns.of(look.words(status()))));
+                : " ".repeat(Math.min(size.getColumns() - 1, Columns.of(displayMode.displayText(status()))));
         return next;
     }
 
@@ -247,13 +253,14 @@ public final class BuiltInEditor extends CodeNano {
         int width = size.getColumns() - 1;
         List<AttributedString> footer = new ArrayList<>();
         // Nano loops for ever if the footer leaves no row for the text.
-        new PageWriter(look)
+        new PageWriter(displayMode)
                 .rows(Page.of(Span.plain(status())), width).stream()
                         .limit(size.getRows() / 4)
                         .forEach(row -> footer.add(new AttributedString(row.text() + "\n", AttributedStyle.BOLD)));
         footer.addAll(noteRows());
         footer.add(new AttributedString(
-                Columns.cut(" " + look.words(shortcuts) + " ".repeat(width), width, ""), AttributedStyle.INVERSE));
+                Columns.cut(" " + displayMode.displayText(shortcuts) + " ".repeat(width), width, ""),
+                AttributedStyle.INVERSE));
         return footer;
     }
 
@@ -261,8 +268,8 @@ public final class BuiltInEditor extends CodeNano {
     private List<AttributedString> noteRows() {
         return notes.stream()
                 .sorted(Comparator.comparingInt(note -> Math.abs(note.line() - 1 - code.getLine())))
-                .flatMap(note ->
-                        new PageWriter(look).rows(Page.of(Span.plain(note.text())), size.getColumns() - 1).stream())
+                .flatMap(note -> new PageWriter(displayMode)
+                        .rows(Page.of(Span.plain(note.text())), size.getColumns() - 1).stream())
                 .limit(size.getRows() / 5)
                 .map(row -> new AttributedString(row.text() + "\n", AttributedStyle.BOLD))
                 .toList();

@@ -6,11 +6,11 @@ import java.util.Locale;
  * Filters the output of other programs for a terminal. Colour codes may pass. Escape sequences that could move the cursor, change the
  * window's title or hide text are removed. An instance filters one stream, and handles a sequence that is split across two chunks.
  */
-public final class Harmless {
+public final class EscapeFilter {
     private static final char ESCAPE = '\u001b';
     private static final int LONGEST_SEQUENCE = 64;
 
-    private final Look.Colours colours;
+    private final DisplayMode.Colours colours;
     private final StringBuilder sequence = new StringBuilder();
     private State state = State.TEXT;
     private boolean coloured;
@@ -23,12 +23,12 @@ public final class Harmless {
         STRING_ESCAPED
     }
 
-    public Harmless(Look.Colours colours) {
+    public EscapeFilter(DisplayMode.Colours colours) {
         this.colours = colours;
     }
 
     /** Makes the control characters of untrusted text visible, such as ^[ for Escape. A tab becomes spaces, and line breaks stay. */
-    static String inLine(String text) {
+    static String escapeControls(String text) {
         if (text.chars().noneMatch(c -> ForeignText.isControl(c) && c != '\n')) {
             return text;
         }
@@ -47,7 +47,7 @@ public final class Harmless {
     }
 
     /** Filters the next chunk of the stream, and returns the text that is safe to show. */
-    public String pass(String chunk) {
+    public String filter(String chunk) {
         StringBuilder clean = new StringBuilder(chunk.length());
         for (int i = 0; i < chunk.length(); i++) {
             step(chunk.charAt(i), clean);
@@ -56,7 +56,7 @@ public final class Harmless {
     }
 
     /** Resets the filter, and returns the code that ends a colour left on by the program, if any. Print it before any other output. */
-    public String settle() {
+    public String reset() {
         state = State.TEXT;
         sequence.setLength(0);
         String end = coloured ? ESCAPE + "[0m" : "";
@@ -108,7 +108,7 @@ public final class Harmless {
             sequence.append(c);
         } else {
             state = State.TEXT;
-            if (c == 'm' && colours == Look.Colours.ON && isColour()) {
+            if (c == 'm' && colours == DisplayMode.Colours.ON && isColour()) {
                 clean.append(ESCAPE).append('[').append(sequence).append('m');
                 coloured = true;
             }

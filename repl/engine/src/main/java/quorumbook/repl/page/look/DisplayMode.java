@@ -5,7 +5,7 @@ import quorumbook.labs.machine.Platform;
 import quorumbook.repl.i18n.Translator;
 
 /** How output is displayed: with or without colours, symbols and redrawing. It is determined once, from the environment. */
-public record Look(Colours colours, Signs signs, Motion motion) {
+public record DisplayMode(Colours colours, Symbols signs, Redrawing motion) {
     /** The maximum width of prose. With longer lines it is hard to find the start of the next line. */
     public static final int PROSE_COLUMNS = 100;
 
@@ -19,15 +19,15 @@ public record Look(Colours colours, Signs signs, Motion motion) {
     }
 
     /** Whether symbols such as a check mark are drawn, or replaced with ASCII words. */
-    public enum Signs {
+    public enum Symbols {
         GLYPHS,
         WORDS
     }
 
     /** Whether earlier output may be redrawn, or the output is append-only. */
-    public enum Motion {
-        REPAINTS,
-        APPENDS
+    public enum Redrawing {
+        IN_PLACE,
+        APPEND_ONLY
     }
 
     /** The destination of the output. */
@@ -37,30 +37,32 @@ public record Look(Colours colours, Signs signs, Motion motion) {
     }
 
     /** The settings for output to a file: no colours and no redrawing. */
-    public static Look plain() {
-        return new Look(Colours.OFF, Signs.GLYPHS, Motion.APPENDS);
+    public static DisplayMode plain() {
+        return new DisplayMode(Colours.OFF, Symbols.GLYPHS, Redrawing.APPEND_ONLY);
     }
 
     /** Respects NO_COLOR, TERM=dumb, ACCESSIBLE, QUORUMBOOK_ASCII and the locale's encoding. */
-    public static Look of(Map<String, String> environment, Output output) {
+    public static DisplayMode of(Map<String, String> environment, Output output) {
         boolean terminal = output == Output.TERMINAL && !"dumb".equals(environment.get("TERM"));
         boolean accessible = isSet(environment, "ACCESSIBLE");
         boolean colours = terminal && environment.getOrDefault("NO_COLOR", "").isEmpty();
-        return new Look(
+        return new DisplayMode(
                 colours ? Colours.ON : Colours.OFF,
-                accessible || isSet(environment, "QUORUMBOOK_ASCII") || !writesUnicode() ? Signs.WORDS : Signs.GLYPHS,
-                accessible || !terminal ? Motion.APPENDS : Motion.REPAINTS);
+                accessible || isSet(environment, "QUORUMBOOK_ASCII") || !writesUnicode()
+                        ? Symbols.WORDS
+                        : Symbols.GLYPHS,
+                accessible || !terminal ? Redrawing.APPEND_ONLY : Redrawing.IN_PLACE);
     }
 
     /** Whether the output is formatted for a screen reader, with a sentence for each table row instead of columns. */
-    public boolean isSpoken() {
-        return signs == Signs.WORDS && motion == Motion.APPENDS;
+    public boolean isForScreenReader() {
+        return signs == Symbols.WORDS && motion == Redrawing.APPEND_ONLY;
     }
 
     /** Translates the text, and replaces its symbols with words if these settings require that. */
-    public String words(String text) {
+    public String displayText(String text) {
         String translated = Translator.current().value(text);
-        return signs == Signs.WORDS ? Glyphs.inWords(translated) : translated;
+        return signs == Symbols.WORDS ? Glyphs.inWords(translated) : translated;
     }
 
     private static boolean isSet(Map<String, String> environment, String name) {

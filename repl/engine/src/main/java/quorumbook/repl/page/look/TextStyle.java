@@ -3,7 +3,7 @@ package quorumbook.repl.page.look;
 import quorumbook.repl.page.Tone;
 
 /** The style of text in a terminal. Colours come only from the 16 ANSI colours, which users configure in their terminal's theme. */
-public enum Ink {
+public enum TextStyle {
     PLAIN(""),
     TITLE("1;36"),
     STRONG("1"),
@@ -21,13 +21,13 @@ public enum Ink {
     NUMBER("36"),
     COMMENT("2");
 
-    private final String rendition;
+    private final String ansiCode;
 
-    Ink(String rendition) {
-        this.rendition = rendition;
+    TextStyle(String ansiCode) {
+        this.ansiCode = ansiCode;
     }
 
-    static Ink of(Tone tone) {
+    static TextStyle of(Tone tone) {
         return switch (tone) {
             case PLAIN -> PLAIN;
             case TITLE -> TITLE;
@@ -41,7 +41,7 @@ public enum Ink {
     }
 
     /** Wraps the text in the escape sequences that switch this style on and off. */
-    String paint(String text) {
-        return this == PLAIN || text.isEmpty() ? text : "\u001b[" + rendition + "m" + text + "\u001b[0m";
+    String apply(String text) {
+        return this == PLAIN || text.isEmpty() ? text : "\u001b[" + ansiCode + "m" + text + "\u001b[0m";
     }
 }
