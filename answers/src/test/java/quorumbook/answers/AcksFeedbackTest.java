@@ -13,7 +13,7 @@ import quorumbook.labs.kafka.acks.Acks;
 import quorumbook.repl.attempt.command.Measurements;
 import quorumbook.repl.attempt.command.Timelines;
 import quorumbook.repl.page.failure.FailurePage;
-import quorumbook.repl.page.timeline.Break;
+import quorumbook.repl.page.timeline.ClaimViolation;
 import quorumbook.repl.page.timeline.LanePage;
 import quorumbook.repl.page.timeline.Timeline;
 import quorumbook.repl.proof.Answer;
@@ -69,7 +69,7 @@ class AcksFeedbackTest {
         List<Event> lost = report.judged().stream()
                 .flatMap(each -> report.evidence(each).stream())
                 .toList();
-        Timeline timeline = Timeline.of(report.history(), List.of(new Break("nothing is lost", lost)));
+        Timeline timeline = Timeline.of(report.history(), List.of(new ClaimViolation("nothing is lost", lost)));
 
         String page = LanePage.around(
                         timeline, timeline.momentOf(lost.get(0)).orElseThrow().number())

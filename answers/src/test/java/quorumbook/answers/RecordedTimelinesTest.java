@@ -21,7 +21,7 @@ import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
-import quorumbook.repl.page.timeline.Break;
+import quorumbook.repl.page.timeline.ClaimViolation;
 import quorumbook.repl.page.timeline.HtmlPage;
 import quorumbook.repl.page.timeline.Moment;
 import quorumbook.repl.page.timeline.SummaryPage;
@@ -48,8 +48,8 @@ class RecordedTimelinesTest {
 
     private static void check(Answer answer) throws IOException {
         Report report = Report.of(answer.lab(), Answers.recording(answer).run().history());
-        List<Break> breaks = report.judged().stream()
-                .map(each -> new Break(each.check().claim(), report.evidence(each)))
+        List<ClaimViolation> breaks = report.judged().stream()
+                .map(each -> new ClaimViolation(each.check().claim(), report.evidence(each)))
                 .filter(each -> !each.events().isEmpty())
                 .toList();
         Timeline timeline = Timeline.of(report.history(), breaks);
@@ -69,7 +69,7 @@ class RecordedTimelinesTest {
     }
 
     /** A failed check names its first moment at the prompt, and a report links to any of its moments. */
-    private static void assertShowsBreak(Timeline timeline, Page page, Break broken) {
+    private static void assertShowsBreak(Timeline timeline, Page page, ClaimViolation broken) {
         List<Integer> numbers = timeline.moments().stream()
                 .filter(moment -> moment.broken().contains(broken.claim()))
                 .map(Moment::number)

@@ -14,7 +14,7 @@
             <li><svg aria-hidden="true"><line class="${Drawing.cssClass(state)}" x1="50%" x2="50%" y2="100%"/></svg> ${state.words()}</li>
         @endif
     @endfor
-    @if(view.timeline().troubles().stream().anyMatch(fault -> !fault.lanes().isEmpty()))
+    @if(view.timeline().faults().stream().anyMatch(fault -> !fault.lanes().isEmpty()))
         <li><svg aria-hidden="true"><line class="band" x1="50%" x2="50%" y2="100%"/></svg> ${Texts.of("a fault is in effect")}</li>
     @endif
 </ul>

@@ -7,13 +7,13 @@
 <caption>${Texts.of("Faults first, then each lane.")}</caption>
 <thead><tr><th scope="col">${Texts.of("Who")}</th><th scope="col">${Texts.of("What")}</th><th scope="col" class="number">${Texts.of("From")}</th><th scope="col" class="number">${Texts.of("To")}</th></tr></thead>
 <tbody>
-@for(var fault : view.timeline().troubles())
+@for(var fault : view.timeline().faults())
     <tr>
         <th scope="row">${Texts.of("fault")}</th><td>${fault.words()}</td>
         <td class="number">${view.time(fault.from())}</td><td class="number">${fault.to() > last ? Texts.of("the end") : view.time(fault.to())}</td>
     </tr>
 @endfor
-@for(var stretch : view.timeline().stretches())
+@for(var stretch : view.timeline().states())
     @if(stretch.state() != State.IS_THERE)
         <tr>
             <th scope="row">${stretch.lane().name()}</th><td>${stretch.state().words()}</td>

@@ -5,7 +5,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.page.timeline.Break;
+import quorumbook.repl.page.timeline.ClaimViolation;
 import quorumbook.repl.page.timeline.Timeline;
 
 /** Builds the timeline of the current attempt, with a mark wherever the last check found a claim violated. */
@@ -35,9 +35,9 @@ public final class Timelines {
                 .toList();
     }
 
-    private static List<Break> violations(Report report) {
+    private static List<ClaimViolation> violations(Report report) {
         return report.judged().stream()
-                .map(each -> new Break(Verdicts.heading(report, each), report.evidence(each)))
+                .map(each -> new ClaimViolation(Verdicts.heading(report, each), report.evidence(each)))
                 .filter(each -> !each.events().isEmpty())
                 .toList();
     }

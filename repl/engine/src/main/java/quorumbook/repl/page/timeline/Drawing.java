@@ -18,7 +18,7 @@ public final class Drawing {
 
     private static final int LANES_WIDTH = 520;
     private static final int NARROW_LANE = 26;
-    private static final int LETTER_WIDTH = 8;
+    private static final int CHARACTER_WIDTH = 8;
 
     private final Timeline timeline;
     private final Summary summary;
@@ -87,7 +87,7 @@ public final class Drawing {
     private int wideLane() {
         int longestName =
                 lanes.stream().mapToInt(lane -> lane.name().length()).max().orElse(0);
-        return LETTER_WIDTH * (longestName + 2);
+        return CHARACTER_WIDTH * (longestName + 2);
     }
 
     /** Maps the number of each drawn moment to the first moment of its row. */
@@ -114,7 +114,7 @@ public final class Drawing {
     /** The CSS classes of the lane's lines after the moment with that number. */
     public List<String> lines(Lane lane, int number) {
         List<String> lines = new ArrayList<>();
-        if (timeline.isTroubled(lane, number)) {
+        if (timeline.hasFault(lane, number)) {
             lines.add("band");
         }
         timeline.state(lane, number).map(Drawing::cssClass).ifPresent(lines::add);

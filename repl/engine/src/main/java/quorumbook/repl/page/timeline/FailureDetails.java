@@ -26,7 +26,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
     /** Long enough for the message of a NullPointerException, which names the null value at its end. */
     private static final int MAX_HEADLINE = 160;
 
-    private static final Pattern CUT_OFF = Pattern.compile("(ConnectionLoss|SessionExpired|Interrupt(ed)?)Exception");
+    private static final Pattern DISCONNECTION =
+            Pattern.compile("(ConnectionLoss|SessionExpired|Interrupt(ed)?)Exception");
 
     /** @param label empty if the row continues the one above */
     public record Row(String label, String text) {}
@@ -161,7 +162,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
      */
     private static List<Event.Output> exceptions(List<Event.Output> all, History untilFailure, Size size) {
         List<Event.Output> output =
-                all.stream().filter(each -> !isOfAVictim(each, untilFailure)).toList();
+                all.stream().filter(each -> !isCausedByKill(each, untilFailure)).toList();
         List<Event.Output> unhandled = Stream.concat(
                         last(output, Set.of(Kind.CALL)).filter(thrown -> !returnedSince(thrown, untilFailure)).stream(),
                         last(output, Set.of(Kind.CALLBACK, Kind.THREAD, Kind.TASK)).stream())
@@ -171,9 +172,10 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
     }
 
     /** Whether the trial killed that worker, and the exception only reports a lost connection, an expired session or an interrupt. */
-    private static boolean isOfAVictim(Event.Output thrown, History history) {
+    private static boolean isCausedByKill(Event.Output thrown, History history) {
         return thrown.entry().exception().stream()
-                        .anyMatch(trace -> CUT_OFF.matcher(trace.headline()).find())
+                        .anyMatch(
+                                trace -> DISCONNECTION.matcher(trace.headline()).find())
                 && history.all(Event.Gone.class).stream()
                         .anyMatch(gone -> gone.client().equals(thrown.worker()));
     }

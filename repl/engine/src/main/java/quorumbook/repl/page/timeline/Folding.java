@@ -9,7 +9,7 @@ import quorumbook.labs.text.Texts;
 
 /** Merges a series of consecutive acknowledged operations into one moment, and renumbers the moments. */
 final class Folding {
-    private static final int TOGETHER = 4;
+    private static final int MIN_MERGED = 4;
 
     private final Timeline timeline;
     private final List<Moment> moments = new ArrayList<>();
@@ -33,8 +33,8 @@ final class Folding {
             while (to < all.size() && all.get(to).isOrdinary()) {
                 to++;
             }
-            int next = to - from >= TOGETHER ? to : from + 1;
-            moments.add(together(all.subList(from, next)));
+            int next = to - from >= MIN_MERGED ? to : from + 1;
+            moments.add(merged(all.subList(from, next)));
             for (int each = from; each < next; each++) {
                 numbers[each] = moments.size();
             }
@@ -44,19 +44,21 @@ final class Folding {
         return new Timeline(
                 timeline.lanes(),
                 moments,
-                timeline.stretches().stream()
-                        .map(each -> new Stretch(each.lane(), each.state(), number(each.from()), number(each.to())))
+                timeline.states().stream()
+                        .map(each -> new StateInterval(
+                                each.lane(), each.state(), newNumber(each.from()), newNumber(each.to())))
                         .toList(),
-                timeline.troubles().stream()
-                        .map(each -> new Trouble(each.words(), each.lanes(), number(each.from()), number(each.to())))
+                timeline.faults().stream()
+                        .map(each -> new FaultInterval(
+                                each.words(), each.lanes(), newNumber(each.from()), newNumber(each.to())))
                         .toList());
     }
 
-    private int number(int before) {
-        return numbers[Math.min(before, numbers.length) - 1];
+    private int newNumber(int oldNumber) {
+        return numbers[Math.min(oldNumber, numbers.length) - 1];
     }
 
-    private Moment together(List<Moment> run) {
+    private Moment merged(List<Moment> run) {
         Moment first = run.get(0);
         int number = moments.size() + 1;
         if (run.size() == 1) {
@@ -69,12 +71,12 @@ final class Folding {
             events.addAll(moment.events());
         }
         List<Mark> last = marks.values().stream()
-                .map(mark -> new Mark(mark.lane(), mark.sign(), mark.glyph(), words(run, mark)))
+                .map(mark -> new Mark(mark.lane(), mark.sign(), mark.glyph(), describe(run, mark)))
                 .toList();
         return new Moment(number, first.at(), last, events, List.of());
     }
 
-    private static String words(List<Moment> run, Mark last) {
+    private static String describe(List<Moment> run, Mark last) {
         long count = run.stream()
                 .flatMap(moment -> moment.marks().stream())
                 .filter(mark -> mark.lane().equals(last.lane()))

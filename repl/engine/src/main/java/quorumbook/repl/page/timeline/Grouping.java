@@ -15,7 +15,7 @@ import quorumbook.labs.cluster.Proof;
  * two faults or phases.
  */
 final class Grouping {
-    private static final Duration SAME_ACTION = Duration.ofSeconds(3);
+    private static final Duration MAX_GAP_WITHIN_ACTION = Duration.ofSeconds(3);
     private static final Set<Importance> ENDS_OPERATIONS = EnumSet.of(
             Importance.SERVER_ACTION, Importance.FAULT, Importance.HEALED, Importance.PHASE, Importance.TYPED);
 
@@ -62,17 +62,17 @@ final class Grouping {
     }
 
     private boolean continuesAction(Moment moment) {
-        if (previous.isEmpty() || verbs(moment).isEmpty()) {
+        if (previous.isEmpty() || actions(moment).isEmpty()) {
             return false;
         }
         Moment last = previous.get(previous.size() - 1);
-        return verbs(last).equals(verbs(moment))
+        return actions(last).equals(actions(moment))
                 && last.sign() == moment.sign()
                 && last.broken().equals(moment.broken())
-                && Duration.between(last.at(), moment.at()).compareTo(SAME_ACTION) < 0;
+                && Duration.between(last.at(), moment.at()).compareTo(MAX_GAP_WITHIN_ACTION) < 0;
     }
 
-    private static List<String> verbs(Moment moment) {
+    private static List<String> actions(Moment moment) {
         return Ranking.serverActions(moment).stream().map(Proof::verb).toList();
     }
 
@@ -83,9 +83,9 @@ final class Grouping {
             Moment first = group.get(0);
             Importance importance = ranking.of(first);
             if (claims.addAll(first.broken())) {
-                importance = Importance.FIRST_BREAK;
-            } else if (!first.broken().isEmpty() && !importance.isAtLeast(Importance.FURTHER_BREAK)) {
-                importance = Importance.FURTHER_BREAK;
+                importance = Importance.FIRST_VIOLATION;
+            } else if (!first.broken().isEmpty() && !importance.isAtLeast(Importance.FURTHER_VIOLATION)) {
+                importance = Importance.FURTHER_VIOLATION;
             }
             rows.add(new SummaryRow(group, importance));
         }

@@ -4,11 +4,11 @@ import quorumbook.labs.text.Texts;
 
 /** The kinds of rows in a summary, most important first. A summary that lacks room drops the last kinds. */
 enum Importance {
-    FIRST_BREAK("{0} failed check", "{0} failed checks"),
+    FIRST_VIOLATION("{0} failed check", "{0} failed checks"),
     TRUNCATION("{0} truncation", "{0} truncations"),
     SERVER_ACTION("{0} server stop or start", "{0} server stops and starts"),
     LEADER("{0} new leader", "{0} new leaders"),
-    FURTHER_BREAK("{0} further failure", "{0} further failures"),
+    FURTHER_VIOLATION("{0} further failure", "{0} further failures"),
     PREDICTION("{0} prediction", "{0} predictions"),
     ACQUISITION("{0} lock acquisition", "{0} lock acquisitions"),
     FAULT("{0} fault", "{0} faults"),

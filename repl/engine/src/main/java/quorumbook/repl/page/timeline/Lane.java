@@ -15,7 +15,7 @@ public record Lane(Kind kind, String name) implements Comparable<Lane> {
     static final Lane TREE = new Lane(Kind.DATA, Texts.of("znodes"));
 
     private static final Comparator<Lane> ORDER =
-            Comparator.comparing(Lane::kind).thenComparing(Lane::place).thenComparing(Lane::name);
+            Comparator.comparing(Lane::kind).thenComparing(Lane::nodeId).thenComparing(Lane::name);
 
     /**
      * The kind of participant. {@code DATA} is the znode tree or a topic, and {@code WORKBOOK} has the trial's own observations and notes.
@@ -50,7 +50,7 @@ public record Lane(Kind kind, String name) implements Comparable<Lane> {
         return new Lane(Kind.DATA, topic);
     }
 
-    private NodeId place() {
+    private NodeId nodeId() {
         return NodeId.parse(name).orElse(NodeId.zk(1));
     }
 

@@ -8,14 +8,14 @@ import quorumbook.repl.page.Tone;
 /** The pieces of a row in the terminal: its number and time, and the character of each lane. */
 final class LaneCells {
     private final Timeline timeline;
-    private final int pitch;
+    private final int laneWidth;
     private final int numberColumns;
     private final int timeColumns;
 
-    /** @param pitch the columns that one lane takes */
-    LaneCells(Timeline timeline, int pitch) {
+    /** @param laneWidth the columns that one lane takes */
+    LaneCells(Timeline timeline, int laneWidth) {
         this.timeline = timeline;
-        this.pitch = pitch;
+        this.laneWidth = laneWidth;
         List<Moment> moments = timeline.moments();
         this.numberColumns = Math.max(2, Integer.toString(moments.size()).length());
         this.timeColumns =
@@ -27,7 +27,7 @@ final class LaneCells {
         return numberColumns + timeColumns + 5;
     }
 
-    List<Span> lead(Moment moment, Tone tone) {
+    List<Span> numberAndTime(Moment moment, Tone tone) {
         return List.of(
                 new Span(tone, padded(Integer.toString(moment.number()), numberColumns)),
                 new Span(tone, "  " + padded(time(moment), timeColumns) + "  "));
@@ -52,7 +52,7 @@ final class LaneCells {
         if (state.isEmpty()) {
             return empty();
         }
-        if (timeline.isTroubled(lane, number)) {
+        if (timeline.hasFault(lane, number)) {
             return Span.bad(cell('╏'));
         }
         return switch (state.get()) {
@@ -67,13 +67,13 @@ final class LaneCells {
     }
 
     private String cell(char glyph) {
-        return glyph + " ".repeat(pitch - 1);
+        return glyph + " ".repeat(laneWidth - 1);
     }
 
     private static Tone tone(Sign sign) {
         return switch (sign) {
             case LEADS -> Tone.STRONG;
-            case VOTES, SESSION, SEALED, TYPED -> Tone.CODE;
+            case VOTES, SESSION, LOCKED_IN, TYPED -> Tone.CODE;
             case SERVES, STARTS, HEALED, ACKNOWLEDGED, ACQUIRED -> Tone.GOOD;
             case DOWN, FAULT, GONE, UNPROVED, LOST -> Tone.BAD;
             case LOOKS, SILENT, PAUSED, ISOLATED, REFUSED, UNKNOWN, WAITS -> Tone.WARNING;

@@ -20,9 +20,9 @@ import quorumbook.repl.page.look.Columns;
  * time without events is shown as one row, and so is a series of consecutive acknowledged operations.
  */
 public final class LanePage {
-    private static final Duration LONG = Duration.ofSeconds(3);
-    private static final int TOGETHER = 4;
-    private static final int AROUND = 7;
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(3);
+    private static final int MIN_MERGED = 4;
+    private static final int EXCERPT_RADIUS = 7;
     private static final int LEGEND_COLUMNS = 78;
     private static final int FEW_LANES = 8;
 
@@ -44,8 +44,8 @@ public final class LanePage {
 
     /** Renders an excerpt around the moment with that number. */
     public static Page around(Timeline timeline, int number) {
-        int first = Math.max(1, number - AROUND);
-        int last = Math.min(timeline.moments().size(), number + AROUND);
+        int first = Math.max(1, number - EXCERPT_RADIUS);
+        int last = Math.min(timeline.moments().size(), number + EXCERPT_RADIUS);
         return new LanePage(timeline, lanesOfExcerpt(timeline, first, last))
                 .page(first, last, number)
                 .then(NearbyActions.outside(timeline, first, last));
@@ -64,28 +64,28 @@ public final class LanePage {
                 .toList();
     }
 
-    private Page page(int first, int last, int pointed) {
+    private Page page(int first, int last, int focusedNumber) {
         List<Part.LaneRow> rows = new ArrayList<>(header(first));
         List<Moment> shown = timeline.moments().subList(first - 1, last);
         int index = 0;
         while (index < shown.size()) {
-            int together = pointed > 0 ? 1 : together(shown, index);
-            List<Moment> group = shown.subList(index, index + together);
-            fold(group.get(0)).ifPresent(rows::add);
-            rows.add(together == 1 ? row(group.get(0), pointed) : row(group));
-            index += together;
+            int mergedCount = focusedNumber > 0 ? 1 : mergedCount(shown, index);
+            List<Moment> group = shown.subList(index, index + mergedCount);
+            pauseBefore(group.get(0)).ifPresent(rows::add);
+            rows.add(mergedCount == 1 ? row(group.get(0), focusedNumber) : row(group));
+            index += mergedCount;
         }
         rows.addAll(legend(shown));
         return Page.builder().lanes(rows).build();
     }
 
     /** The number of moments, starting at index {@code from}, that share one row. */
-    private static int together(List<Moment> moments, int from) {
+    private static int mergedCount(List<Moment> moments, int from) {
         int to = from;
         while (to < moments.size() && moments.get(to).isOrdinary()) {
             to++;
         }
-        return to - from >= TOGETHER ? to - from : 1;
+        return to - from >= MIN_MERGED ? to - from : 1;
     }
 
     /** The heading rows, in which each lane's name is above its column. */
@@ -93,7 +93,7 @@ public final class LanePage {
         List<Part.LaneRow> rows = new ArrayList<>();
         for (int named = 0; named < lanes.size(); named++) {
             List<Span> picture = new ArrayList<>();
-            picture.add(Span.plain(blank()));
+            picture.add(Span.plain(indent()));
             for (Lane lane : lanes.subList(0, named)) {
                 picture.add(cells.line(lane, first - 1));
             }
@@ -103,7 +103,7 @@ public final class LanePage {
         return rows;
     }
 
-    private String blank() {
+    private String indent() {
         return " ".repeat(cells.indent());
     }
 
@@ -111,21 +111,22 @@ public final class LanePage {
         return new Part.LaneRow(List.of(), picture, List.of(), List.of());
     }
 
-    private Part.LaneRow row(Moment moment, int pointed) {
-        boolean isPointed = moment.number() == pointed;
+    private Part.LaneRow row(Moment moment, int focusedNumber) {
+        boolean isFocused = moment.number() == focusedNumber;
         List<Span> text = new ArrayList<>();
-        text.add(new Span(isPointed ? Tone.STRONG : Tone.PLAIN, moment.words()));
+        text.add(new Span(isFocused ? Tone.STRONG : Tone.PLAIN, moment.words()));
         // An excerpt names the failed claims only once, because repeating them would make each row wrap.
-        boolean repeatsClaims = pointed > 0
-                && !isPointed
-                && moment.broken().equals(timeline.moments().get(pointed - 1).broken());
+        boolean repeatsClaims = focusedNumber > 0
+                && !isFocused
+                && moment.broken()
+                        .equals(timeline.moments().get(focusedNumber - 1).broken());
         if (repeatsClaims && !moment.broken().isEmpty()) {
             text.add(Span.bad(Texts.of(". Also broken")));
         } else if (!moment.broken().isEmpty()) {
             // Each claim is a sentence with its own full stop, so a space is enough to separate them.
             text.add(Span.bad(Texts.of(". Broken here: {0}", Texts.join(" ", moment.broken()))));
         }
-        List<Span> lead = cells.lead(moment, isPointed ? Tone.STRONG : Tone.FAINT);
+        List<Span> lead = cells.numberAndTime(moment, isFocused ? Tone.STRONG : Tone.FAINT);
         return new Part.LaneRow(lead, picture(List.of(moment)), below(moment.number()), text);
     }
 
@@ -137,7 +138,7 @@ public final class LanePage {
                 .map(mark -> mark.lane().name())
                 .distinct()
                 .collect(Texts.joining(", "));
-        List<Span> lead = cells.lead(first, Tone.FAINT);
+        List<Span> lead = cells.numberAndTime(first, Tone.FAINT);
         String words = Texts.of(
                 "{0} operations of {1} acknowledged ({2} to {3}), the last: {4}",
                 group.size(), clients, first.number(), last.number(), last.words());
@@ -145,19 +146,19 @@ public final class LanePage {
     }
 
     /** The row that represents a long time without events before {@code next}, if there was such a time. */
-    private Optional<Part.LaneRow> fold(Moment next) {
+    private Optional<Part.LaneRow> pauseBefore(Moment next) {
         if (next.number() == 1) {
             return Optional.empty();
         }
         Moment before = timeline.moments().get(next.number() - 2);
-        Duration empty = Duration.between(before.at(), next.at());
-        if (empty.compareTo(LONG) < 0) {
+        Duration pause = Duration.between(before.at(), next.at());
+        if (pause.compareTo(LONG_PAUSE) < 0) {
             return Optional.empty();
         }
         List<Span> picture = new ArrayList<>();
-        picture.add(Span.plain(blank()));
+        picture.add(Span.plain(indent()));
         picture.addAll(lines(before.number()));
-        picture.add(Span.faint(Texts.of("⋮ {0} in which nothing happened", seconds(empty))));
+        picture.add(Span.faint(Texts.of("⋮ {0} in which nothing happened", seconds(pause))));
         return Optional.of(drawing(picture));
     }
 

@@ -7,7 +7,7 @@ import quorumbook.repl.page.Span;
 
 /** Lists the kills, stops and starts before and after an excerpt of a timeline. They often explain what the excerpt shows. */
 final class NearbyActions {
-    private static final int NAMED = 3;
+    private static final int MAX_LISTED = 3;
 
     private NearbyActions() {}
 
@@ -20,8 +20,8 @@ final class NearbyActions {
                 actions.stream().filter(row -> row.first().number() < first).toList();
         List<SummaryRow> later =
                 actions.stream().filter(row -> row.lastNumber() > last).toList();
-        int skipped = Math.max(0, earlier.size() - NAMED);
-        int shown = Math.min(later.size(), NAMED);
+        int skipped = Math.max(0, earlier.size() - MAX_LISTED);
+        int shown = Math.min(later.size(), MAX_LISTED);
         return line("Earlier: ", earlier.subList(skipped, earlier.size()), skipped)
                 .then(line("Later: ", later.subList(0, shown), later.size() - shown));
     }

@@ -10,7 +10,7 @@ import quorumbook.labs.history.Event;
 
 /** Decides how important each moment of a timeline is. Failed checks are not considered here: {@link Grouping} ranks them. */
 final class Ranking {
-    private static final Set<Verb> SERVER_VERBS = Set.of(
+    private static final Set<Verb> SERVER_ACTIONS = Set.of(
             Verb.STARTED,
             Verb.RESTARTED,
             Verb.STOPPED,
@@ -70,7 +70,7 @@ final class Ranking {
     private Importance bySign(Moment moment, Event event) {
         return switch (moment.sign()) {
             case VOTES -> vote(moment);
-            case SEALED -> Importance.PREDICTION;
+            case LOCKED_IN -> Importance.PREDICTION;
             case LOST -> Importance.DATA_LOSS;
             case FAULT, UNPROVED -> Importance.FAULT;
             case HEALED -> Importance.HEALED;
@@ -78,7 +78,7 @@ final class Ranking {
             case ACQUIRED -> Importance.ACQUISITION;
             case GONE, REFUSED, UNKNOWN -> Importance.CLIENT_FAILURE;
             case CREATED, DELETED -> event instanceof Event.Noted ? Importance.TRUNCATION : Importance.DATA;
-            case ASKS -> Importance.DETAIL;
+            case REQUESTED -> Importance.DETAIL;
             case SEEN -> observation(event);
             default -> Importance.CLIENT;
         };
@@ -131,7 +131,7 @@ final class Ranking {
 
     private static List<Proof> onServers(List<Proof> proofs) {
         return proofs.stream()
-                .filter(proof -> SERVER_VERBS.contains(Verb.of(proof)))
+                .filter(proof -> SERVER_ACTIONS.contains(Verb.of(proof)))
                 .toList();
     }
 }

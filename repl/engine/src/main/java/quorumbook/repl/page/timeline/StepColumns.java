@@ -82,7 +82,7 @@ final class StepColumns {
             List<String> body = body(step);
             String first = source(step).isEmpty() ? body.get(0) : padded(body.get(0), sourceColumn) + source(step);
             Stream.of(
-                            Stream.of(lead(step) + first),
+                            Stream.of(prefix(step) + first),
                             body.stream().skip(1).map(more -> " ".repeat(NUMBER_WIDTH + workerWidth + 2) + more),
                             Stream.of(step.note())
                                     .filter(note -> !note.isEmpty())
@@ -112,7 +112,7 @@ final class StepColumns {
         return highlighted.equals(Optional.of(step)) ? Role.CAUSE : step.role();
     }
 
-    private String lead(Step step) {
+    private String prefix(Step step) {
         boolean isCause = role(step) == Role.CAUSE;
         String worker = workerWidth == 0 ? "" : padded(worker(step), workerWidth);
         return switch (step.kind()) {
@@ -142,7 +142,7 @@ final class StepColumns {
     private List<String> wrapped(Step step, String separator) {
         List<String> lines = new ArrayList<>();
         String rest = (names.apply(step.label()) + "  " + names.apply(step.reply())).strip();
-        int room = Math.min(width, WIDTH - Columns.of(lead(step)));
+        int room = Math.min(width, WIDTH - Columns.of(prefix(step)));
         while (Columns.of(rest) > room && lines.size() + 1 < MAX_LINES_OF_A_STEP) {
             String head = Columns.cut(rest, room, "");
             int end = head.lastIndexOf(separator) > 0 ? head.lastIndexOf(separator) + 1 : head.length();
@@ -162,7 +162,7 @@ final class StepColumns {
     private List<String> cutToWidth(Step step) {
         String text = names.apply(step.label());
         if (step.kind() != Kind.REQUEST) {
-            return List.of(cut(text, source(step).isEmpty() ? WIDTH - Columns.of(lead(step)) : width));
+            return List.of(cut(text, source(step).isEmpty() ? WIDTH - Columns.of(prefix(step)) : width));
         }
         String reply = names.apply(step.reply());
         String separator = step.text().startsWith("multi ") ? ", " : " \"";

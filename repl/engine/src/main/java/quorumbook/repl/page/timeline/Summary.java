@@ -17,9 +17,9 @@ import quorumbook.labs.text.Texts;
  */
 record Summary(List<SummaryRow> ranked, int size) {
     /** An exercise that only takes notes has few key moments, so details fill a summary up to this size. */
-    private static final int FEWEST_ROWS = 12;
+    private static final int MIN_ROWS = 12;
 
-    private static final int LINE = 80;
+    private static final int MAX_LINE_LENGTH = 80;
     private static final Comparator<SummaryRow> BY_TIME =
             Comparator.comparingInt(row -> row.first().number());
 
@@ -30,7 +30,7 @@ record Summary(List<SummaryRow> ranked, int size) {
                         .sorted(Comparator.comparing(SummaryRow::importance).thenComparing(BY_TIME.reversed()))
                         .toList(),
                 0);
-        return all.withSize(Math.max(FEWEST_ROWS, all.rowsOfAtLeast(Importance.ROLE)));
+        return all.withSize(Math.max(MIN_ROWS, all.rowsOfAtLeast(Importance.ROLE)));
     }
 
     Summary withSize(int rows) {
@@ -61,7 +61,7 @@ record Summary(List<SummaryRow> ranked, int size) {
         String template = "{0} of {1} moments. Left out: {2}.";
         int shown = all - moments(omitted);
         String sentence = Texts.of(template, shown, all, named(kinds, 3));
-        return sentence.length() <= LINE ? sentence : Texts.of(template, shown, all, named(kinds, 2));
+        return sentence.length() <= MAX_LINE_LENGTH ? sentence : Texts.of(template, shown, all, named(kinds, 2));
     }
 
     private static String named(Collection<List<SummaryRow>> kinds, int count) {

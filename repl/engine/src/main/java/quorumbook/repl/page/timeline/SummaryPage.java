@@ -28,22 +28,22 @@ public final class SummaryPage {
     private static final int ROWS = 21;
 
     private static final int NARROWEST_TEXT = 24;
-    private static final int CLAIMS_NAMED = 2;
-    private static final List<DisplayMode> LOOKS = List.of(
+    private static final int MAX_CLAIMS = 2;
+    private static final List<DisplayMode> DISPLAY_MODES = List.of(
             new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE),
             new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.WORDS, DisplayMode.Redrawing.APPEND_ONLY));
 
     private final List<NodeId> servers;
     private final LaneCells cells;
-    private final int pitch;
+    private final int laneWidth;
 
     private SummaryPage(Timeline timeline) {
         this.servers = timeline.lanes().stream()
                 .filter(lane -> lane.kind() == Lane.Kind.SERVER)
                 .flatMap(lane -> NodeId.parse(lane.name()).stream())
                 .toList();
-        this.pitch = servers.stream().allMatch(server -> server.number() < 10) ? 2 : 3;
-        this.cells = new LaneCells(timeline, pitch);
+        this.laneWidth = servers.stream().allMatch(server -> server.number() < 10) ? 2 : 3;
+        this.cells = new LaneCells(timeline, laneWidth);
     }
 
     /** The whole timeline if it fits on one screen, otherwise as many key moments as fit. */
@@ -66,7 +66,7 @@ public final class SummaryPage {
     }
 
     private static boolean fits(Page page) {
-        return LOOKS.stream()
+        return DISPLAY_MODES.stream()
                 .allMatch(displayMode ->
                         new PageWriter(displayMode).rows(page, COLUMNS).size() <= ROWS);
     }
@@ -80,7 +80,7 @@ public final class SummaryPage {
                 lastClaims = row.broken();
                 text.addAll(claims(lastClaims));
             }
-            rows.add(new Part.LaneRow(cells.lead(row.first(), Tone.FAINT), picture(row), below(row), text));
+            rows.add(new Part.LaneRow(cells.numberAndTime(row.first(), Tone.FAINT), picture(row), below(row), text));
         }
         return Page.builder()
                 .lanes(rows)
@@ -102,9 +102,9 @@ public final class SummaryPage {
                     servers.stream().filter(server -> server.kind() == kind).toList();
             String name = kind.name().toLowerCase(Locale.ROOT) + " ";
             String numbers = ofKind.stream()
-                    .map(server -> ("%-" + pitch + "s").formatted(server.number()))
+                    .map(server -> ("%-" + laneWidth + "s").formatted(server.number()))
                     .collect(joining());
-            String indent = " ".repeat(cells.indent() + column * pitch - name.length());
+            String indent = " ".repeat(cells.indent() + column * laneWidth - name.length());
             column += ofKind.size();
             List<Span> picture = List.of(
                     Span.strong(indent + name + numbers),
@@ -146,16 +146,16 @@ public final class SummaryPage {
     }
 
     private List<Span> claims(List<String> claims) {
-        int unnamed = claims.size() - CLAIMS_NAMED;
+        int unnamed = claims.size() - MAX_CLAIMS;
         return Stream.concat(
-                        claims.stream().limit(CLAIMS_NAMED).map(claim -> cut(Texts.of("Broken here: {0}", claim), 2)),
+                        claims.stream().limit(MAX_CLAIMS).map(claim -> cut(Texts.of("Broken here: {0}", claim), 2)),
                         unnamed > 0 ? Stream.of(Texts.of("and {0} more", unnamed)) : Stream.empty())
                 .map(line -> Span.bad(Texts.of("\n{0}", line)))
                 .toList();
     }
 
     private String cut(String text, int lines) {
-        int room = Math.max(NARROWEST_TEXT, COLUMNS - cells.indent() - pitch * (servers.size() + 1));
+        int room = Math.max(NARROWEST_TEXT, COLUMNS - cells.indent() - laneWidth * (servers.size() + 1));
         // Allow for the columns that word wrapping leaves empty at the end of the first line.
         int columns = lines == 1 ? room : lines * room - NARROWEST_TEXT / 2;
         return Columns.cut(Translator.current().text(text).replaceAll("\\s+", " "), columns, "…");

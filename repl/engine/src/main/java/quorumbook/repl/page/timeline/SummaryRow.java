@@ -74,7 +74,7 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
                     .map(Mark::words)
                     .collect(Texts.joining("; "));
         }
-        return event instanceof Event.Voted vote ? Servers.vote(vote) : first().words();
+        return event instanceof Event.Voted vote ? ServerMarks.vote(vote) : first().words();
     }
 
     private String outcome() {

@@ -16,7 +16,7 @@ import quorumbook.labs.search.CausalOrder;
  * An attempt's history, arranged in lanes and numbered moments. Every event belongs to one moment, except for the older part of long output
  * and the other diagnostics, which {@code /logs} shows.
  */
-public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> stretches, List<Trouble> troubles) {
+public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterval> states, List<FaultInterval> faults) {
     /** The name of an {@link Event.Noted} that holds a line which the learner typed. */
     public static final String TYPED = "typed by the learner";
 
@@ -29,21 +29,21 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
     public Timeline {
         lanes = List.copyOf(lanes);
         moments = List.copyOf(moments);
-        stretches = List.copyOf(stretches);
-        troubles = List.copyOf(troubles);
+        states = List.copyOf(states);
+        faults = List.copyOf(faults);
     }
 
     /** Builds the timeline of a history, whose events may be in any order, and marks the events at which claims failed. */
-    public static Timeline of(History history, List<Break> breaks) {
-        return of(history, breaks, event -> false);
+    public static Timeline of(History history, List<ClaimViolation> violations) {
+        return of(history, violations, event -> false);
     }
 
     /** Leaves out what an exercise has noted for its own checks, unless a failed claim refers to it. */
-    public static Timeline withoutInternalNotes(History history, List<Break> breaks) {
-        return of(history, breaks, Looks::isInternalNote);
+    public static Timeline withoutInternalNotes(History history, List<ClaimViolation> violations) {
+        return of(history, violations, ObservationMarks::isInternalNote);
     }
 
-    private static Timeline of(History history, List<Break> breaks, Predicate<Event> isOptional) {
+    private static Timeline of(History history, List<ClaimViolation> violations, Predicate<Event> isOptional) {
         List<Event.Output> output = history.all(Event.Output.class);
         List<Event> events = Stream.concat(
                         history.events().stream()
@@ -52,18 +52,18 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
                         output.stream().skip(Math.max(0, output.size() - MAX_OUTPUT)))
                 .sorted(Comparator.comparing(CausalOrder.of(history)::timeOf))
                 .toList();
-        Telling telling = new Telling(new History(history.given(), events), breaks);
-        telling.tellExcept(isOptional);
-        List<Moment> moments = telling.moments();
+        TimelineBuilder builder = new TimelineBuilder(new History(history.given(), events), violations);
+        builder.addEventsExcept(isOptional);
+        List<Moment> moments = builder.moments();
         List<Lane> lanes = Stream.concat(
                         moments.stream()
                                 .flatMap(moment -> moment.marks().stream())
                                 .map(Mark::lane),
-                        telling.stretches().stream().map(Stretch::lane))
+                        builder.states().stream().map(StateInterval::lane))
                 .distinct()
                 .sorted()
                 .toList();
-        return new Timeline(lanes, moments, telling.stretches(), telling.troubles());
+        return new Timeline(lanes, moments, builder.states(), builder.faults());
     }
 
     public boolean isEmpty() {
@@ -71,11 +71,11 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
     }
 
     /**
-     * Returns this timeline if it has at most {@code most} moments, or else one in which consecutive acknowledged operations share a
+     * Returns this timeline if it has at most {@code maxMoments} moments, or else one in which consecutive acknowledged operations share a
      * moment.
      */
-    public Timeline folded(int most) {
-        return moments.size() <= most ? this : Folding.of(this);
+    public Timeline folded(int maxMoments) {
+        return moments.size() <= maxMoments ? this : Folding.of(this);
     }
 
     /** The moment that shows the event. */
@@ -96,13 +96,15 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
 
     /** The lane's state directly after the moment with that number. */
     Optional<State> state(Lane lane, int number) {
-        return stretches.stream()
-                .filter(stretch -> stretch.lane().equals(lane) && stretch.follows(number))
-                .map(Stretch::state)
+        return states.stream()
+                .filter(interval -> interval.lane().equals(lane) && interval.coversTimeAfter(number))
+                .map(StateInterval::state)
                 .findFirst();
     }
 
-    boolean isTroubled(Lane lane, int number) {
-        return troubles.stream().anyMatch(trouble -> trouble.lanes().contains(lane) && trouble.follows(number));
+    boolean hasFault(Lane lane, int number) {
+        return faults.stream()
+                .anyMatch(
+                        faultInterval -> faultInterval.lanes().contains(lane) && faultInterval.coversTimeAfter(number));
     }
 }

@@ -42,7 +42,7 @@ class FoldingTest {
                     .orElseThrow();
             for (Lane lane : whole.lanes()) {
                 assertThat(folded.state(lane, moment.number())).isEqualTo(whole.state(lane, last.number()));
-                assertThat(folded.isTroubled(lane, moment.number())).isEqualTo(whole.isTroubled(lane, last.number()));
+                assertThat(folded.hasFault(lane, moment.number())).isEqualTo(whole.hasFault(lane, last.number()));
             }
         }
     }
@@ -51,7 +51,7 @@ class FoldingTest {
     void whereAClaimBrokeStaysAMomentOfItsOwn() {
         IntStream.range(0, 20).forEach(each -> story.after(1).acknowledged("worker 2", "/x", "" + each, each));
         Event broken = story.events().get(story.events().size() - 9);
-        Timeline folded = Timeline.of(story.history(), List.of(new Break("nothing is lost", List.of(broken))))
+        Timeline folded = Timeline.of(story.history(), List.of(new ClaimViolation("nothing is lost", List.of(broken))))
                 .folded(0);
 
         assertThat(folded.momentOf(broken).orElseThrow().broken()).containsExactly("nothing is lost");

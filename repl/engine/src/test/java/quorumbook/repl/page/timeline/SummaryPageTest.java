@@ -39,7 +39,8 @@ class SummaryPageTest {
         List<Event> writes = List.copyOf(story.events().subList(1, 2_001));
         story.command("/kill", "killed", 1);
 
-        assertThat(text(SummaryPage.of(Timeline.of(story.history(), List.of(new Break("nothing is lost", writes))))))
+        assertThat(text(SummaryPage.of(
+                        Timeline.of(story.history(), List.of(new ClaimViolation("nothing is lost", writes))))))
                 .containsPattern("(?m)^ +2 .*✗.* 1000 operations acknowledged: sender$")
                 .contains("Broken here: nothing is lost", "zk1 killed");
     }
@@ -50,7 +51,8 @@ class SummaryPageTest {
         for (int round = 0; round < 20; round++) {
             story.command("/kill", "killed", 1).command("/start", "started", 1);
         }
-        Break early = new Break("/a is not there", story.events().subList(0, 1));
+        ClaimViolation early =
+                new ClaimViolation("/a is not there", story.events().subList(0, 1));
 
         assertThat(text(SummaryPage.of(Timeline.of(story.history(), List.of(early)))))
                 .hasLineCount(ROWS)
@@ -73,7 +75,8 @@ class SummaryPageTest {
         for (int line = 0; line < 30; line++) {
             story.after(1).typed(piece.repeat(200));
         }
-        Break last = new Break(piece.repeat(200), story.events().subList(29, 30));
+        ClaimViolation last =
+                new ClaimViolation(piece.repeat(200), story.events().subList(29, 30));
 
         assertThat(new PageWriter(DRAWN).rows(SummaryPage.of(Timeline.of(story.history(), List.of(last))), 80))
                 .hasSizeLessThanOrEqualTo(ROWS)
@@ -92,7 +95,7 @@ class SummaryPageTest {
         List<Event> prediction = story.events().stream()
                 .filter(Event.Predicted.class::isInstance)
                 .toList();
-        return Timeline.of(story.history(), List.of(new Break("you predicted the leader", prediction)));
+        return Timeline.of(story.history(), List.of(new ClaimViolation("you predicted the leader", prediction)));
     }
 
     private static String text(Page page) {
@@ -102,7 +105,8 @@ class SummaryPageTest {
     @Test
     void twoFailuresInOneMomentHaveOneFullStopEach() {
         Story story = new Story().typed("zk create /a");
-        List<Break> breaks = List.of(new Break("One.", story.events()), new Break("Two.", story.events()));
+        List<ClaimViolation> breaks =
+                List.of(new ClaimViolation("One.", story.events()), new ClaimViolation("Two.", story.events()));
         assertThat(text(LanePage.of(Timeline.of(story.history(), breaks)))).contains("Broken here: One. Two.");
     }
 }

@@ -107,7 +107,7 @@ class TimelineTest {
                 .typed("zk ls /");
         Timeline timeline = Timeline.of(story.history(), List.of());
 
-        assertThat(timeline.troubles())
+        assertThat(timeline.faults())
                 .singleElement()
                 .satisfies(fault -> assertThat(
                                 timeline.moments().get(fault.to() - 1).words())
@@ -162,10 +162,10 @@ class TimelineTest {
     @Test
     void aFaultLastsUntilItIsHealed() {
         Timeline timeline = crash();
-        assertThat(timeline.troubles()).singleElement().satisfies(trouble -> {
-            assertThat(trouble.words()).isEqualTo("zk2 crashed");
-            assertThat(timeline.moments().get(trouble.from() - 1).words()).startsWith("zk2 crashed");
-            assertThat(timeline.moments().get(trouble.to() - 1).words()).startsWith("healed: zk2 crashed");
+        assertThat(timeline.faults()).singleElement().satisfies(interval -> {
+            assertThat(interval.words()).isEqualTo("zk2 crashed");
+            assertThat(timeline.moments().get(interval.from() - 1).words()).startsWith("zk2 crashed");
+            assertThat(timeline.moments().get(interval.to() - 1).words()).startsWith("healed: zk2 crashed");
         });
     }
 
@@ -173,8 +173,8 @@ class TimelineTest {
     void aFaultThatWasNeverHealedLasts() {
         Story story =
                 new Story().seen(Role.LEADER).after(1).add(at -> new Event.Inflicted(at, "zk1 paused", List.of()));
-        assertThat(Timeline.of(story.history(), List.of()).troubles())
-                .extracting(Trouble::to)
+        assertThat(Timeline.of(story.history(), List.of()).faults())
+                .extracting(FaultInterval::to)
                 .containsExactly(3);
     }
 
@@ -229,7 +229,8 @@ class TimelineTest {
 
     static Timeline crash() {
         Story story = Story.ofACrash();
-        return Timeline.of(story.history(), List.of(new Break("no acknowledged write is lost", List.of(lost(story)))));
+        return Timeline.of(
+                story.history(), List.of(new ClaimViolation("no acknowledged write is lost", List.of(lost(story)))));
     }
 
     /** The end of the last write before the crash. */

@@ -16,7 +16,7 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.page.failure.FailurePage;
-import quorumbook.repl.page.timeline.Break;
+import quorumbook.repl.page.timeline.ClaimViolation;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 import quorumbook.repl.page.timeline.HtmlTimeline;
@@ -165,7 +165,7 @@ public final class ExercisePart {
                         history,
                         checks.stream()
                                 .filter(check -> !events(check, history).isEmpty())
-                                .map(check -> new Break(headline(check).text(), events(check, history)))
+                                .map(check -> new ClaimViolation(headline(check).text(), events(check, history)))
                                 .toList())
                 .folded(MANY_MOMENTS);
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import quorumbook.labs.history.Event;
 
 /** The claim of a failed check, and the events that show the violation. */
-public record Break(String claim, List<Event> events) {
-    public Break {
+public record ClaimViolation(String claim, List<Event> events) {
+    public ClaimViolation {
         events = List.copyOf(events);
     }
 }

@@ -7,44 +7,44 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Tracks the state of each lane while a timeline is built, one moment after the other. */
-final class Stretches {
-    private final Map<Lane, Stretch> open = new TreeMap<>();
-    private final List<Stretch> closed = new ArrayList<>();
+final class LaneStates {
+    private final Map<Lane, StateInterval> open = new TreeMap<>();
+    private final List<StateInterval> closed = new ArrayList<>();
     private int now;
 
     /** Sets the number of the current moment, to which the following calls refer. */
-    void at(int number) {
+    void advanceTo(int number) {
         now = number;
     }
 
     Optional<State> state(Lane lane) {
-        return Optional.ofNullable(open.get(lane)).map(Stretch::state);
+        return Optional.ofNullable(open.get(lane)).map(StateInterval::state);
     }
 
     /** Puts the lane into that state from the current moment on. */
     void begin(Lane lane, State state) {
-        Stretch before = open.get(lane);
+        StateInterval before = open.get(lane);
         if (before != null && before.state() == state) {
             return;
         }
         if (before != null && before.from() < now) {
-            closed.add(new Stretch(lane, before.state(), before.from(), now));
+            closed.add(new StateInterval(lane, before.state(), before.from(), now));
         }
-        open.put(lane, new Stretch(lane, state, now, now));
+        open.put(lane, new StateInterval(lane, state, now, now));
     }
 
     /** Notes an event in the lane. A participant that is not a server counts as present from its first event on. */
-    void touch(Lane lane) {
+    void markPresent(Lane lane) {
         if (lane.kind() != Lane.Kind.SERVER && !open.containsKey(lane)) {
             begin(lane, State.IS_THERE);
         }
     }
 
     /** All intervals. One that is still open ends after the last moment. */
-    List<Stretch> all() {
-        List<Stretch> all = new ArrayList<>(closed);
-        open.values().forEach(each -> all.add(new Stretch(each.lane(), each.state(), each.from(), now + 1)));
-        all.sort(java.util.Comparator.comparing(Stretch::lane).thenComparing(Stretch::from));
+    List<StateInterval> all() {
+        List<StateInterval> all = new ArrayList<>(closed);
+        open.values().forEach(each -> all.add(new StateInterval(each.lane(), each.state(), each.from(), now + 1)));
+        all.sort(java.util.Comparator.comparing(StateInterval::lane).thenComparing(StateInterval::from));
         return all;
     }
 }

@@ -11,12 +11,12 @@ import java.util.TreeSet;
  * @param from the number of the moment at which it begins
  * @param to the number of the moment at which it is healed; greater than the last moment's number if it is never healed
  */
-public record Trouble(String words, Set<Lane> lanes, int from, int to) {
-    public Trouble {
+public record FaultInterval(String words, Set<Lane> lanes, int from, int to) {
+    public FaultInterval {
         lanes = java.util.Collections.unmodifiableSet(new TreeSet<>(lanes));
     }
 
-    boolean follows(int number) {
+    boolean coversTimeAfter(int number) {
         return from <= number && number < to;
     }
 }

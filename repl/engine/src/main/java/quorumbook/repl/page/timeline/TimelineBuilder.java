@@ -18,7 +18,7 @@ import quorumbook.labs.history.invariant.SentRecords;
 import quorumbook.labs.text.Texts;
 
 /** Builds a timeline's moments, state intervals and fault intervals from a history's events, in the order of time. */
-final class Telling {
+final class TimelineBuilder {
     /** Maps each action to the earlier actions whose effect it ends. */
     private static final Map<Verb, Set<Verb>> UNDOES = Map.of(
             Verb.STARTED,
@@ -33,73 +33,73 @@ final class Telling {
     private final History history;
     private final Map<String, Set<Event>> evidenceByClaim = new LinkedHashMap<>();
     private final List<Moment> moments = new ArrayList<>();
-    private final Stretches stretches = new Stretches();
-    private final Servers servers = new Servers(stretches);
-    private final Clients clients;
-    private final Map<String, Trouble> open = new HashMap<>();
+    private final LaneStates laneStates = new LaneStates();
+    private final ServerMarks servers = new ServerMarks(laneStates);
+    private final ClientMarks clients;
+    private final Map<String, FaultInterval> open = new HashMap<>();
     private final Map<String, List<Proof>> proofs = new HashMap<>();
-    private final List<Trouble> troubles = new ArrayList<>();
+    private final List<FaultInterval> faults = new ArrayList<>();
 
     /** @param history its events must be sorted by time */
-    Telling(History history, List<Break> breaks) {
+    TimelineBuilder(History history, List<ClaimViolation> violations) {
         this.history = history;
-        for (Break each : breaks) {
+        for (ClaimViolation each : violations) {
             evidenceByClaim
                     .computeIfAbsent(each.claim(), claim -> new HashSet<>())
                     .addAll(each.events());
         }
-        this.clients = new Clients(history.events(), stretches);
+        this.clients = new ClientMarks(history.events(), laneStates);
     }
 
-    void tellExcept(Predicate<Event> isOptional) {
+    void addEventsExcept(Predicate<Event> isOptional) {
         for (int index = 0; index < history.events().size(); index++) {
             Event event = history.events().get(index);
             boolean isLeftOut = isOptional.test(event) && broken(List.of(event)).isEmpty();
-            if (isLeftOut || clients.isToldAtItsEnd(index)) {
+            if (isLeftOut || clients.isMergedIntoItsEnd(index)) {
                 continue;
             }
-            tell(event);
+            add(event);
         }
-        stretches.at(moments.size() + 1);
-        open.values().forEach(each -> troubles.add(until(each, moments.size() + 1)));
+        laneStates.advanceTo(moments.size() + 1);
+        open.values().forEach(each -> faults.add(until(each, moments.size() + 1)));
     }
 
-    private void tell(Event event) {
-        stretches.at(moments.size() + 1);
+    private void add(Event event) {
+        laneStates.advanceTo(moments.size() + 1);
         List<Mark> marks = marks(event);
         if (marks.isEmpty() && !moments.isEmpty()) {
             addToLast(event);
             return;
         }
-        List<Mark> shown = marks.isEmpty() ? List.of(Looks.nothingNew()) : marks;
-        shown.forEach(mark -> stretches.touch(mark.lane()));
-        List<Event> told = clients.told(event);
-        moments.add(new Moment(moments.size() + 1, event.shownAt(), shown, told, broken(told)));
+        List<Mark> shown = marks.isEmpty() ? List.of(ObservationMarks.nothingNew()) : marks;
+        shown.forEach(mark -> laneStates.markPresent(mark.lane()));
+        List<Event> events = clients.eventsShownWith(event);
+        moments.add(new Moment(moments.size() + 1, event.shownAt(), shown, events, broken(events)));
     }
 
     /** Attaches an event without marks, such as an observation that found no change, to the previous moment. */
     private void addToLast(Event event) {
         Moment last = moments.remove(moments.size() - 1);
-        List<Event> told = new ArrayList<>(last.events());
-        told.add(event);
-        moments.add(new Moment(last.number(), last.at(), last.marks(), told, broken(told)));
+        List<Event> events = new ArrayList<>(last.events());
+        events.add(event);
+        moments.add(new Moment(last.number(), last.at(), last.marks(), events, broken(events)));
     }
 
     List<Moment> moments() {
         return moments;
     }
 
-    List<Stretch> stretches() {
-        return stretches.all();
+    List<StateInterval> states() {
+        return laneStates.all();
     }
 
-    List<Trouble> troubles() {
-        return troubles;
+    List<FaultInterval> faults() {
+        return faults;
     }
 
-    private List<String> broken(List<Event> told) {
+    private List<String> broken(List<Event> events) {
         return evidenceByClaim.entrySet().stream()
-                .filter(each -> told.stream().anyMatch(each.getValue()::contains))
+                .filter(each -> events.stream().anyMatch(each.getValue()::contains))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -115,11 +115,11 @@ final class Telling {
             endFaultsUndoneBy(done.proof());
         }
         if (event instanceof Event.LogSeen log) {
-            return List.of(Looks.read(log, lost(log)));
+            return List.of(ObservationMarks.read(log, lost(log)));
         }
         return servers.marks(event)
                 .or(() -> clients.marks(event))
-                .orElseGet(() -> List.of(Looks.mark(event, history.given())));
+                .orElseGet(() -> List.of(ObservationMarks.mark(event, history.given())));
     }
 
     /** The number of records that were acknowledged in this trial and are missing from the log. */
@@ -134,19 +134,19 @@ final class Telling {
         int number = moments.size() + 1;
         Set<Lane> lanes =
                 event.proofs().stream().map(proof -> Lane.of(proof.node())).collect(Collectors.toSet());
-        open.put(event.fault(), new Trouble(event.fault(), lanes, number, number));
+        open.put(event.fault(), new FaultInterval(event.fault(), lanes, number, number));
         proofs.put(event.fault(), event.proofs());
-        event.proofs().forEach(servers::follow);
+        event.proofs().forEach(servers::applyAction);
         return marks(lanes, Sign.FAULT, Texts.of("{0}{1}", event.fault(), evidence(event.proofs())));
     }
 
     private List<Mark> healed(Event.Healed event) {
         Set<Lane> lanes = end(event.fault())
-                .map(Trouble::lanes)
+                .map(FaultInterval::lanes)
                 .orElseGet(() -> event.proofs().stream()
                         .map(proof -> Lane.of(proof.node()))
                         .collect(Collectors.toSet()));
-        event.proofs().forEach(servers::follow);
+        event.proofs().forEach(servers::applyAction);
         return marks(lanes, Sign.HEALED, Texts.of("healed: {0}{1}", event.fault(), evidence(event.proofs())));
     }
 
@@ -166,10 +166,10 @@ final class Telling {
         }
     }
 
-    private Optional<Trouble> end(String fault) {
-        Optional<Trouble> over = Optional.ofNullable(open.remove(fault));
-        over.ifPresent(trouble -> troubles.add(until(trouble, moments.size() + 1)));
-        return over;
+    private Optional<FaultInterval> end(String fault) {
+        Optional<FaultInterval> ended = Optional.ofNullable(open.remove(fault));
+        ended.ifPresent(interval -> faults.add(until(interval, moments.size() + 1)));
+        return ended;
     }
 
     /** Marks each of the lanes. Only the first mark has the text, so that a fault on several servers is described once. */
@@ -182,8 +182,8 @@ final class Telling {
         return marks;
     }
 
-    private static Trouble until(Trouble trouble, int number) {
-        return new Trouble(trouble.words(), trouble.lanes(), trouble.from(), number);
+    private static FaultInterval until(FaultInterval interval, int number) {
+        return new FaultInterval(interval.words(), interval.lanes(), interval.from(), number);
     }
 
     static String evidence(List<Proof> proofs) {

@@ -16,8 +16,8 @@ import quorumbook.labs.search.ConflictingCalls;
 import quorumbook.labs.text.Texts;
 
 /** Converts the trial's observations and notes to timeline marks. */
-final class Looks {
-    private Looks() {}
+final class ObservationMarks {
+    private ObservationMarks() {}
 
     static Mark mark(Event event, Given given) {
         if (event instanceof Event.Noted noted) {
@@ -112,7 +112,7 @@ final class Looks {
                     Texts.of("{0}: offset {1} of {2}", offset.whose(), offset.offset(), offset.partition()));
         }
         return event instanceof Event.PartitionSeen partition
-                ? Mark.of(Lane.data(partition.topic()), Sign.SEEN, words(partition))
+                ? Mark.of(Lane.data(partition.topic()), Sign.SEEN, describe(partition))
                 : seen(Texts.of(
                         "something happened that has no picture yet: {0}",
                         event.getClass().getSimpleName()));
@@ -145,7 +145,7 @@ final class Looks {
         return dash > 0 ? partition.substring(0, dash) : partition;
     }
 
-    private static String words(Event.PartitionSeen partition) {
+    private static String describe(Event.PartitionSeen partition) {
         String leader = partition.leader().isPresent()
                 ? Texts.of("leader {0}", partition.leader().getAsInt())
                 : "no leader";
@@ -164,16 +164,16 @@ final class Looks {
                         : inSync.stream()
                                 .map(each -> Integer.toString(each.broker()))
                                 .collect(Collectors.joining(" ")),
-                partition.replicas().stream().map(Looks::words).collect(Texts.joining("")));
+                partition.replicas().stream().map(ObservationMarks::describe).collect(Texts.joining("")));
     }
 
-    private static String words(Event.Replica replica) {
+    private static String describe(Event.Replica replica) {
         return Texts.of(
                 "; broker {0} log end {1}, high watermark {2}",
-                replica.broker(), words(replica.logEnd()), words(replica.highWatermark()));
+                replica.broker(), describe(replica.logEnd()), describe(replica.highWatermark()));
     }
 
-    private static String words(OptionalLong number) {
+    private static String describe(OptionalLong number) {
         return number.isPresent() ? Long.toString(number.getAsLong()) : "?";
     }
 }

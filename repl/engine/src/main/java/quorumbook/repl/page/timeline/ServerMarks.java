@@ -19,15 +19,15 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.text.Texts;
 
 /** Converts the events of servers to timeline marks: actions on them, their observed roles, their votes and new leaders. */
-final class Servers {
-    private static final Duration ONE_LOOK = Duration.ofMillis(500);
+final class ServerMarks {
+    private static final Duration MAX_OBSERVATION_TIME = Duration.ofMillis(500);
 
-    private final Stretches stretches;
+    private final LaneStates laneStates;
     private final Map<NodeId, Role> roles = new HashMap<>();
     private final Map<NodeId, Proof> proofs = new HashMap<>();
 
-    Servers(Stretches stretches) {
-        this.stretches = stretches;
+    ServerMarks(LaneStates laneStates) {
+        this.laneStates = laneStates;
     }
 
     Optional<List<Mark>> marks(Event event) {
@@ -44,12 +44,12 @@ final class Servers {
     }
 
     private Mark done(Proof proof) {
-        follow(proof);
+        applyAction(proof);
         Sign sign = sign(proof);
         return Mark.of(
                 Lane.of(proof.node()),
                 sign,
-                Texts.of("{0} {1}{2}", proof.node(), Texts.of(proof.verb()), Telling.evidence(List.of(proof))));
+                Texts.of("{0} {1}{2}", proof.node(), Texts.of(proof.verb()), TimelineBuilder.evidence(List.of(proof))));
     }
 
     private static Sign sign(Proof proof) {
@@ -63,27 +63,27 @@ final class Servers {
     }
 
     /** Updates the server's state after the action that this proof confirms. */
-    void follow(Proof proof) {
+    void applyAction(Proof proof) {
         Lane lane = Lane.of(proof.node());
         proofs.put(proof.node(), proof);
         switch (Verb.of(proof)) {
-            case STARTED, RESTARTED, RESUMED, REJOINED -> become(proof.node(), State.RUNS);
-            case STOPPED, KILLED -> become(proof.node(), State.DOWN);
-            case PAUSED -> become(proof.node(), State.PAUSED);
-            case ISOLATED -> become(proof.node(), State.ISOLATED);
-            default -> stretches.touch(lane);
+            case STARTED, RESTARTED, RESUMED, REJOINED -> changeState(proof.node(), State.RUNS);
+            case STOPPED, KILLED -> changeState(proof.node(), State.DOWN);
+            case PAUSED -> changeState(proof.node(), State.PAUSED);
+            case ISOLATED -> changeState(proof.node(), State.ISOLATED);
+            default -> laneStates.markPresent(lane);
         }
     }
 
-    private void become(NodeId server, State state) {
+    private void changeState(NodeId server, State state) {
         roles.remove(server);
-        stretches.begin(Lane.of(server), state);
+        laneStates.begin(Lane.of(server), state);
     }
 
     private Mark voted(Event.Voted vote) {
         Lane lane = Lane.of(vote.server());
-        if (stretches.state(lane).orElse(State.RUNS) != State.ISOLATED) {
-            stretches.begin(lane, State.LOOKS);
+        if (laneStates.state(lane).orElse(State.RUNS) != State.ISOLATED) {
+            laneStates.begin(lane, State.LOOKS);
         }
         roles.put(vote.server(), Role.LOOKING);
         return Mark.vote(lane, vote.leader(), Texts.of("{0}, round {1}", vote(vote), vote.round()));
@@ -98,13 +98,13 @@ final class Servers {
         Lane lane = Lane.of(led.server());
         boolean controller = led.office().equals("controller");
         if (controller) {
-            succeed(led.server());
+            demotePreviousController(led.server());
         }
         boolean server = controller || led.office().equals("ensemble");
         if (server) {
             roles.put(led.server(), led.office().equals("ensemble") ? Role.LEADER : Role.ACTIVE_CONTROLLER);
-            if (stretches.state(lane).orElse(State.RUNS) != State.ISOLATED) {
-                stretches.begin(lane, State.LEADS);
+            if (laneStates.state(lane).orElse(State.RUNS) != State.ISOLATED) {
+                laneStates.begin(lane, State.LEADS);
             }
         }
         String template = controller
@@ -114,13 +114,13 @@ final class Servers {
     }
 
     /** Demotes the previous active controller. Its lane keeps any state other than leading, such as down or paused. */
-    private void succeed(NodeId next) {
+    private void demotePreviousController(NodeId next) {
         for (Map.Entry<NodeId, Role> known : roles.entrySet()) {
             Lane lane = Lane.of(known.getKey());
             if (known.getValue() == Role.ACTIVE_CONTROLLER && !known.getKey().equals(next)) {
                 known.setValue(known.getKey().kind() == NodeId.Kind.CONTROLLER ? Role.CONTROLLER : Role.BROKER);
-                if (stretches.state(lane).filter(State.LEADS::equals).isPresent()) {
-                    stretches.begin(lane, State.SERVES);
+                if (laneStates.state(lane).filter(State.LEADS::equals).isPresent()) {
+                    laneStates.begin(lane, State.SERVES);
                 }
             }
         }
@@ -128,64 +128,66 @@ final class Servers {
 
     private List<Mark> observed(Observation observation) {
         List<Mark> marks = new ArrayList<>();
-        for (ServerSight sight : observation.servers()) {
-            if (!isStale(sight, observation.at())) {
-                change(sight).ifPresent(marks::add);
+        for (ServerSight observed : observation.servers()) {
+            if (!isStale(observed, observation.at())) {
+                change(observed).ifPresent(marks::add);
             }
         }
         return marks;
     }
 
     /** Whether the observation is out of date. One that was in progress during an action on the server may show the earlier state. */
-    private boolean isStale(ServerSight sight, Instant at) {
-        Proof last = proofs.get(sight.node());
-        if (last == null || Duration.between(last.at(), at).compareTo(ONE_LOOK) > 0) {
+    private boolean isStale(ServerSight observed, Instant at) {
+        Proof last = proofs.get(observed.node());
+        if (last == null || Duration.between(last.at(), at).compareTo(MAX_OBSERVATION_TIME) > 0) {
             return false;
         }
         return switch (Verb.of(last)) {
-            case STARTED, RESTARTED -> sight.role() == Role.DOWN;
-            case STOPPED, KILLED -> sight.role() != Role.DOWN;
-            case PAUSED -> sight.condition() != Condition.PAUSED;
-            case RESUMED -> sight.condition() == Condition.PAUSED;
-            case ISOLATED -> sight.condition() != Condition.ISOLATED;
-            case REJOINED -> sight.condition() == Condition.ISOLATED;
+            case STARTED, RESTARTED -> observed.role() == Role.DOWN;
+            case STOPPED, KILLED -> observed.role() != Role.DOWN;
+            case PAUSED -> observed.condition() != Condition.PAUSED;
+            case RESUMED -> observed.condition() == Condition.PAUSED;
+            case ISOLATED -> observed.condition() != Condition.ISOLATED;
+            case REJOINED -> observed.condition() == Condition.ISOLATED;
             default -> false;
         };
     }
 
     /** A mark for the server's new state or role, or empty if neither has changed since its last event. */
-    private Optional<Mark> change(ServerSight sight) {
-        Lane lane = Lane.of(sight.node());
-        State state = state(sight);
-        boolean sameRole = Optional.ofNullable(roles.get(sight.node()))
-                .map(role -> kindred(role, sight.role()))
+    private Optional<Mark> change(ServerSight observed) {
+        Lane lane = Lane.of(observed.node());
+        State state = state(observed);
+        boolean sameRole = Optional.ofNullable(roles.get(observed.node()))
+                .map(role -> haveSameState(role, observed.role()))
                 .orElse(false);
-        boolean same = stretches.state(lane).map(state::equals).orElse(false)
-                && (sameRole || !roles.containsKey(sight.node()));
-        roles.put(sight.node(), sight.role());
-        stretches.begin(lane, state);
+        boolean same = laneStates.state(lane).map(state::equals).orElse(false)
+                && (sameRole || !roles.containsKey(observed.node()));
+        roles.put(observed.node(), observed.role());
+        laneStates.begin(lane, state);
         if (same) {
             return Optional.empty();
         }
-        boolean asLeft = sight.condition() == Condition.RUNNING || sight.role() == Role.DOWN;
+        boolean isConditionImplied = observed.condition() == Condition.RUNNING || observed.role() == Role.DOWN;
         String words = Texts.of(
                 "{0} {1}{2}",
-                sight.node(),
-                words(sight),
-                asLeft
+                observed.node(),
+                describe(observed),
+                isConditionImplied
                         ? ""
-                        : Texts.of(" ({0})", Texts.of(sight.condition().name().toLowerCase(java.util.Locale.ROOT))));
-        return Optional.of(Mark.of(lane, sign(sight), words));
+                        : Texts.of(
+                                " ({0})", Texts.of(observed.condition().name().toLowerCase(java.util.Locale.ROOT))));
+        return Optional.of(Mark.of(lane, sign(observed), words));
     }
 
-    private static boolean kindred(Role one, Role other) {
+    private static boolean haveSameState(Role one, Role other) {
         return one == other || state(one) == state(other);
     }
 
-    private static String words(ServerSight sight) {
-        String zxid =
-                sight.lastZxid().map(last -> Texts.of(", last zxid {0}", last)).orElse("");
-        return switch (sight.role()) {
+    private static String describe(ServerSight observed) {
+        String zxid = observed.lastZxid()
+                .map(last -> Texts.of(", last zxid {0}", last))
+                .orElse("");
+        return switch (observed.role()) {
             case LEADER -> Texts.of("leads{0}", zxid);
             case FOLLOWER -> Texts.of("follows{0}", zxid);
             case OBSERVER -> Texts.of("observes{0}", zxid);
@@ -195,25 +197,25 @@ final class Servers {
             case ACTIVE_CONTROLLER -> "is the active controller";
             case CONTROLLER -> "serves as a controller";
             case SILENT -> "does not answer";
-            case DOWN -> sight.condition() == Condition.DIED ? Texts.of("died") : "is down";
+            case DOWN -> observed.condition() == Condition.DIED ? Texts.of("died") : "is down";
         };
     }
 
-    private static Sign sign(ServerSight sight) {
-        return switch (state(sight.role())) {
+    private static Sign sign(ServerSight observed) {
+        return switch (state(observed.role())) {
             case LEADS -> Sign.LEADS;
             case SERVES -> Sign.SERVES;
             case LOOKS -> Sign.LOOKS;
             case DOWN -> Sign.DOWN;
-            default -> sight.condition() == Condition.PAUSED ? Sign.PAUSED : Sign.SILENT;
+            default -> observed.condition() == Condition.PAUSED ? Sign.PAUSED : Sign.SILENT;
         };
     }
 
-    private static State state(ServerSight sight) {
-        return switch (sight.condition()) {
+    private static State state(ServerSight observed) {
+        return switch (observed.condition()) {
             case PAUSED -> State.PAUSED;
             case ISOLATED -> State.ISOLATED;
-            default -> state(sight.role());
+            default -> state(observed.role());
         };
     }
 

@@ -6,9 +6,9 @@ package quorumbook.repl.page.timeline;
  * @param from the number of the moment at which it begins
  * @param to the number of the moment at which it ends; greater than the last moment's number if it never ends
  */
-public record Stretch(Lane lane, State state, int from, int to) {
+public record StateInterval(Lane lane, State state, int from, int to) {
     /** Whether this interval includes the time between the moment with that number and the next moment. */
-    boolean follows(int number) {
+    boolean coversTimeAfter(int number) {
         return from <= number && number < to;
     }
 }

@@ -17,16 +17,16 @@ import quorumbook.labs.output.OutputEntry;
  * Converts the events of clients and workers to timeline marks. An operation is normally shown as one moment, at its end. Its start gets a
  * separate moment only if an event other than an operation or output happened while it was running.
  */
-final class Clients {
+final class ClientMarks {
     private static final int MAX_OUTPUT_WIDTH = 120;
 
-    private final Stretches stretches;
+    private final LaneStates laneStates;
     private final Map<Long, Event.Invoked> begun = new HashMap<>();
-    private final Set<Integer> toldAtTheEnd = new HashSet<>();
-    private final Set<Long> quiet = new HashSet<>();
+    private final Set<Integer> mergedStartIndices = new HashSet<>();
+    private final Set<Long> mergedOperations = new HashSet<>();
 
-    Clients(List<Event> events, Stretches stretches) {
-        this.stretches = stretches;
+    ClientMarks(List<Event> events, LaneStates laneStates) {
+        this.laneStates = laneStates;
         Map<Long, Integer> open = new HashMap<>();
         int lastOther = -1;
         for (int index = 0; index < events.size(); index++) {
@@ -37,8 +37,8 @@ final class Clients {
             } else if (event instanceof Event.Ended ended) {
                 Integer from = open.remove(ended.operation());
                 if (from != null && lastOther < from) {
-                    toldAtTheEnd.add(from);
-                    quiet.add(ended.operation());
+                    mergedStartIndices.add(from);
+                    mergedOperations.add(ended.operation());
                 }
             } else if (!(event instanceof Event.Output)) {
                 lastOther = index;
@@ -46,13 +46,13 @@ final class Clients {
         }
     }
 
-    boolean isToldAtItsEnd(int index) {
-        return toldAtTheEnd.contains(index);
+    boolean isMergedIntoItsEnd(int index) {
+        return mergedStartIndices.contains(index);
     }
 
     /** The events that this event's moment shows: the event itself and, if an operation's start was merged into it, that start. */
-    List<Event> told(Event event) {
-        return event instanceof Event.Ended ended && quiet.contains(ended.operation())
+    List<Event> eventsShownWith(Event event) {
+        return event instanceof Event.Ended ended && mergedOperations.contains(ended.operation())
                 ? List.of(begun.get(ended.operation()), ended)
                 : List.of(event);
     }
@@ -63,36 +63,37 @@ final class Clients {
 
     private Optional<Mark> mark(Event event) {
         if (event instanceof Event.Invoked invoked) {
-            String words = Message.of("{0} asks: {1}", invoked.client(), invoked.request());
-            return Optional.of(Mark.of(Lane.client(invoked.client()), Sign.ASKS, words));
+            String description = Message.of("{0} asks: {1}", invoked.client(), invoked.request());
+            return Optional.of(Mark.of(Lane.client(invoked.client()), Sign.REQUESTED, description));
         }
         if (event instanceof Event.Ended ended) {
             return Optional.of(ended(ended));
         }
         if (event instanceof Event.SessionOpened opened) {
-            String words = Message.of("you opened session 0x{0}", Long.toHexString(opened.session()));
-            return Optional.of(Mark.of(Lane.LEARNER, Sign.SESSION, words));
+            String description = Message.of("you opened session 0x{0}", Long.toHexString(opened.session()));
+            return Optional.of(Mark.of(Lane.LEARNER, Sign.SESSION, description));
         }
         if (event instanceof Event.SessionEnded ended) {
-            String words = Message.of(
+            String description = Message.of(
                     ended.expired()
                             ? "your session 0x{0} expired, zxid {1}"
                             : "your session 0x{0} was closed, zxid {1}",
                     Long.toHexString(ended.session()),
                     ended.zxid());
-            return Optional.of(Mark.of(Lane.LEARNER, Sign.GONE, words));
+            return Optional.of(Mark.of(Lane.LEARNER, Sign.GONE, description));
         }
         if (event instanceof Event.Predicted predicted) {
-            String words = Message.of("you locked in an answer: {0} = {1}", predicted.question(), predicted.answer());
-            return Optional.of(Mark.of(Lane.LEARNER, Sign.SEALED, words));
+            String description =
+                    Message.of("you locked in an answer: {0} = {1}", predicted.question(), predicted.answer());
+            return Optional.of(Mark.of(Lane.LEARNER, Sign.LOCKED_IN, description));
         }
-        return ofWorker(event).or(() -> holding(event)).or(() -> SearchMarks.of(event));
+        return ofWorker(event).or(() -> ofResourceEvent(event)).or(() -> SearchMarks.of(event));
     }
 
     private static Mark ofOutput(Event.Output output) {
         OutputEntry entry = output.entry();
         String text = OutputText.headline(entry, MAX_OUTPUT_WIDTH);
-        String words = entry.exception().stream()
+        String description = entry.exception().stream()
                 .flatMap(trace -> trace.frames().stream())
                 .findFirst()
                 .map(frame -> Message.of(
@@ -101,7 +102,8 @@ final class Clients {
                         entry.kind() == OutputEntry.Kind.LINE ? "{0} printed: {1}" : "{0}: {1}",
                         output.worker(),
                         text));
-        return Mark.of(Lane.client(output.worker()), entry.exception().isEmpty() ? Sign.USED : Sign.REFUSED, words);
+        return Mark.of(
+                Lane.client(output.worker()), entry.exception().isEmpty() ? Sign.USED : Sign.REFUSED, description);
     }
 
     private static Optional<Mark> ofWorker(Event event) {
@@ -124,17 +126,17 @@ final class Clients {
             // The value of an EXITED call already says that the JVM exited.
             String outcome =
                     call.end() == Event.CallEnd.EXITED ? call.value() : Message.of("{0} {1}", end, call.value());
-            String words = Message.of(
+            String description = Message.of(
                             "{0}: {1} {2}",
                             call.worker(), call.method(), call.value().isEmpty() ? end : outcome)
                     .strip();
             return Optional.of(Mark.of(
                     Lane.client(call.worker()),
                     call.end() == Event.CallEnd.RETURNED ? Sign.ACKNOWLEDGED : Sign.REFUSED,
-                    words));
+                    description));
         }
         if (event instanceof Event.Awaited wait) {
-            String words = wait.actual().equals(wait.expected())
+            String description = wait.actual().equals(wait.expected())
                     ? Message.of("{0}: {1} is {2}", wait.worker(), Message.of(wait.subject()), wait.actual())
                     : Message.of(
                             "{0}: {1} is {2}, and not {3}",
@@ -142,7 +144,7 @@ final class Clients {
             return Optional.of(Mark.of(
                     Lane.client(wait.worker()),
                     wait.actual().equals(wait.expected()) ? Sign.SEEN : Sign.REFUSED,
-                    words));
+                    description));
         }
         return Optional.empty();
     }
@@ -154,41 +156,43 @@ final class Clients {
                     Lane.WORKBOOK, Sign.UNKNOWN, Message.of("operation {0} ended and never began", ended.operation()));
         }
         Lane lane = Lane.client(invoked.client());
-        String words = Message.of("{0}: {1}", invoked.client(), invoked.request());
+        String description = Message.of("{0}: {1}", invoked.client(), invoked.request());
         if (ended.outcome() instanceof Outcome.Ok ok) {
-            String where = ok.position().map(Clients::words).orElse("");
-            return Mark.of(lane, Sign.ACKNOWLEDGED, Message.of("{0} acknowledged{1}", words, where));
+            String where = ok.position().map(ClientMarks::describe).orElse("");
+            return Mark.of(lane, Sign.ACKNOWLEDGED, Message.of("{0} acknowledged{1}", description, where));
         }
         return ended.outcome() instanceof Outcome.Failed failed
-                ? Mark.of(lane, Sign.REFUSED, Message.of("{0} refused ({1})", words, failed.error()))
+                ? Mark.of(lane, Sign.REFUSED, Message.of("{0} refused ({1})", description, failed.error()))
                 : Mark.of(
                         lane,
                         Sign.UNKNOWN,
-                        Message.of("{0}, outcome unknown ({1})", words, ((Outcome.Unknown) ended.outcome()).error()));
+                        Message.of(
+                                "{0}, outcome unknown ({1})",
+                                description, ((Outcome.Unknown) ended.outcome()).error()));
     }
 
-    private static String words(Position position) {
+    private static String describe(Position position) {
         return position.log().equals(Position.ENSEMBLE)
                 ? Message.of(", zxid 0x{0}", Long.toHexString(position.at()))
                 : Message.of(", offset {0} of {1}", position.at(), position.log());
     }
 
-    private Optional<Mark> holding(Event event) {
+    private Optional<Mark> ofResourceEvent(Event event) {
         if (event instanceof Event.Queued queued) {
-            String words =
+            String description =
                     Message.of("{0} waits for {1} in place {2}", queued.client(), queued.resource(), queued.place());
-            return Optional.of(turned(queued.client(), State.WAITS, Sign.WAITS, words));
+            return Optional.of(markStateChange(queued.client(), State.WAITS, Sign.WAITS, description));
         }
         if (event instanceof Event.Acquired acquired) {
-            String words = Message.of("{0} acquired {1}", acquired.client(), acquired.resource());
-            return Optional.of(turned(acquired.client(), State.HOLDS, Sign.ACQUIRED, words));
+            String description = Message.of("{0} acquired {1}", acquired.client(), acquired.resource());
+            return Optional.of(markStateChange(acquired.client(), State.HOLDS, Sign.ACQUIRED, description));
         }
         if (event instanceof Event.Released released) {
-            String words = Message.of("{0} released {1}", released.client(), released.resource());
-            return Optional.of(turned(released.client(), State.IS_THERE, Sign.RELEASED, words));
+            String description = Message.of("{0} released {1}", released.client(), released.resource());
+            return Optional.of(markStateChange(released.client(), State.IS_THERE, Sign.RELEASED, description));
         }
         if (event instanceof Event.Gone gone) {
-            return Optional.of(turned(
+            return Optional.of(markStateChange(
                     gone.client(),
                     State.GONE,
                     Sign.GONE,
@@ -202,8 +206,8 @@ final class Clients {
                 : Optional.empty();
     }
 
-    private Mark turned(String client, State state, Sign sign, String words) {
-        stretches.begin(Lane.client(client), state);
-        return Mark.of(Lane.client(client), sign, words);
+    private Mark markStateChange(String client, State state, Sign sign, String description) {
+        laneStates.begin(Lane.client(client), state);
+        return Mark.of(Lane.client(client), sign, description);
     }
 }
