@@ -137,7 +137,7 @@ class WorkbookIsWholeTest {
                 .as(
                         "answers/%s/wrong needs an answer whose second line is %s: so the lesson's run blocks are tried",
                         lab.id(), Answer.LESSON_LINES)
-                .anyMatch(Answer::isTheLesson);
+                .anyMatch(Answer::runsLessonLines);
     }
 
     @Test

@@ -79,7 +79,7 @@ public record Answer(
     }
 
     /** Whether it submits the lesson's {@code run} blocks. */
-    public boolean isTheLesson() {
+    public boolean runsLessonLines() {
         return text.lines().anyMatch(LESSON_LINES::equals);
     }
 

@@ -56,14 +56,14 @@ final class ApprovedPage {
         List<String> approved = approved(answer).orElse(List.of(NO_ERRORS)).stream()
                 .takeWhile(line -> !line.isEmpty())
                 .toList();
-        return answer.isTheLesson() ? difference(answer, approved, masked(lessonErrors(run))) : Optional.empty();
+        return answer.runsLessonLines() ? difference(answer, approved, masked(lessonErrors(run))) : Optional.empty();
     }
 
     private static Optional<String> difference(Answer answer, List<String> approved, List<String> seen) {
         for (int index = 0; index < Math.max(approved.size(), seen.size()); index++) {
             String before = index < approved.size() ? approved.get(index) : "(nothing)";
             String now = index < seen.size() ? seen.get(index) : "(nothing)";
-            if (!inEarlierWords(before).equals(inEarlierWords(now))) {
+            if (!normalised(before).equals(normalised(now))) {
                 return Optional.of("%s:%d: the page differs from the approved one.\napproved: %s\nnow:      %s"
                         .formatted(answer.pageFile(), index + 1, before, now));
             }
@@ -72,7 +72,7 @@ final class ApprovedPage {
     }
 
     /** Normalises the phrases and column widths that differ from release 1.9.0, so that a page approved with that release stays valid. */
-    private static String inEarlierWords(String line) {
+    private static String normalised(String line) {
         return line.replace(" any version", " v-1")
                 .replace("/reset helps", "/hint helps")
                 .replaceAll("(\\d+) calls from this line", "calls from this line: $1")
@@ -92,7 +92,7 @@ final class ApprovedPage {
 
     private static List<String> lines(Answer answer, AnswerRun run) {
         String verdict = Verdicts.page(Report.of(answer.lab(), run.history())).plainText();
-        return masked(answer.isTheLesson() ? lessonErrors(run) + "\n\n" + verdict : verdict);
+        return masked(answer.runsLessonLines() ? lessonErrors(run) + "\n\n" + verdict : verdict);
     }
 
     private static String lessonErrors(AnswerRun run) {

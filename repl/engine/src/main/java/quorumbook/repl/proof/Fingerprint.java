@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * names of ZooKeeper servers are kept, because they are the same each time.
  */
 public record Fingerprint(List<Failed> failed) {
-    private static final Pattern BLANKS = Pattern.compile("\\s+");
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
     /** The four hexadecimal digits at the end of a given name, as in {@code /shop-4f2a}. */
     private static final Pattern GIVEN = Pattern.compile("-[0-9a-f]{4}(?![0-9a-z])");
 
@@ -50,7 +50,7 @@ public record Fingerprint(List<Failed> failed) {
     /** A failed check. {@link #of} masks the parts of its texts that vary between attempts. */
     public record Failed(String check, String expected, String actual) {
         public static Failed of(String check, String expected, String actual) {
-            return new Failed(check, steady(expected), steady(actual));
+            return new Failed(check, masked(expected), masked(actual));
         }
     }
 
@@ -78,17 +78,17 @@ public record Fingerprint(List<Failed> failed) {
         return new Fingerprint(failed);
     }
 
-    private static String steady(String text) {
-        String one = BLANKS.matcher(text.strip()).replaceAll(" ");
-        one = RESET.matcher(one).replaceAll("");
-        one = OWNER.matcher(one).replaceAll("");
-        one = RETURNS.matcher(one).replaceAll("(…) returns ");
-        one = ROUND.matcher(one).replaceAll("$1 lost records that your program had reported as acknowledged");
-        one = GIVEN_WORDS.matcher(one).replaceAll("•");
-        one = GIVEN.matcher(one).replaceAll("-•");
-        one = HEXADECIMAL.matcher(one).replaceAll("0x•");
-        one = SEQUENTIAL.matcher(one).replaceAll("•");
-        one = BROKER.matcher(one).replaceAll("kafka•");
-        return NUMBER.matcher(one).replaceAll("•");
+    private static String masked(String text) {
+        String masked = WHITESPACE.matcher(text.strip()).replaceAll(" ");
+        masked = RESET.matcher(masked).replaceAll("");
+        masked = OWNER.matcher(masked).replaceAll("");
+        masked = RETURNS.matcher(masked).replaceAll("(…) returns ");
+        masked = ROUND.matcher(masked).replaceAll("$1 lost records that your program had reported as acknowledged");
+        masked = GIVEN_WORDS.matcher(masked).replaceAll("•");
+        masked = GIVEN.matcher(masked).replaceAll("-•");
+        masked = HEXADECIMAL.matcher(masked).replaceAll("0x•");
+        masked = SEQUENTIAL.matcher(masked).replaceAll("•");
+        masked = BROKER.matcher(masked).replaceAll("kafka•");
+        return NUMBER.matcher(masked).replaceAll("•");
     }
 }

@@ -28,7 +28,7 @@ public final class ProofOutput {
                 !results.isEmpty() && results.get(results.size() - 1).detail().equals(result.detail());
         results.add(result);
         Page.Builder page = Page.builder()
-                .indented(4, mark(result), Span.plain(" " + result.answer().id() + "  "), words(result));
+                .indented(4, mark(result), Span.plain(" " + result.answer().id() + "  "), describe(result));
         if (namesCases) {
             failedCase(result)
                     .ifPresent(id -> page.verbatim(Tone.PLAIN, "    The failing case is \"%s\".".formatted(id)));
@@ -54,13 +54,13 @@ public final class ProofOutput {
         };
     }
 
-    private static Span words(ProofResult result) {
+    private static Span describe(ProofResult result) {
         return result.isAsDeclared()
                 ? Span.faint(result.answer().expectation().describe())
-                : Span.plain(words(result.status()));
+                : Span.plain(describe(result.status()));
     }
 
-    private static String words(Status status) {
+    private static String describe(Status status) {
         return switch (status) {
             case AS_DECLARED -> "as declared";
             case UNKNOWN -> "inconclusive";
@@ -73,7 +73,7 @@ public final class ProofOutput {
         StringJoiner counts = new StringJoiner(", ");
         for (Status status : Status.values()) {
             if (status == Status.AS_DECLARED || count(status) > 0) {
-                counts.add(count(status) + " " + words(status));
+                counts.add(count(status) + " " + describe(status));
             }
         }
         String sentence = String.format(

@@ -53,7 +53,7 @@ class AnswerFolderTest {
 
         Answer lesson = answers().get(2);
 
-        assertThat(lesson.isTheLesson()).isTrue();
+        assertThat(lesson.runsLessonLines()).isTrue();
         assertThat(lesson.text()).contains("\nzk ls -R /\n");
     }
 
