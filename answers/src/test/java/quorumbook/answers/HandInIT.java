@@ -28,7 +28,7 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.proof.Answer;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** Types at the prompt, hands that in, and compares each check's verdict with that of a grader on other servers. */
 class HandInIT {
@@ -168,8 +168,8 @@ class HandInIT {
             transcript = learner.transcript();
         }
         Examined graded;
-        try (Program program = TypingLearner.program(folder.resolve("grader"));
-                SubmissionRunner runner = SubmissionRunner.trusting(program, Answers.BOOK)) {
+        try (AppContext app = TypingLearner.program(folder.resolve("grader"));
+                SubmissionRunner runner = SubmissionRunner.trusting(app, Answers.BOOK)) {
             long draw = Submission.answeredSeed(Answers.BOOK.lab(exercise).orElseThrow(), handIn)
                     .orElse(seed + 1);
             graded = runner.runOnce(exercise, handIn, draw);

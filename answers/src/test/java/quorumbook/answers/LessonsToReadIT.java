@@ -14,7 +14,7 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
@@ -37,8 +37,8 @@ class LessonsToReadIT {
     @MethodSource("lessons")
     void whatTheyShowWorks(LessonId id) {
         CapturingScreen screen = new CapturingScreen();
-        try (Program program = Program.begin(new Places(Answers.HOME, folder, folder), RuntimeChoice.PROCESSES);
-                Workbook workbook = Workbook.inMemory(program, BOOK, screen, () -> 1)) {
+        try (AppContext app = AppContext.begin(new Places(Answers.HOME, folder, folder), RuntimeChoice.PROCESSES);
+                Workbook workbook = Workbook.inMemory(app, BOOK, screen, () -> 1)) {
             workbook.navigator().open(id);
             PromptConversation dialogue = new PromptConversation(workbook);
             for (Block.Run run : workbook.lesson().content().runs()) {

@@ -19,8 +19,8 @@ import quorumbook.repl.grading.prove.LiveProof;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.ProofResult;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.runtime.LearnerArchive;
-import quorumbook.repl.runtime.Program;
 import quorumbook.repl.runtime.ToolsArchive;
 
 /** Runs answers for a test, as {@code ./quorumbook prove} does. {@code -Dbenches=N} sets the number of jobs. */
@@ -64,8 +64,8 @@ final class LiveRuns {
         if (answers.size() >= ANSWERS_WORTH_ARCHIVES) {
             buildLearnerArchives();
         }
-        try (Program program = Program.begin(Places.ofThisUser(), RuntimeChoice.of(runtime))) {
-            new LiveProof(program, Answers.BOOK, Integer.getInteger("benches", Jobs.here()), 0).run(answers, live -> {
+        try (AppContext app = AppContext.begin(Places.ofThisUser(), RuntimeChoice.of(runtime))) {
+            new LiveProof(app, Answers.BOOK, Integer.getInteger("benches", Jobs.here()), 0).run(answers, live -> {
                 ProofResult result = Answers.RECORDINGS.compare(live);
                 System.out.printf(
                         "%-10s  %-75s  %5.1f s  %s %s%n",
@@ -83,8 +83,8 @@ final class LiveRuns {
     private static synchronized void buildLearnerArchives() throws IOException {
         if (!haveArchives) {
             haveArchives = true;
-            LearnerArchive.ofThisStart().orElseThrow().make();
-            ToolsArchive.make(Answers.HOME);
+            LearnerArchive.fromLauncher().orElseThrow().create();
+            ToolsArchive.create(Answers.HOME);
         }
     }
 }

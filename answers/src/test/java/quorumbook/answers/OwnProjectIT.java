@@ -25,7 +25,7 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
@@ -45,8 +45,8 @@ class OwnProjectIT {
     void theProgramRunsAndThePromptSeesItsWrite(String track, String printed, String seenAtThePrompt) throws Exception {
         String classPath = compile(lessonOf(track), "");
         CapturingScreen screen = new CapturingScreen();
-        try (Program program = Program.begin(new Places(Answers.HOME, folder, folder), RuntimeChoice.PROCESSES);
-                Workbook workbook = Workbook.inMemory(program, Answers.BOOK, screen, () -> 1)) {
+        try (AppContext app = AppContext.begin(new Places(Answers.HOME, folder, folder), RuntimeChoice.PROCESSES);
+                Workbook workbook = Workbook.inMemory(app, Answers.BOOK, screen, () -> 1)) {
             workbook.navigator().open(LessonId.of(track + "/own-project"));
             PromptConversation dialogue = new PromptConversation(workbook);
             var examples = workbook.lesson().content().runs();

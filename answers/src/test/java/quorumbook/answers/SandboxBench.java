@@ -8,19 +8,19 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.SubmissionRunner;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** The sandbox with everything that a submission needs, kept for all submissions. */
-record SandboxBench(Program program, SubmissionRunner runner) implements AutoCloseable {
+record SandboxBench(AppContext app, SubmissionRunner runner) implements AutoCloseable {
     static SandboxBench begin() {
-        Program own = Program.begin(
+        AppContext own = AppContext.begin(
                 Places.ofThisUser(), RuntimeChoice.of(Sandboxes.servers().name()));
         return new SandboxBench(
                 own,
                 new SubmissionRunner(
                         own,
                         CourseContent.in(Answers.HOME),
-                        (station, screen) -> Interpreters.sandboxed(own, screen),
+                        (resources, screen) -> Interpreters.sandboxed(own, screen),
                         Limits.usual()));
     }
 
@@ -31,6 +31,6 @@ record SandboxBench(Program program, SubmissionRunner runner) implements AutoClo
     @Override
     public void close() {
         runner.close();
-        program.close();
+        app.close();
     }
 }

@@ -43,7 +43,7 @@ class SandboxParityIT {
         }
         CourseContent content = CourseContent.in(Answers.HOME);
         try (SandboxBench sandbox = SandboxBench.begin();
-                SubmissionRunner own = SubmissionRunner.trusting(sandbox.program(), content)) {
+                SubmissionRunner own = SubmissionRunner.trusting(sandbox.app(), content)) {
             String answer = Files.readString(Answers.HOME.resolve("answers/zookeeper/tree/answer-by-code.jsh"));
             Runs ordinary = run(programs("ordinary-programs.jsh") + answer, own, sandbox);
             Runs restricted = run(programs("restricted-programs.jsh"), own, sandbox);

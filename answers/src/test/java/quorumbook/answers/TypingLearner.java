@@ -18,7 +18,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
@@ -33,7 +33,7 @@ final class TypingLearner implements AutoCloseable {
     private final StringBuilder transcript = new StringBuilder();
     private Sitting now;
 
-    private record Sitting(Program program, Workbook workbook, PromptConversation prompt) {}
+    private record Sitting(AppContext app, Workbook workbook, PromptConversation prompt) {}
 
     TypingLearner(Path folder, LessonId exercise, long seed) throws InterruptedException {
         this.folder = folder;
@@ -43,15 +43,15 @@ final class TypingLearner implements AutoCloseable {
         session().attempt();
     }
 
-    static Program program(Path folder) {
-        return Program.begin(new Places(Answers.HOME, folder, folder), RuntimeChoice.PROCESSES);
+    static AppContext program(Path folder) {
+        return AppContext.begin(new Places(Answers.HOME, folder, folder), RuntimeChoice.PROCESSES);
     }
 
     private Sitting start() {
-        Program program = program(folder);
+        AppContext app = program(folder);
         Optional<Journal> journal = Optional.of(Journal.at(folder.resolve("progress.journal")));
-        Workbook workbook = new Workbook(program, Answers.BOOK, screen, journal, () -> 1, program::clusters);
-        return new Sitting(program, workbook, new PromptConversation(workbook));
+        Workbook workbook = new Workbook(app, Answers.BOOK, screen, journal, () -> 1, app::clusters);
+        return new Sitting(app, workbook, new PromptConversation(workbook));
     }
 
     AttemptSession session() {
@@ -125,6 +125,6 @@ final class TypingLearner implements AutoCloseable {
     public void close() {
         now.prompt().close();
         now.workbook().close();
-        now.program().close();
+        now.app().close();
     }
 }

@@ -34,7 +34,7 @@ import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
@@ -75,13 +75,13 @@ final class PromptLauncher {
                     start,
                     new LanguageSetting(defaultPlaces.data()),
                     () -> hasOnlyPage || awaitTerminal(terminalDetection).isPresent());
-            Program program = Program.begin(places, choice);
+            AppContext app = AppContext.begin(places, choice);
             Optional<InteractiveScreen> terminal = awaitTerminal(terminalDetection);
             if (terminal.isPresent()) {
-                return interactive(program, content, terminal.get(), start);
+                return interactive(app, content, terminal.get(), start);
             }
 
-            return hasOnlyPage ? pageOnly(program, content, start) : script(program, content, start, input);
+            return hasOnlyPage ? pageOnly(app, content, start) : script(app, content, start, input);
         } catch (RuntimeException e) {
             awaitTerminal(terminalDetection).ifPresent(InteractiveScreen::close);
             throw e;
@@ -118,22 +118,22 @@ final class PromptLauncher {
     }
 
     private static int interactive(
-            Program startedProgram, CourseContent content, InteractiveScreen terminal, Prompt.Start start) {
+            AppContext startedProgram, CourseContent content, InteractiveScreen terminal, Prompt.Start start) {
         Optional<ClusterSpec> playground = start.playground();
         Places places = startedProgram.places();
         LogSetup.reportUncaughtTo(message -> terminal.showEvent(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
-                Program program = startedProgram;
-                Workbook workbook = withJournal(program, content, screen);
+                AppContext app = startedProgram;
+                Workbook workbook = withJournal(app, content, screen);
                 PromptConversation conversation = new PromptConversation(workbook)) {
-            program.reportTo(workbook.screen());
+            app.reportTo(workbook.screen());
             prepare(workbook, start);
             if (playground.isPresent()) {
                 return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInput(start));
             }
             // Start the warm-up before the page is shown, because the first input has to wait for it, and another core
             // may be idle.
-            inBackground(() -> warmUp(program, workbook, screen));
+            inBackground(() -> warmUp(app, workbook, screen));
             Page first = workbook.navigator().resume().then(workbook.quizzes().reminder());
             if (start.opensPage()) {
                 screen.showWithoutPager(first);
@@ -146,15 +146,15 @@ final class PromptLauncher {
     }
 
     /** Runs the workbook with only its web page. Unlike a script, this mode has a learner, so it stores their progress. */
-    private static int pageOnly(Program startedProgram, CourseContent content, Prompt.Start start) {
+    private static int pageOnly(AppContext startedProgram, CourseContent content, Prompt.Start start) {
         PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
-        try (Program program = startedProgram;
-                Workbook workbook = withJournal(program, content, screen);
+        try (AppContext app = startedProgram;
+                Workbook workbook = withJournal(app, content, screen);
                 PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
-            program.reportTo(workbook.screen());
+            app.reportTo(workbook.screen());
             prepare(workbook, start);
             if (start.playground().isEmpty()) {
-                inBackground(() -> warmUp(program, workbook, workbook.screen()));
+                inBackground(() -> warmUp(app, workbook, workbook.screen()));
                 workbook.mirror()
                         .keepForListener(workbook.navigator()
                                 .resume()
@@ -168,16 +168,11 @@ final class PromptLauncher {
         }
     }
 
-    private static Workbook withJournal(Program program, CourseContent content, Screen screen) {
+    private static Workbook withJournal(AppContext app, CourseContent content, Screen screen) {
         return new Workbook(
-                program,
-                content,
-                screen,
-                Optional.of(Journal.at(program.places().journal())),
-                SEEDS,
-                () -> {
-                    removeLeftovers(program, screen);
-                    return program.clusters();
+                app, content, screen, Optional.of(Journal.at(app.places().journal())), SEEDS, () -> {
+                    removeLeftovers(app, screen);
+                    return app.clusters();
                 });
     }
 
@@ -211,14 +206,15 @@ final class PromptLauncher {
         }
     }
 
-    private static int script(Program startedProgram, CourseContent content, Prompt.Start start, StandardInput input) {
+    private static int script(
+            AppContext startedProgram, CourseContent content, Prompt.Start start, StandardInput input) {
         Optional<ClusterSpec> playground = start.playground();
         PlainScreen screen = PlainScreen.ofStandardStreams();
-        try (Program program = startedProgram;
-                Workbook workbook = Workbook.inMemory(program, content, screen, SEEDS);
+        try (AppContext app = startedProgram;
+                Workbook workbook = Workbook.inMemory(app, content, screen, SEEDS);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             playground.ifPresent(workbook::startPlayground);
-            program.sweep(screen);
+            app.removeLeftovers(screen);
 
             if (playground.isEmpty()) {
                 workbook.navigator().open(content.syllabus().first());
@@ -237,8 +233,8 @@ final class PromptLauncher {
     }
 
     /** Removes leftovers, and reports them above the input line. The warm-up or the first exercise calls this, whichever is first. */
-    private static void removeLeftovers(Program program, Screen screen) {
-        List<String> removed = program.sweep();
+    private static void removeLeftovers(AppContext app, Screen screen) {
+        List<String> removed = app.removeLeftovers();
         if (!removed.isEmpty()) {
             Page.Builder page = Page.builder();
             removed.forEach(sentence -> page.line(Span.faint(sentence)));
@@ -247,16 +243,16 @@ final class PromptLauncher {
     }
 
     /** Warms up what the first inputs would wait for, in the order of need: the agent JVM, the runtime, and its CDS archives. */
-    private static void warmUp(Program program, Workbook workbook, Screen screen) {
+    private static void warmUp(AppContext app, Workbook workbook, Screen screen) {
         try {
             workbook.host().interpreters().warmUp();
-            Backends.Chosen chosen = program.chosen();
-            removeLeftovers(program, screen);
+            Backends.Chosen chosen = app.chosen();
+            removeLeftovers(app, screen);
             if (Boolean.getBoolean(Training.IS_TRAINING_RUN)) {
                 // Only to load these classes into the CDS archive. A training run starts no containers.
                 Backends.choose(RuntimeChoice.AUTO);
             } else {
-                chosen.backend().warmUp(program.run());
+                chosen.backend().warmUp(app.run());
             }
         } catch (ClusterException e) {
             Unexpected.logUnlessRefusal(e);

@@ -64,16 +64,16 @@ final class Training {
     private Training() {}
 
     static int run(List<String> commandLine) throws IOException, InterruptedException {
-        LearnerArchive archive = LearnerArchive.ofThisStart()
+        LearnerArchive archive = LearnerArchive.fromLauncher()
                 .orElseThrow(
                         () -> new ClusterException("Only the launcher ./quorumbook can say where an archive goes."));
-        if (!Resources.of(archive.place().resolveSibling("")).allowArchives()) {
+        if (!Resources.of(archive.file().resolveSibling("")).allowArchives()) {
             return INSUFFICIENT_RESOURCES;
         }
-        archive.make();
-        ToolsArchive.make(Places.ofThisUser().home());
+        archive.create();
+        ToolsArchive.create(Places.ofThisUser().home());
         // The folder's name is fixed, so that the next training run deletes the files that a killed one has left.
-        Path folder = archive.place().resolveSibling("training");
+        Path folder = archive.file().resolveSibling("training");
         Folders.delete(folder);
         Map<String, String> environment = Map.of(
                 "QUORUMBOOK_DATA", folder.resolve("data").toString(),
@@ -83,7 +83,7 @@ final class Training {
                 "NO_COLOR", "",
                 "ACCESSIBLE", "");
         try (JlinePseudoTerminal terminal = JlinePseudoTerminal.open()) {
-            NativeLibrary.copyTo(archive.place().resolveSibling("native"));
+            NativeLibrary.copyTo(archive.file().resolveSibling("native"));
             new ScriptedInput(terminal.output(), terminal.keyboard()).type(INPUTS);
             return TrainingRun.run(commandLine, terminal.file(), environment, TIMEOUT) ? 0 : TRAINING_FAILED;
         } finally {

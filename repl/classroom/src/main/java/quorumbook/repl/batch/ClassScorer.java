@@ -232,8 +232,9 @@ final class ClassScorer {
         List<String> remarks = new ArrayList<>();
         for (Scored each : grades.results()) {
             AttemptResult result = each.result();
-            List<String> notes =
-                    result.limits().stream().filter(JavaLevelNotes::isOne).toList();
+            List<String> notes = result.limits().stream()
+                    .filter(JavaLevelNotes::isJavaLevelNote)
+                    .toList();
             if (!notes.isEmpty()) {
                 remarks.add(Message.of(
                         "The submission of {0} for {1} uses newer Java: {2}. If you have raised the Java level since, add --rejudge.",

@@ -14,7 +14,7 @@ import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Screen;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** The command {@code bench}: measures the workbook's speed, and compares it with doing the same with the usual tools. */
 @Command(
@@ -56,9 +56,9 @@ final class BenchCli implements Callable<Integer> {
         }
         Places folders = Places.ofThisUser();
         Screen screen = PlainScreen.ofStandardStreams();
-        try (Program program = Program.begin(folders, runtime.choice())) {
-            program.sweep(screen);
-            BenchmarkSuite suite = BenchmarkSuite.of(program, CourseContent.in(folders.home()), runtime.choice());
+        try (AppContext app = AppContext.begin(folders, runtime.choice())) {
+            app.removeLeftovers(screen);
+            BenchmarkSuite suite = BenchmarkSuite.of(app, CourseContent.in(folders.home()), runtime.choice());
             suite.unknownFigureMessage(only).ifPresent(sentence -> {
                 throw Usage.wrong(spec, sentence);
             });

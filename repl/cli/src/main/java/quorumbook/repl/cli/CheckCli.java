@@ -44,7 +44,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.SourceFile;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.GraderLevel;
 import quorumbook.repl.workbook.IdePasses;
 import quorumbook.repl.workbook.Journal;
@@ -131,19 +131,14 @@ final class CheckCli implements Callable<Integer> {
         SubmissionText submission = submission();
         LessonId id = named.orElseGet(() -> Exercises.answeredBy(file.orElseThrow(), submission.text(), content, spec));
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));
-        try (Program program = Program.begin(folders, runtime.choice())) {
-            program.sweep(screen);
-            program.chosen().backend().disableBackgroundPulls();
+        try (AppContext app = AppContext.begin(folders, runtime.choice())) {
+            app.removeLeftovers(screen);
+            app.chosen().backend().disableBackgroundPulls();
             content.lab(id)
-                    .ifPresent(
-                            lab -> program.chosen().backend().pullRequired(lab.cluster(), lab.demands(), screen::busy));
+                    .ifPresent(lab -> app.chosen().backend().pullRequired(lab.cluster(), lab.demands(), screen::busy));
             screen.idle();
             return runAndJudge(
-                    program,
-                    content,
-                    id,
-                    SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()),
-                    screen);
+                    app, content, id, SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()), screen);
         }
     }
 
@@ -151,12 +146,12 @@ final class CheckCli implements Callable<Integer> {
         return content.syllabus().find(exercise).isEmpty() && (exercise.contains(".") || new File(exercise).isFile());
     }
 
-    private int runAndJudge(Program program, CourseContent content, LessonId id, String submission, Screen screen)
+    private int runAndJudge(AppContext app, CourseContent content, LessonId id, String submission, Screen screen)
             throws InterruptedException {
         long attemptSeed =
                 seed.orElseGet(() -> Submission.answeredSeed(content.lab(id).orElseThrow(), submission)
                         .orElseGet(System::nanoTime));
-        try (SubmissionRunner runner = SubmissionRunner.trusting(program, content)) {
+        try (SubmissionRunner runner = SubmissionRunner.trusting(app, content)) {
             screen.busy(Message.of(
                     "starting {0}", content.lab(id).orElseThrow().cluster().describe()));
             file.ifPresent(runner::nameFile);

@@ -7,18 +7,18 @@ import quorumbook.labs.cluster.config.Versions;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** Creates the {@link Engine} that is stored with each result: the versions, runtime and sandbox that judged it. */
 final class Engines {
     private Engines() {}
 
     /** {@code sandbox} is the name of the sandbox that confines the learner's code. */
-    static Supplier<Engine> of(Program program, String sandbox, CourseContent content) {
+    static Supplier<Engine> of(AppContext app, String sandbox, CourseContent content) {
         Versions built = Versions.built();
         // The supplier reads the backend's name each time, because the name changes if containers fail and processes
         // take over.
-        Backend backend = program.chosen().backend();
+        Backend backend = app.chosen().backend();
         Optional<String> course = content.customFolder().map(CourseFolder::digest);
         return () -> new Engine(
                 Version.own(),

@@ -40,7 +40,7 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** The command {@code grade}: judges a class's submissions without supervision, and stores every verdict with its evidence. */
 @Command(
@@ -309,13 +309,13 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             GradeRun run, List<String> remarks, Optional<QueueOption.Target> target, Store store, ProgressScreen screen)
             throws IOException, InterruptedException {
         CourseContent content = run.request().content();
-        try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
+        try (AppContext app = AppContext.begin(Places.ofThisUser(), runtime.choice())) {
             Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
             StoreLedger ledger =
                     new StoreLedger(store, content, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
-                    each, program, GraderVersion.of(Version.own(), content), out, Quorumbook.course(spec), screen));
-            return run.grade(new GradeJudging(program, ledger, sandbox, jobs, workers, out, screen), remarks);
+                    each, app, GraderVersion.of(Version.own(), content), out, Quorumbook.course(spec), screen));
+            return run.grade(new GradeJudging(app, ledger, sandbox, jobs, workers, out, screen), remarks);
         }
     }
 

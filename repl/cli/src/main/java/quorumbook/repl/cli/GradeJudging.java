@@ -20,11 +20,11 @@ import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** Judges on this machine, or through the queue if there is one. */
 record GradeJudging(
-        Program program,
+        AppContext app,
         StoreLedger ledger,
         SandboxOption sandbox,
         Optional<Integer> jobs,
@@ -37,12 +37,12 @@ record GradeJudging(
 
     @Override
     public Results prepare() {
-        program.sweep(screen);
+        app.removeLeftovers(screen);
         if (queue.isPresent() && (sandbox.isGiven() || jobs.isPresent())) {
             screen.show(Page.of(
                     Span.warning("--trust, --sandbox and --jobs do not apply to workers. Each worker takes its own.")));
         }
-        return new Results(ledger.content(), Engines.of(program, sandbox.word(), ledger.content()), Clock.systemUTC());
+        return new Results(ledger.content(), Engines.of(app, sandbox.word(), ledger.content()), Clock.systemUTC());
     }
 
     @Override
@@ -58,10 +58,10 @@ record GradeJudging(
     }
 
     private Optional<Judged> judgeHere(List<Paper> tasks, Results results) throws IOException, InterruptedException {
-        sandbox.require(program, screen);
-        program.pullImages(tasks.stream().flatMap(paper -> ledger.content().lab(paper.exercise()).stream()), screen);
+        sandbox.require(app, screen);
+        app.pullImages(tasks.stream().flatMap(paper -> ledger.content().lab(paper.exercise()).stream()), screen);
         if (tasks.size() >= MIN_TASKS_FOR_ARCHIVES) {
-            program.chosen().backend().warmUp(program.run());
+            app.chosen().backend().warmUp(app.run());
         }
         Limits limits = Limits.usual().withWhole(ledger.timeLimit());
         Jobs parallelJobs =
@@ -69,7 +69,7 @@ record GradeJudging(
         Grading grading = new Grading(
                 ledger,
                 results,
-                () -> sandbox.runner(program, ledger.content(), limits, parallelJobs),
+                () -> sandbox.runner(app, ledger.content(), limits, parallelJobs),
                 RetryingGrader.timeoutFor(limits.whole()),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading), "quorumbook-stopping"));

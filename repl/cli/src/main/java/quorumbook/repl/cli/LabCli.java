@@ -24,8 +24,8 @@ import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.runtime.Clusters;
-import quorumbook.repl.runtime.Program;
 
 /** The command {@code lab}: lists the exercises, or runs the cluster of one exercise for tools outside the workbook. */
 @Command(
@@ -71,9 +71,9 @@ final class LabCli implements Callable<Integer> {
         Places folders = Places.ofThisUser();
 
         Lab lab = content.lab(Exercises.named(exercise.get(), content, spec)).orElseThrow();
-        try (Program program = Program.begin(folders, runtime.choice())) {
-            program.sweep(screen);
-            Clusters.Live live = program.clusters()
+        try (AppContext app = AppContext.begin(folders, runtime.choice())) {
+            app.removeLeftovers(screen);
+            Clusters.Live live = app.clusters()
                     .fresh(
                             project.isPresent() ? DebugLab.withLongSessions(lab.cluster()) : lab.cluster(),
                             screen::busy);

@@ -35,7 +35,7 @@ import quorumbook.repl.proof.ProofException;
 import quorumbook.repl.proof.ProofOutput;
 import quorumbook.repl.proof.ProofResult;
 import quorumbook.repl.proof.Recordings;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.quiz.QuestionProof;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
 
@@ -220,16 +220,16 @@ final class ProveCli implements Callable<Integer> {
             Recordings recordings,
             ProgressScreen screen,
             Consumer<ProofResult> show) {
-        try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
-            program.sweep(screen);
-            program.pullImages(answers.stream().map(Answer::lab), screen);
-            screen.busy("running answers, with servers as "
-                    + program.chosen().backend().name());
-            new LiveProof(program, content, jobs.orElseGet(Jobs::here), walks.orElse(0))
+        try (AppContext app = AppContext.begin(Places.ofThisUser(), runtime.choice())) {
+            app.removeLeftovers(screen);
+            app.pullImages(answers.stream().map(Answer::lab), screen);
+            screen.busy(
+                    "running answers, with servers as " + app.chosen().backend().name());
+            new LiveProof(app, content, jobs.orElseGet(Jobs::here), walks.orElse(0))
                     .run(
                             answers,
                             live -> show.accept(
-                                    record ? recorded(live, recordings, program.places()) : recordings.compare(live)));
+                                    record ? recorded(live, recordings, app.places()) : recordings.compare(live)));
             return true;
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);

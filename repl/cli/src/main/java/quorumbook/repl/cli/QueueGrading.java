@@ -16,7 +16,7 @@ import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /**
  * Runs the coordinator of {@code grade --queue}, and the embedded broker if that is the target.
@@ -25,7 +25,7 @@ import quorumbook.repl.runtime.Program;
  */
 record QueueGrading(
         QueueOption.Target target,
-        Program program,
+        AppContext app,
         GraderVersion version,
         Path out,
         Optional<Path> course,
@@ -40,7 +40,7 @@ record QueueGrading(
         }
         ListenOptions listen = ((QueueOption.Target.Embedded) target).listen();
         screen.busy("starting a Kafka broker");
-        try (EmbeddedBroker broker = EmbeddedBroker.start(program, listen)) {
+        try (EmbeddedBroker broker = EmbeddedBroker.start(app, listen)) {
             screen.idle();
             screen.stream(Screen.Stream.OUT, instructions(broker, listen));
             return coordinate(broker.connection(), pending, () -> {

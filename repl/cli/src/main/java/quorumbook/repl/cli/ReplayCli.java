@@ -32,7 +32,7 @@ import quorumbook.repl.grading.store.StoreException;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** The command {@code replay}: judges a graded attempt again, for an appeal or after a check was corrected. */
 @Command(
@@ -137,18 +137,18 @@ final class ReplayCli implements Callable<Integer> {
         }
         Places folders = Places.ofThisUser();
         LessonId exercise = LessonId.of(stored.result().exercise());
-        try (Program program = Program.begin(folders, runtime.choice())) {
-            program.sweep(screen);
-            program.pullImages(content.lab(exercise).stream(), screen);
-            sandbox.require(program, screen);
-            return Optional.of(runAgain(stored, exercise, program, content, screen));
+        try (AppContext app = AppContext.begin(folders, runtime.choice())) {
+            app.removeLeftovers(screen);
+            app.pullImages(content.lab(exercise).stream(), screen);
+            sandbox.require(app, screen);
+            return Optional.of(runAgain(stored, exercise, app, content, screen));
         }
     }
 
-    private Report runAgain(Receipt stored, LessonId exercise, Program program, CourseContent content, Screen screen)
+    private Report runAgain(Receipt stored, LessonId exercise, AppContext app, CourseContent content, Screen screen)
             throws InterruptedException {
         try (SubmissionRunner runner =
-                new SubmissionRunner(program, content, sandbox.interpreters(program), Limits.of(stored))) {
+                new SubmissionRunner(app, content, sandbox.interpreters(app), Limits.of(stored))) {
             screen.busy(
                     "starting " + content.lab(exercise).orElseThrow().cluster().describe());
             Paper paper = Paper.of(

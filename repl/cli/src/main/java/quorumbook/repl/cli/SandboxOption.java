@@ -19,8 +19,8 @@ import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
-import quorumbook.repl.runtime.Station;
+import quorumbook.repl.runtime.AppContext;
+import quorumbook.repl.runtime.AttemptResources;
 
 /** The options {@code --sandbox} and {@code --trust}, which choose the sandbox that confines a learner's code. */
 final class SandboxOption {
@@ -63,11 +63,11 @@ final class SandboxOption {
     }
 
     /** Pulls the sandbox's image and tests it. If no sandbox is requested, warns of the risk instead. */
-    void require(Program program, Screen screen) {
+    void require(AppContext app, Screen screen) {
         if (isContainer()) {
             try {
                 SandboxProvider.requireAvailable().pull(screen::busy);
-                program.sandbox().tryOut();
+                app.sandbox().tryOut();
             } catch (ClusterException e) {
                 throw withTrustHint(e);
             } finally {
@@ -88,15 +88,15 @@ final class SandboxOption {
     }
 
     /** Returns the factory for a submission's interpreters: ZooKeeper's shell, Kafka's tools and Java. */
-    BiFunction<Station, Screen, Interpreters> interpreters(Program program) {
+    BiFunction<AttemptResources, Screen, Interpreters> interpreters(AppContext app) {
         return isContainer()
-                ? (station, screen) -> Interpreters.sandboxed(program, screen)
-                : (station, screen) -> Interpreters.of(program, station, screen);
+                ? (resources, screen) -> Interpreters.sandboxed(app, screen)
+                : (resources, screen) -> Interpreters.of(app, resources, screen);
     }
 
     /** Creates a runner with its own servers, for one of the parallel jobs. */
-    Runner runner(Program program, CourseContent content, Limits limits, Jobs jobs) {
-        return new SubmissionRunner(program, content, interpreters(program), limits)
+    Runner runner(AppContext app, CourseContent content, Limits limits, Jobs jobs) {
+        return new SubmissionRunner(app, content, interpreters(app), limits)
                 .withSparesFor(jobs)
                 .givingPoints(true);
     }

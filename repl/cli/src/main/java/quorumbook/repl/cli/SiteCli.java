@@ -21,7 +21,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.site.Site;
 import quorumbook.repl.site.SiteFolder;
 import quorumbook.repl.site.SiteRenderer;
@@ -150,14 +150,14 @@ final class SiteCli implements Callable<Integer> {
             return 0;
         }
         Thread recording = Thread.currentThread();
-        try (Program program = Program.begin(places, runtime.choice());
-                ExampleRecorder recorder = new ExampleRecorder(program, content);
+        try (AppContext app = AppContext.begin(places, runtime.choice());
+                ExampleRecorder recorder = new ExampleRecorder(app, content);
                 OnSignal ignored = new OnSignal(() -> {
                     recorder.stop();
                     recording.interrupt();
                 })) {
-            program.sweep(PlainScreen.ofStandardStreams());
-            program.pullImages(
+            app.removeLeftovers(PlainScreen.ofStandardStreams());
+            app.pullImages(
                     lessons.stream().flatMap(lesson -> content.servers(lesson.id()).stream()),
                     PlainScreen.ofStandardStreams());
             return recordEach(byCluster(lessons, content), recorder, out);

@@ -28,7 +28,7 @@ import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** The command {@code worker}: judges the jobs of {@code grade --queue} until the process is stopped. */
 @Command(
@@ -82,24 +82,22 @@ final class WorkerCli implements Callable<Integer> {
         Screen screen = PlainScreen.ofStandardStreams();
         QueueConnection connection = config.connection(queue, screen);
         CourseContent content = Quorumbook.loadCourse(spec);
-        try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
-            program.sweep(screen);
-            sandbox.require(program, screen);
-            program.chosen().backend().pull(EnumSet.allOf(Software.class), screen::busy);
+        try (AppContext app = AppContext.begin(Places.ofThisUser(), runtime.choice())) {
+            app.removeLeftovers(screen);
+            sandbox.require(app, screen);
+            app.chosen().backend().pull(EnumSet.allOf(Software.class), screen::busy);
             Jobs slots = Jobs.asked(jobs.orElseGet(Jobs::here), Integer.MAX_VALUE);
             WorkerSetup setup = new WorkerSetup(
                     HostName.get() + "-" + ProcessHandle.current().pid(),
                     slots.all(),
                     GraderVersion.of(Version.own(), content),
                     content,
-                    new Results(content, Engines.of(program, sandboxWord, content), Clock.systemUTC()),
-                    limit -> sandbox.runner(program, content, Limits.usual().withWhole(limit), slots));
+                    new Results(content, Engines.of(app, sandboxWord, content), Clock.systemUTC()),
+                    limit -> sandbox.runner(app, content, Limits.usual().withWhole(limit), slots));
             screen.show(Page.of(Span.plain("Worker %s judges %d at a time, with servers as %s."
                     .formatted(
-                            setup.name(),
-                            setup.slots(),
-                            program.chosen().backend().name()))));
-            QueueWorker worker = new QueueWorker(connection, setup, new Log(program, screen));
+                            setup.name(), setup.slots(), app.chosen().backend().name()))));
+            QueueWorker worker = new QueueWorker(connection, setup, new Log(app, screen));
             try (OnSignal signal = new OnSignal(worker::stop)) {
                 worker.run();
             }
@@ -108,12 +106,12 @@ final class WorkerCli implements Callable<Integer> {
     }
 
     /** Prints one line for each event instead of a status line, since a worker runs unattended. */
-    private record Log(Program program, Screen screen) implements WorkerListener {
+    private record Log(AppContext app, Screen screen) implements WorkerListener {
         @Override
         public void joined(long unfinished) {
             info("Joined a run with " + unfinished + (unfinished == 1 ? " job" : " jobs") + " left.");
             if (unfinished >= GradeJudging.MIN_TASKS_FOR_ARCHIVES) {
-                program.chosen().backend().warmUp(program.run());
+                app.chosen().backend().warmUp(app.run());
             }
         }
 

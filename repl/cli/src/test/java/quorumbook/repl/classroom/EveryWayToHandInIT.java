@@ -29,7 +29,7 @@ import quorumbook.repl.grading.export.AutograderZip;
 import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.testing.Checkout;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
@@ -181,14 +181,14 @@ class EveryWayToHandInIT {
         Path data = folder.resolve("data");
         CapturingScreen screen = new CapturingScreen();
         try (LocalClass teacher = new LocalClass(folder.resolve("class"));
-                Program program = Program.begin(new Places(Checkout.HOME, data, data), RuntimeChoice.PROCESSES);
+                AppContext app = AppContext.begin(new Places(Checkout.HOME, data, data), RuntimeChoice.PROCESSES);
                 Workbook workbook = new Workbook(
-                        program,
+                        app,
                         Checkout.BOOK,
                         screen,
                         Optional.of(Journal.at(data.resolve("progress.journal"))),
                         () -> 1,
-                        program::clusters);
+                        app::clusters);
                 PromptConversation prompt = new PromptConversation(workbook)) {
             workbook.navigator().open(writing == Writing.IDE_TESTS ? LessonId.of("welcome/first-steps") : EXERCISE);
             solve(writing, workbook, prompt, screen);

@@ -31,7 +31,7 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.proof.Recordings;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** The files in {@code released/8234cac7/} were written by that commit. Never regenerate them: users have such files. */
 class SecondReleaseDataTest {
@@ -86,14 +86,14 @@ class SecondReleaseDataTest {
     @Test
     void theSavedDefinitionsAreRead() throws IOException {
         Screen screen = PlainScreen.ofStandardStreams();
-        try (Program program = Program.begin(places(), RuntimeChoice.PROCESSES);
+        try (AppContext app = AppContext.begin(places(), RuntimeChoice.PROCESSES);
                 Workbook workbook = new Workbook(
-                        program,
+                        app,
                         CourseContent.in(HOME),
                         screen,
                         Optional.of(Journal.at(copy("data").resolve("progress.journal"))),
                         () -> 1,
-                        program::clusters)) {
+                        app::clusters)) {
             assertThat(ParsedInput.texts(workbook.programs()
                             .of(LessonId.of(NAMING))
                             .orElseThrow()

@@ -40,11 +40,11 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.runtime.AppContext;
+import quorumbook.repl.runtime.AttemptResources;
 import quorumbook.repl.runtime.ClassPaths;
 import quorumbook.repl.runtime.LearnerArchive;
-import quorumbook.repl.runtime.Program;
 import quorumbook.repl.runtime.Sandbox;
-import quorumbook.repl.runtime.Station;
 import quorumbook.repl.runtime.ToolsArchive;
 
 /** The three interpreters, connected to the cluster of the attempt: Java, ZooKeeper's shell, Kafka's tools. */
@@ -87,30 +87,30 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /** Each interpreter starts when it is first used. */
-    public static Interpreters of(Program program, Screen screen) {
-        return of(program, program.mainStation(), screen);
+    public static Interpreters of(AppContext app, Screen screen) {
+        return of(app, app.mainResources(), screen);
     }
 
-    /** Like {@link #of(Program, Screen)}, but uses the JVMs of that {@link Station}. */
-    public static Interpreters of(Program program, Station station, Screen screen) {
+    /** Like {@link #of(AppContext, Screen)}, but uses the JVMs of that {@link AttemptResources}. */
+    public static Interpreters of(AppContext app, AttemptResources resources, Screen screen) {
 
         ScreenOutput output = new ScreenOutput(screen);
         ProcessLauncher launcher = new ProcessLauncher();
         Pipes pipes = new Pipes(output, new ToolFiles.OnDisk());
         KafkaTools kafka = KafkaTools.open(
-                () -> ClassPaths.kafkaTools(program.places().home()),
-                ToolsArchive.ofThisStart(),
-                station.warmTools(),
+                () -> ClassPaths.kafkaTools(app.places().home()),
+                ToolsArchive.fromLauncher(),
+                resources.warmTools(),
                 pipes);
-        Path copies = program.run().folder().resolve("copies-" + COPY_FOLDERS.incrementAndGet());
+        Path copies = app.run().folder().resolve("copies-" + COPY_FOLDERS.incrementAndGet());
         return new Interpreters(
                 output,
-                station.warmPool(),
+                resources.warmPool(),
                 () -> LearnerJava.open(LearnerArchive.settings().withLauncher(launcher), output),
                 launcher::trouble,
                 new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), output),
                 Optional.empty(),
-                List.of(launcher, station.workers()));
+                List.of(launcher, resources.workers()));
     }
 
     /**
@@ -120,18 +120,18 @@ public final class Interpreters implements AutoCloseable {
      *
      * @throws quorumbook.labs.cluster.ClusterException if this machine cannot run sandboxes
      */
-    public static Interpreters sandboxed(Program program, Screen screen) {
-        Sandbox sandbox = program.sandbox();
+    public static Interpreters sandboxed(AppContext app, Screen screen) {
+        Sandbox sandbox = app.sandbox();
         ScreenOutput onScreen = new ScreenOutput(screen);
         Output output = sandbox.capped(onScreen);
         Pipes pipes = new Pipes(output, new ToolFiles.InMemory());
         KafkaTools kafka =
-                KafkaTools.open(() -> ClassPaths.kafkaTools(program.places().home()), sandbox.ground(), pipes);
+                KafkaTools.open(() -> ClassPaths.kafkaTools(app.places().home()), sandbox.launcher(), pipes);
         return new Interpreters(
                 onScreen,
                 WorkerJvmPool.of(sandbox.settings()),
-                () -> LearnerJava.open(sandbox.settings(), output, program.compilers()),
-                sandbox.ground()::trouble,
+                () -> LearnerJava.open(sandbox.settings(), output, app.compilers()),
+                sandbox.launcher()::trouble,
                 new CommandLineTools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty(), output),
                 Optional.of(sandbox),
                 List.of());
@@ -168,7 +168,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** Whether untrusted code has sent so much data that the servers must not be reused, even if they seem clean. */
     public boolean haveFilledServers() {
-        return sandbox.filter(each -> each.ground().hasFilledServers()).isPresent();
+        return sandbox.filter(each -> each.launcher().hasFilledServers()).isPresent();
     }
 
     /** Add a file before it is run, so that a failed check can name its lines. */
@@ -290,7 +290,7 @@ public final class Interpreters implements AutoCloseable {
         evaluation.results().stream()
                 .filter(Result.Thrown.class::isInstance)
                 .forEach(thrown -> output.keepError("\n" + String.join("\n", thrown.shown())));
-        sandbox.ifPresent(each -> each.judge(evaluation));
+        sandbox.ifPresent(each -> each.noteReachedLimits(evaluation));
         screen.show(page.build());
     }
 
@@ -423,7 +423,7 @@ public final class Interpreters implements AutoCloseable {
         if (sandbox.isPresent()) {
             // A sandbox's JVMs carry this submission's limits, so they are closed. A pool without a sandbox is reused.
             pool.close();
-            sandbox.get().ground().close();
+            sandbox.get().launcher().close();
         }
     }
 }

@@ -134,7 +134,7 @@ public final class SessionHost implements AutoCloseable {
                 .flatMap(passed -> nextLab.get())
                 .ifPresentOrElse(
                         next -> changeSpare(own -> own.startAhead(next, next instanceof Drill)),
-                        () -> changeSpare(Clusters::spareIfNotReusable));
+                        () -> changeSpare(Clusters::startSpareIfNotReusable));
     }
 
     /** Runs in the background, since an earlier spare may have to stop first. It is queued before the next session's preparation. */

@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
 /** Selects the jars for the class paths of child JVMs. */
 public final class ClassPaths {
     /** The libraries that the learner's Java may use. They exclude the workbook, its prompt and the code that runs clusters. */
-    private static final Pattern LEARNERS = Pattern.compile(
+    private static final Pattern LEARNER_JARS = Pattern.compile(
             "(zookeeper|zookeeper-jute|kafka-clients|audience-annotations|netty-.*|slf4j-api|snappy-java|lz4-java|zstd-jni"
                     + "|commons-io|metrics-core|curator-[a-z]+|guava|failureaccess|h2)-[0-9].*\\.jar");
 
@@ -35,12 +35,12 @@ public final class ClassPaths {
     }
 
     public static List<Path> learner() {
-        return matching(LEARNERS);
+        return matching(LEARNER_JARS);
     }
 
     /** The learner's libraries plus a logging backend, since a program that an IDE starts does not run in the agent JVM. */
     public static List<Path> ide() {
-        return matching(Pattern.compile(LEARNERS.pattern() + "|slf4j-simple-.*"));
+        return matching(Pattern.compile(LEARNER_JARS.pattern() + "|slf4j-simple-.*"));
     }
 
     private static List<Path> matching(Pattern names) {

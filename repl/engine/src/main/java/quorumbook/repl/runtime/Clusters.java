@@ -24,24 +24,24 @@ import quorumbook.labs.reset.ResetResult;
 
 /**
  * Provides a cluster for each attempt. It reuses the current cluster if that can be cleaned and verified as clean, and otherwise takes a
- * new one, which may be a {@link Spare} that was started in the background.
+ * new one, which may be a {@link SpareCluster} that was started in the background.
  */
 public final class Clusters implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Clusters.class);
-    private static final Duration READY = Duration.ofSeconds(120);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
 
     private final Backend backend;
     private final Run run;
-    private final Spare spare;
+    private final SpareCluster spare;
     private volatile Optional<Live> live = Optional.empty();
     private Optional<Attempt> last = Optional.empty();
     /** How to recover the last attempt's servers so that they can become the spare cluster, if that is possible. */
     private Optional<BrokerRecovery> recovery = Optional.empty();
     /** The thread that shuts down a cluster which the spare cluster has replaced. */
-    private Optional<Thread> ending = Optional.empty();
+    private Optional<Thread> shutdownThread = Optional.empty();
 
     /** The cluster spec that {@link #startAhead} has requested during this attempt. */
-    private Optional<ClusterSpec> ahead = Optional.empty();
+    private Optional<ClusterSpec> startedAhead = Optional.empty();
 
     private boolean looksAhead;
     private volatile boolean ended;
@@ -49,7 +49,7 @@ public final class Clusters implements AutoCloseable {
     public Clusters(Backend backend, Run run) {
         this.backend = backend;
         this.run = run;
-        this.spare = new Spare(backend, run, Clock.systemUTC());
+        this.spare = new SpareCluster(backend, run, Clock.systemUTC());
     }
 
     /** A running cluster and its monitor. */
@@ -72,13 +72,13 @@ public final class Clusters implements AutoCloseable {
      * of the two clusters must be shut down anyway. With {@link #lookAhead} on, both are kept and the current one is tried first.
      */
     public synchronized Attempt begin(Lab lab, long seed, Progress progress) throws Exception {
-        refuseWhatCannotBeDone(lab);
-        ClusterSpec shape = lab.cluster(lab.given(seed));
-        if (!spare.has(shape)) {
+        requireCapabilities(lab);
+        ClusterSpec spec = lab.cluster(lab.given(seed));
+        if (!spare.has(spec)) {
             spare.close();
         }
         boolean fits = last.isPresent()
-                && last.get().cluster().spec().equals(shape)
+                && last.get().cluster().spec().equals(spec)
                 && meetsDemands(last.get().cluster(), lab);
         if (fits && (looksAhead || !spare.isReady())) {
             progress.phase("cleaning the cluster");
@@ -87,31 +87,31 @@ public final class Clusters implements AutoCloseable {
                 progress.phase("preparing the exercise");
                 Attempt before = last.get();
                 last = Optional.empty();
-                return remembered(Attempt.begin(lab, before, seed));
+                return rememberAsLast(Attempt.begin(lab, before, seed));
             }
             LOG.warn("another cluster is taken, since the old one is not reusable: {}", result);
         }
         Attempt attempt = beginFresh(lab, seed, progress);
         if (looksAhead && (fits || isNotReusable(attempt))) {
             recovery = BrokerRecovery.from(attempt.bench());
-            spareFor(attempt);
+            startSpareFor(attempt);
         }
         return attempt;
     }
 
     /** Begins an attempt without reusing the current cluster. */
     public synchronized Attempt beginFresh(Lab lab, long seed, Progress progress) throws Exception {
-        refuseWhatCannotBeDone(lab);
-        ClusterSpec shape = lab.cluster(lab.given(seed));
-        backend.pullRequired(shape, lab.demands(), progress);
-        if (!meetsDemands(fresh(shape, progress).cluster(), lab)) {
+        requireCapabilities(lab);
+        ClusterSpec spec = lab.cluster(lab.given(seed));
+        backend.pullRequired(spec, lab.demands(), progress);
+        if (!meetsDemands(fresh(spec, progress).cluster(), lab)) {
             // That cluster was a spare that had started as processes before the container image was pulled, so start
             // another.
-            fresh(shape, progress);
+            fresh(spec, progress);
         }
-        ZooKeeperPreload.awaitFor(shape, progress);
+        ZooKeeperPreload.awaitFor(spec, progress);
         progress.phase("preparing the exercise");
-        Attempt attempt = remembered(Attempt.begin(lab, live.orElseThrow().cluster(), seed));
+        Attempt attempt = rememberAsLast(Attempt.begin(lab, live.orElseThrow().cluster(), seed));
         Reset.warmUp(attempt.bench());
         return attempt;
     }
@@ -126,44 +126,44 @@ public final class Clusters implements AutoCloseable {
     }
 
     /** Throws before any server is started, if the backend cannot run the exercise. */
-    private void refuseWhatCannotBeDone(Lab lab) {
+    private void requireCapabilities(Lab lab) {
         refusal(lab).ifPresent(sentence -> {
             throw new ClusterException(sentence);
         });
     }
 
-    private Attempt remembered(Attempt attempt) {
+    private Attempt rememberAsLast(Attempt attempt) {
         last = Optional.of(attempt);
-        ahead = Optional.empty();
+        startedAhead = Optional.empty();
         return attempt;
     }
 
-    private void forget() {
+    private void closeLastAttempt() {
         last.ifPresent(Attempt::close);
         last = Optional.empty();
         recovery = Optional.empty();
     }
 
     /** Replaces the current cluster with a ready one of that spec, which is unused or was recovered after its last use. */
-    public synchronized Live fresh(ClusterSpec shape, Progress progress) {
+    public synchronized Live fresh(ClusterSpec spec, Progress progress) {
         if (ended) {
-            drop();
+            closeCurrent();
             throw new ClusterException("The workbook is closing.");
         }
         try {
-            if (spare.has(shape) && recovery.isEmpty()) {
+            if (spare.has(spec) && recovery.isEmpty()) {
                 // Release the old cluster first. Otherwise its servers would be shown as the new attempt's while this
                 // thread waits for the spare.
-                dropMeanwhile();
+                closeCurrentInBackground();
             }
-            Optional<Cluster> ready = spare.take(shape, progress);
+            Optional<Cluster> ready = spare.take(spec, progress);
             if (ready.isPresent()) {
-                recovery.ifPresent(this::recoverMeanwhile);
+                recovery.ifPresent(this::recoverInBackground);
                 watch(ready.get());
             } else {
-                drop();
-                ending.ifPresent(Clusters::await);
-                backend.bringUp(shape, run, READY, progress, this::watch);
+                closeCurrent();
+                shutdownThread.ifPresent(Clusters::await);
+                backend.bringUp(spec, run, START_TIMEOUT, progress, this::watch);
             }
             return live.orElseThrow();
         } catch (RuntimeException e) {
@@ -189,8 +189,8 @@ public final class Clusters implements AutoCloseable {
      * Starts a spare cluster in the background if the current one cannot be cleaned in its present state, so that the next attempt at the
      * same exercise need not wait. This takes the memory of a second cluster, and is meant for a learner who retries often.
      */
-    public synchronized void spareIfNotReusable() {
-        last.filter(Clusters::isNotReusable).ifPresent(this::spareFor);
+    public synchronized void startSpareIfNotReusable() {
+        last.filter(Clusters::isNotReusable).ifPresent(this::startSpareFor);
     }
 
     /**
@@ -200,19 +200,19 @@ public final class Clusters implements AutoCloseable {
      * @param onNewServers whether the exercise's attempt will begin with {@link #beginFresh}
      */
     public synchronized void startAhead(Lab next, boolean onNewServers) {
-        ClusterSpec shape = next.cluster();
+        ClusterSpec spec = next.cluster();
         boolean reusesCluster = !onNewServers
-                && last.filter(attempt -> attempt.cluster().spec().equals(shape) && !isNotReusable(attempt))
+                && last.filter(attempt -> attempt.cluster().spec().equals(spec) && !isNotReusable(attempt))
                         .isPresent();
         if (!ended && !reusesCluster && refusal(next).isEmpty()) {
-            ahead = Optional.of(shape);
-            spare.want(shape, cluster -> warm(next, cluster));
+            startedAhead = Optional.of(spec);
+            spare.startIfAbsent(spec, cluster -> warm(next, cluster));
         }
     }
 
     /** Shuts down the servers of {@link #startAhead} if they are still starting, so that they take no processor time from a check. */
     public synchronized void cancelStartAhead() {
-        if (ahead.filter(spare::has).isPresent() && !spare.isReady()) {
+        if (startedAhead.filter(spare::has).isPresent() && !spare.isReady()) {
             spare.close();
         }
     }
@@ -236,8 +236,8 @@ public final class Clusters implements AutoCloseable {
         return Reset.blocker(attempt.bench()).isPresent();
     }
 
-    private void spareFor(Attempt attempt) {
-        spare.want(attempt.cluster().spec(), cluster -> warm(attempt.lab(), cluster));
+    private void startSpareFor(Attempt attempt) {
+        spare.startIfAbsent(attempt.cluster().spec(), cluster -> warm(attempt.lab(), cluster));
     }
 
     private static void warm(Lab lab, Cluster cluster) throws Exception {
@@ -253,7 +253,7 @@ public final class Clusters implements AutoCloseable {
     }
 
     /** Shuts down all clusters, and refuses to start another. */
-    public void end() {
+    public void closePermanently() {
         ended = true;
         close();
     }
@@ -261,10 +261,10 @@ public final class Clusters implements AutoCloseable {
     /** Shuts down the current cluster and the spare one. The next attempt gets a new cluster. */
     @Override
     public synchronized void close() {
-        drop();
+        closeCurrent();
         spare.close();
-        ending.ifPresent(Clusters::await);
-        ending = Optional.empty();
+        shutdownThread.ifPresent(Clusters::await);
+        shutdownThread = Optional.empty();
     }
 
     private static void await(Thread thread) {
@@ -276,28 +276,28 @@ public final class Clusters implements AutoCloseable {
     }
 
     /** Shuts down the current cluster. */
-    private void drop() {
-        forget();
+    private void closeCurrent() {
+        closeLastAttempt();
         live.ifPresent(Live::close);
         live = Optional.empty();
     }
 
     /** Recovers the current cluster in the background, where it becomes the next spare. */
-    private void recoverMeanwhile(BrokerRecovery how) {
+    private void recoverInBackground(BrokerRecovery recoveryPlan) {
         Lab lab = last.orElseThrow().lab();
         Live used = live.orElseThrow();
         last = Optional.empty();
         live = Optional.empty();
         recovery = Optional.empty();
         used.watch().close();
-        spare.recover(used.cluster(), how, cluster -> warm(lab, cluster));
+        spare.recover(used.cluster(), recoveryPlan, cluster -> warm(lab, cluster));
     }
 
     /**
      * Shuts down the current cluster on a background thread, so that a caller with another cluster need not wait for servers and clients.
      */
-    private void dropMeanwhile() {
-        Optional<Thread> earlier = ending;
+    private void closeCurrentInBackground() {
+        Optional<Thread> earlier = shutdownThread;
         Optional<Attempt> attempt = last;
         Optional<Live> cluster = live;
         last = Optional.empty();
@@ -307,6 +307,6 @@ public final class Clusters implements AutoCloseable {
             cluster.ifPresent(Live::close);
             earlier.ifPresent(Clusters::await);
         });
-        ending = Optional.of(thread);
+        shutdownThread = Optional.of(thread);
     }
 }

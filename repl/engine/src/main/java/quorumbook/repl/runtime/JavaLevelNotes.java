@@ -23,7 +23,7 @@ public final class JavaLevelNotes {
                 .toList();
     }
 
-    public static boolean isOne(String note) {
+    public static boolean isJavaLevelNote(String note) {
         return note.startsWith("limit: java ");
     }
 

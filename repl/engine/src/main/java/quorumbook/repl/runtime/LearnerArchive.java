@@ -9,34 +9,34 @@ import quorumbook.repl.engine.snippet.SnippetTraining;
 /**
  * The CDS archive of the agent JVM, which is stored beside the workbook's own archive.
  *
- * @param place the archive's path; the file may not exist yet
+ * @param file the archive's path; the file may not exist yet
  */
-public record LearnerArchive(Path place) {
+public record LearnerArchive(Path file) {
     /** The system property in which the launcher passes the path of the workbook's own archive. The file may not exist yet. */
-    private static final String OWN = "quorumbook.archive";
+    private static final String ARCHIVE_PROPERTY = "quorumbook.archive";
 
     /** Empty if this JVM was not started by the launcher. */
-    public static Optional<LearnerArchive> ofThisStart() {
-        return besideOurs("learner-").map(LearnerArchive::new);
+    public static Optional<LearnerArchive> fromLauncher() {
+        return siblingArchive("learner-").map(LearnerArchive::new);
     }
 
     /** The path of another archive in the same folder, named like the workbook's own with a prefix. */
-    static Optional<Path> besideOurs(String before) {
-        return Optional.ofNullable(System.getProperty(OWN))
+    static Optional<Path> siblingArchive(String prefix) {
+        return Optional.ofNullable(System.getProperty(ARCHIVE_PROPERTY))
                 .map(Path::of)
-                .map(own -> own.resolveSibling(before + own.getFileName()));
+                .map(own -> own.resolveSibling(prefix + own.getFileName()));
     }
 
     /** The settings of the agent JVM, including its archive if the launcher started this JVM. */
     public static LearnerSettings settings() {
         LearnerSettings settings = OwnLibraries.settingsAfter(ClassPaths.learner());
-        return ofThisStart()
-                .map(archive -> settings.withArchive(archive.place()))
+        return fromLauncher()
+                .map(archive -> settings.withArchive(archive.file()))
                 .orElse(settings);
     }
 
     /** Creates the archive with a training run, which takes a few seconds. */
-    public void make() throws IOException {
-        SnippetTraining.writeArchive(LearnerSettings.of(ClassPaths.learner()), place);
+    public void create() throws IOException {
+        SnippetTraining.writeArchive(LearnerSettings.of(ClassPaths.learner()), file);
     }
 }

@@ -42,11 +42,11 @@ public final class OwnLibraries {
     }
 
     /** Quorumbook's jars and the agent come first, because the CDS archive is valid only if the class path begins with them. */
-    static LearnerSettings settingsAfter(List<Path> ours) {
+    static LearnerSettings settingsAfter(List<Path> bundledJars) {
         if (packages.isEmpty()) {
-            return LearnerSettings.of(ours);
+            return LearnerSettings.of(bundledJars);
         }
-        List<Path> all = Stream.of(ours, List.of(JvmSpec.agentPath()), packages.keySet())
+        List<Path> all = Stream.of(bundledJars, List.of(JvmSpec.agentPath()), packages.keySet())
                 .flatMap(Collection::stream)
                 .toList();
         return LearnerSettings.of(all).withOwnLibraries();

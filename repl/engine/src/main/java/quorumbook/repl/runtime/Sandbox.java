@@ -28,20 +28,20 @@ import quorumbook.repl.engine.snippet.LearnerSettings;
 /** The sandbox for one untrusted submission. It also collects the resource limits that the submission reaches. */
 public final class Sandbox {
     /** The amount of a submission's output that is kept for its transcript. */
-    private static final long MOST_CHARACTERS = 1 << 20;
+    private static final long MAX_OUTPUT_CHARACTERS = 1 << 20;
 
-    private final SandboxLauncher ground;
+    private final SandboxLauncher launcher;
     private final LearnerSettings settings;
-    private final Set<ResourceLimit> seen = new ConcurrentSkipListSet<>();
-    private volatile List<String> newerJava = List.of();
+    private final Set<ResourceLimit> reachedLimits = new ConcurrentSkipListSet<>();
+    private volatile List<String> javaLevelNotes = List.of();
 
     Sandbox(SandboxProvider provider, Run run) {
-        this.ground = new SandboxLauncher(provider, run);
-        this.settings = LearnerSettings.of(ClassPaths.learner()).withLauncher(ground, provider.javaRelease(run));
+        this.launcher = new SandboxLauncher(provider, run);
+        this.settings = LearnerSettings.of(ClassPaths.learner()).withLauncher(launcher, provider.javaRelease(run));
     }
 
-    public SandboxLauncher ground() {
-        return ground;
+    public SandboxLauncher launcher() {
+        return launcher;
     }
 
     public LearnerSettings settings() {
@@ -54,7 +54,7 @@ public final class Sandbox {
      * @throws ClusterException with the container engine's reason, if that fails
      */
     public void tryOut() {
-        ground.verifyStartup(settings.spec());
+        launcher.verifyStartup(settings.spec());
     }
 
     /**
@@ -62,51 +62,51 @@ public final class Sandbox {
      * the files which the submission writes outlive its JVM and the trial can read them.
      */
     public void connect(Attempt attempt) {
-        ground.limitTraffic(attempt.lab().trafficMegabytes());
-        if (attempt.cluster().spec() instanceof HandInstalled theirs) {
+        launcher.limitTraffic(attempt.lab().trafficMegabytes());
+        if (attempt.cluster().spec() instanceof HandInstalled handInstalled) {
             try {
-                attempt.runner().setShelf(ground.share(theirs.folder()));
+                attempt.runner().setShelf(launcher.share(handInstalled.folder()));
             } catch (ClusterException e) {
-                ground.failed(Texts.of("could have no folder for what it writes. {0}", e.getMessage()));
+                launcher.failed(Texts.of("could have no folder for what it writes. {0}", e.getMessage()));
             }
         }
     }
 
     /** Notes the kernel's resource limits that a snippet reached. The snippet's exception or exit is the only evidence of those. */
-    public void judge(Evaluation evaluation) {
+    public void noteReachedLimits(Evaluation evaluation) {
         for (Result result : evaluation.results()) {
             if (result instanceof Result.Thrown thrown) {
-                judge(Optional.of(thrown.failure()));
+                noteReachedLimits(Optional.of(thrown.failure()));
             } else if (result instanceof Result.Ended ended && ended.cause() == Result.Cause.OUT_OF_MEMORY) {
-                seen.add(ResourceLimit.MEMORY);
+                reachedLimits.add(ResourceLimit.MEMORY);
             }
         }
     }
 
-    private void judge(Optional<ExceptionInfo> first) {
+    private void noteReachedLimits(Optional<ExceptionInfo> first) {
         for (Optional<ExceptionInfo> next = first; next.isPresent(); next = next.flatMap(ExceptionInfo::cause)) {
-            LimitErrors.causeOf(next.get().headline()).ifPresent(seen::add);
+            LimitErrors.causeOf(next.get().headline()).ifPresent(reachedLimits::add);
         }
     }
 
     /** Adds the restrictions that may be why a submission did not pass. */
     public void explainFailure(String submission, Lab lab, Optional<LearnerJava> java) {
-        seen.addAll(SandboxRestrictions.metBy(submission, lab));
-        java.ifPresent(
-                open -> newerJava = JavaLevelNotes.of(open.refusals(submission, Connections.ofShape(lab.cluster()))));
+        reachedLimits.addAll(SandboxRestrictions.metBy(submission, lab));
+        java.ifPresent(open ->
+                javaLevelNotes = JavaLevelNotes.of(open.refusals(submission, Connections.ofShape(lab.cluster()))));
     }
 
     /** A note for each limit that was reached, such as {@code "limit: output (printed more than it may)"}. */
     public List<String> limits() {
-        Set<ResourceLimit> all = new TreeSet<>(ground.reachedLimits());
-        all.addAll(seen);
-        return Stream.concat(newerJava.stream(), all.stream().map(ResourceLimit::note))
+        Set<ResourceLimit> all = new TreeSet<>(launcher.reachedLimits());
+        all.addAll(reachedLimits);
+        return Stream.concat(javaLevelNotes.stream(), all.stream().map(ResourceLimit::note))
                 .toList();
     }
 
-    /** Wraps the output so that it forwards at most {@link #MOST_CHARACTERS} characters and drops the rest. */
+    /** Wraps the output so that it forwards at most {@link #MAX_OUTPUT_CHARACTERS} characters and drops the rest. */
     public Output capped(Output output) {
-        AtomicLong left = new AtomicLong(MOST_CHARACTERS);
+        AtomicLong left = new AtomicLong(MAX_OUTPUT_CHARACTERS);
         return new Output() {
             @Override
             public void out(String text) {
@@ -138,7 +138,7 @@ public final class Sandbox {
                 if (left.addAndGet(-text.length()) >= 0) {
                     return true;
                 }
-                seen.add(ResourceLimit.OUTPUT);
+                reachedLimits.add(ResourceLimit.OUTPUT);
                 return false;
             }
         };

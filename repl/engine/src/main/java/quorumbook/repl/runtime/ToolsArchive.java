@@ -10,15 +10,15 @@ public final class ToolsArchive {
     private ToolsArchive() {}
 
     /** The archive's path; the file may not exist yet. Empty if this JVM was not started by the launcher. */
-    public static Optional<Path> ofThisStart() {
-        return LearnerArchive.besideOurs("tools-");
+    public static Optional<Path> fromLauncher() {
+        return LearnerArchive.siblingArchive("tools-");
     }
 
     /** Creates the archive with a training run of a few seconds, if this JVM was started by the launcher. */
-    public static void make(Path home) throws IOException {
-        Optional<Path> place = ofThisStart();
-        if (place.isPresent()) {
-            KafkaTools.writeArchive(ClassPaths.kafkaTools(home), place.get());
+    public static void create(Path home) throws IOException {
+        Optional<Path> archive = fromLauncher();
+        if (archive.isPresent()) {
+            KafkaTools.writeArchive(ClassPaths.kafkaTools(home), archive.get());
         }
     }
 }

@@ -23,8 +23,8 @@ final class ZooKeeperPreload {
         }
     }
 
-    static void awaitFor(ClusterSpec shape, Progress progress) throws InterruptedException {
-        if (LOADING.isAlive() && shape.software().contains(Software.ZOOKEEPER)) {
+    static void awaitFor(ClusterSpec spec, Progress progress) throws InterruptedException {
+        if (LOADING.isAlive() && spec.software().contains(Software.ZOOKEEPER)) {
             progress.phase("looking up this machine's name; see quorumbook doctor");
             LOADING.join();
         }

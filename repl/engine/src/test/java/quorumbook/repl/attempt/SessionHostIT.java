@@ -16,8 +16,8 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.AnswerWords;
 import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.runtime.Clusters;
-import quorumbook.repl.runtime.Program;
 
 /** Hosts come and go while the cluster stays, as in grading. */
 @Tag("smoke")
@@ -30,9 +30,9 @@ class SessionHostIT {
 
     @Test
     void aHostThatIsClosedHearsNoMoreOfTheClusterThatItLeft() throws Exception {
-        try (Program program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES)) {
-            CapturingScreen left = sit(program);
-            Clusters.Live live = program.clusters().live().orElseThrow();
+        try (AppContext app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES)) {
+            CapturingScreen left = sit(app);
+            Clusters.Live live = app.clusters().live().orElseThrow();
             CountDownLatch seen = new CountDownLatch(1);
             live.watch().subscribe(now -> {
                 if (now.servers().stream().anyMatch(server -> server.condition() != Condition.RUNNING)) {
@@ -47,10 +47,10 @@ class SessionHostIT {
         }
     }
 
-    private static CapturingScreen sit(Program program) throws InterruptedException {
+    private static CapturingScreen sit(AppContext app) throws InterruptedException {
         CapturingScreen screen = new CapturingScreen();
         try (SessionHost host =
-                new SessionHost(program::clusters, Interpreters.of(program, screen), screen, AnswerWords.NONE)) {
+                new SessionHost(app::clusters, Interpreters.of(app, screen), screen, AnswerWords.NONE)) {
             host.start(Catalogue.of(LabId.of("zookeeper/tree")), 1).attempt();
         }
         return screen;

@@ -36,18 +36,18 @@ class BrokerRecoveryIT {
     Path folder;
 
     private final Lab lab = Catalogue.of(LabId.of("kafka/controller-election"));
-    private Program program;
+    private AppContext app;
     private Clusters clusters;
 
     @BeforeEach
     void begin() {
-        program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-        clusters = program.clusters();
+        app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
+        clusters = app.clusters();
     }
 
     @AfterEach
     void end() {
-        program.close();
+        app.close();
     }
 
     @Test

@@ -19,8 +19,8 @@ import quorumbook.repl.i18n.AnswerWords;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
-import quorumbook.repl.runtime.Station;
+import quorumbook.repl.runtime.AppContext;
+import quorumbook.repl.runtime.AttemptResources;
 
 /**
  * A cluster without an exercise. It has its own session, servers and JVMs and no journal, so it cannot change the attempt at the
@@ -29,22 +29,22 @@ import quorumbook.repl.runtime.Station;
 public final class Playground implements AutoCloseable {
     public static final LabId ID = LabId.of("playground/play");
 
-    private final Station station;
+    private final AttemptResources resources;
     private final SessionHost host;
     private final Lab lab;
     private volatile AttemptSession session;
     private final List<Runnable> occupiedPorts = new ArrayList<>();
 
     /** Starts the servers in the background. */
-    Playground(Program program, Screen screen, ClusterSpec cluster) {
-        station = program.stationOnStandardPorts();
+    Playground(AppContext app, Screen screen, ClusterSpec cluster) {
+        resources = app.newResourcesOnStandardPorts();
         host = new SessionHost(
                 () -> {
                     // The servers of a playground that was killed may still have the standard ports.
-                    program.sweep().forEach(sentence -> screen.showEvent(Page.of(Span.faint(sentence))));
-                    return station.clusters();
+                    app.removeLeftovers().forEach(sentence -> screen.showEvent(Page.of(Span.faint(sentence))));
+                    return resources.clusters();
                 },
-                Interpreters.of(program, station, screen),
+                Interpreters.of(app, resources, screen),
                 screen,
                 AnswerWords.NONE);
         lab = new PracticeCluster(ID, cluster);
@@ -87,7 +87,7 @@ public final class Playground implements AutoCloseable {
     /** Stops the playground's clients, then its servers. */
     @Override
     public void close() {
-        try (station) {
+        try (resources) {
             host.close();
         } finally {
             freePorts();

@@ -22,8 +22,8 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.MirroredScreen;
 import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.runtime.Clusters;
-import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.program.LearnerProgram;
 import quorumbook.repl.workbook.program.ProgramStore;
 
@@ -31,7 +31,7 @@ import quorumbook.repl.workbook.program.ProgramStore;
 public final class Workbook implements AutoCloseable {
     private static final AtomicInteger COUNT = new AtomicInteger();
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final MirroredScreen mirror;
     private final MutedScreen screen;
@@ -51,26 +51,25 @@ public final class Workbook implements AutoCloseable {
      * @param clusters called on a background thread when a lesson needs servers
      */
     public Workbook(
-            Program program,
+            AppContext app,
             CourseContent content,
             Screen screen,
             Optional<Journal> journal,
             LongSupplier seeds,
             Supplier<Clusters> clusters) {
-        this.program = program;
+        this.app = app;
         this.content = content;
         this.mirror = new MirroredScreen(screen);
         this.screen = new MutedScreen(mirror);
-        this.host =
-                new SessionHost(clusters, Interpreters.of(program, this.screen), this.screen, content.answerWords());
+        this.host = new SessionHost(clusters, Interpreters.of(app, this.screen), this.screen, content.answerWords());
         this.data = LearnerData.open(
-                content, journal, program.run().folder().resolve("workbook-" + COUNT.incrementAndGet()), host);
+                content, journal, app.run().folder().resolve("workbook-" + COUNT.incrementAndGet()), host);
         this.navigator = new LessonNavigator(content, host, data, seeds);
     }
 
     /** A workbook that stores nothing. */
-    public static Workbook inMemory(Program program, CourseContent content, Screen screen, LongSupplier seeds) {
-        return new Workbook(program, content, screen, Optional.empty(), seeds, program::clusters);
+    public static Workbook inMemory(AppContext app, CourseContent content, Screen screen, LongSupplier seeds) {
+        return new Workbook(app, content, screen, Optional.empty(), seeds, app::clusters);
     }
 
     public CourseContent book() {
@@ -116,7 +115,7 @@ public final class Workbook implements AutoCloseable {
 
     /** Where the page of the last failure is written if no browser can be opened. */
     public Path failureFile() {
-        return program.places().data().resolve("failure.html");
+        return app.places().data().resolve("failure.html");
     }
 
     public ProgramStore programs() {
@@ -166,7 +165,7 @@ public final class Workbook implements AutoCloseable {
     /** Replaces the playground, if there is one. The lesson's servers keep running. */
     public void startPlayground(ClusterSpec cluster) {
         endPlayground();
-        playground = Optional.of(new Playground(program, screen(), cluster));
+        playground = Optional.of(new Playground(app, screen(), cluster));
     }
 
     public void endPlayground() {

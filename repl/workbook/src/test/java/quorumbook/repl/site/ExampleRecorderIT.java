@@ -12,7 +12,7 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.site.data.ExampleRecorder;
 import quorumbook.repl.site.data.LessonData;
 import quorumbook.repl.workbook.web.RecordedRun;
@@ -44,8 +44,8 @@ class ExampleRecorderIT {
         CourseContent content = CourseContent.of(places, Optional.of(folder.resolve("course")));
         Lesson lesson = content.lesson(LessonId.of("shop/one"));
 
-        try (Program program = Program.begin(places, RuntimeChoice.PROCESSES);
-                ExampleRecorder recorder = new ExampleRecorder(program, content)) {
+        try (AppContext app = AppContext.begin(places, RuntimeChoice.PROCESSES);
+                ExampleRecorder recorder = new ExampleRecorder(app, content)) {
             assertThat(recorder.record(lesson)).containsExactly("zk get /b");
         }
 

@@ -15,7 +15,7 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** Measures grading one learner who hands in the model answers of all exercises. */
 final class AllExercisesBenchmark implements SpeedBenchmark {
@@ -25,14 +25,14 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
     private static final Figure ATTEMPTS =
             new Figure("mixed-attempts", "the same, from ready servers, added up", Unit.SECONDS, Optional.empty());
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final List<Lab> labs = Catalogue.labs();
     private Optional<GradedClass> latest = Optional.empty();
     private long seed;
 
-    AllExercisesBenchmark(Program program, CourseContent content) {
-        this.program = program;
+    AllExercisesBenchmark(AppContext app, CourseContent content) {
+        this.app = app;
         this.content = content;
     }
 
@@ -73,7 +73,7 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         progress.phase("making class-data archives where there are none, which takes a minute");
-        program.chosen().backend().warm(program.run());
+        app.chosen().backend().warm(app.run());
     }
 
     @Override
@@ -86,8 +86,7 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
                         content.answer(lesson(lab), seed).orElseThrow(),
                         seed))
                 .toList();
-        GradedClass graded =
-                GradedClass.of(tasks, Jobs.usual(tasks.size()), program, content, UnaryOperator.identity());
+        GradedClass graded = GradedClass.of(tasks, Jobs.usual(tasks.size()), app, content, UnaryOperator.identity());
         latest = Optional.of(graded);
         return Map.of(
                 ATTEMPTS.name(), ATTEMPTS.unit().of(graded.attempts().toNanos()),

@@ -22,7 +22,7 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** Runs the benchmarks one after the other, and prints a table with the results of each. */
 public final class BenchmarkSuite {
@@ -39,48 +39,48 @@ public final class BenchmarkSuite {
      *
      * @param choice the runtime whose server start is measured; all runtimes for auto
      */
-    public static BenchmarkSuite of(Program program, CourseContent content, RuntimeChoice choice) {
+    public static BenchmarkSuite of(AppContext app, CourseContent content, RuntimeChoice choice) {
         List<SpeedBenchmark> benchmarks = new ArrayList<>();
-        benchmarks.add(new StartUpBenchmark(program, content.syllabus().first().name()));
+        benchmarks.add(new StartUpBenchmark(app, content.syllabus().first().name()));
         benchmarks.add(new SnippetBenchmark());
-        benchmarks.add(new ProgramCheckBenchmark(program, content));
-        benchmarks.add(new ClassroomBenchmark(program.places(), content));
-        benchmarks.add(new QueueBenchmark(program, content));
+        benchmarks.add(new ProgramCheckBenchmark(app, content));
+        benchmarks.add(new ClassroomBenchmark(app.places(), content));
+        benchmarks.add(new QueueBenchmark(app, content));
         for (Backend backend : Backends.all()) {
             if (choice == RuntimeChoice.AUTO || choice.word().equals(backend.name())) {
                 benchmarks.add(
                         backend.name().equals(RuntimeChoice.CONTAINERS.word())
-                                ? new ContainerBenchmark(backend, program.run())
-                                : new ServerBenchmark(backend, program.run()));
+                                ? new ContainerBenchmark(backend, app.run())
+                                : new ServerBenchmark(backend, app.run()));
             }
         }
         for (Lab lab : Catalogue.labs()) {
-            benchmarks.add(new CheckBenchmark(program, content, lab));
+            benchmarks.add(new CheckBenchmark(app, content, lab));
             if (GradingBenchmark.canReuseServers(lab)) {
-                benchmarks.add(new WatchBenchmark(program, content, lab));
+                benchmarks.add(new WatchBenchmark(app, content, lab));
             }
         }
         for (Lab lab : Catalogue.labs()) {
             if (GradingBenchmark.canReuseServers(lab)) {
-                benchmarks.add(new GradingBenchmark(program, content, lab));
+                benchmarks.add(new GradingBenchmark(app, content, lab));
             } else if (Jobs.spoilsServers(lab.cluster())) {
-                benchmarks.add(new GraderWaitBenchmark(program, content, lab));
+                benchmarks.add(new GraderWaitBenchmark(app, content, lab));
             }
         }
-        benchmarks.add(new AllExercisesBenchmark(program, content));
-        benchmarks.add(new WebUpdateBenchmark(program, content));
-        benchmarks.add(new NextLessonBenchmark(program, content));
+        benchmarks.add(new AllExercisesBenchmark(app, content));
+        benchmarks.add(new WebUpdateBenchmark(app, content));
+        benchmarks.add(new NextLessonBenchmark(app, content));
         for (Lab lab : Catalogue.labs()) {
             if (!GradingBenchmark.canReuseServers(lab)) {
-                benchmarks.add(new FaultExerciseBenchmark(program, content, lab));
+                benchmarks.add(new FaultExerciseBenchmark(app, content, lab));
             }
         }
         Set<ClusterSpec> clusterSpecs = new HashSet<>();
         for (Lab lab : Catalogue.labs()) {
             // A cluster whose servers are initially stopped has no start-up time to compare with.
             if (lab.cluster().initially() == Initially.RUNNING && clusterSpecs.add(lab.cluster())) {
-                benchmarks.add(new ResetBenchmark(program.chosen().backend(), program.run(), lab));
-                benchmarks.add(new SpareClusterBenchmark(program.chosen().backend(), program.run(), lab));
+                benchmarks.add(new ResetBenchmark(app.chosen().backend(), app.run(), lab));
+                benchmarks.add(new SpareClusterBenchmark(app.chosen().backend(), app.run(), lab));
             }
         }
         return new BenchmarkSuite(benchmarks);

@@ -10,7 +10,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
@@ -20,14 +20,14 @@ final class CheckBenchmark implements SpeedBenchmark {
     private static final int WARM_UPS = 2;
     private static final long SEED = 1;
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final LessonId lesson;
     private final Figure figure;
     private Optional<Workbook> workbook = Optional.empty();
 
-    CheckBenchmark(Program program, CourseContent content, Lab lab) {
-        this.program = program;
+    CheckBenchmark(AppContext app, CourseContent content, Lab lab) {
+        this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         this.figure = new Figure(
@@ -42,7 +42,7 @@ final class CheckBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         CapturingScreen screen = new CapturingScreen();
-        Workbook open = Workbook.inMemory(program, content, screen, () -> SEED);
+        Workbook open = Workbook.inMemory(app, content, screen, () -> SEED);
         workbook = Optional.of(open);
         open.navigator().open(lesson, SEED, 0);
         progress.phase("starting " + open.session().lab().cluster().describe());

@@ -18,7 +18,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
@@ -26,7 +26,7 @@ import quorumbook.repl.workbook.command.PromptConversation;
 final class FaultExerciseBenchmark implements SpeedBenchmark {
     private static final Duration FORK_TIMEOUT = Duration.ofSeconds(60);
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final LessonId lesson;
     private final Figure figure;
@@ -34,8 +34,8 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
     private Optional<Workbook> workbook = Optional.empty();
     private long seed;
 
-    FaultExerciseBenchmark(Program program, CourseContent content, Lab lab) {
-        this.program = program;
+    FaultExerciseBenchmark(AppContext app, CourseContent content, Lab lab) {
+        this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         this.figure =
@@ -65,9 +65,9 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
         progress.phase("making class-data archives where there are none, which takes a minute");
-        program.chosen().backend().warm(program.run());
+        app.chosen().backend().warm(app.run());
         CapturingScreen screen = new CapturingScreen();
-        workbook = Optional.of(Workbook.inMemory(program, content, screen, () -> ++seed));
+        workbook = Optional.of(Workbook.inMemory(app, content, screen, () -> ++seed));
     }
 
     @Override

@@ -31,7 +31,7 @@ import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /**
  * The result of grading a class that hands in model answers. It is graded as {@code ./quorumbook grade --trust} does: in parallel,
@@ -50,13 +50,13 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
      * @throws ClusterException if a task did not pass at its first try
      */
     static GradedClass of(
-            List<Paper> tasks, Jobs jobs, Program program, CourseContent content, UnaryOperator<Runner> wrapRunner)
+            List<Paper> tasks, Jobs jobs, AppContext app, CourseContent content, UnaryOperator<Runner> wrapRunner)
             throws IOException, InterruptedException {
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
             String java = Runtime.version().toString();
             Engine engine =
-                    new Engine("bench", "", "", "", program.chosen().backend().name(), "none", java);
+                    new Engine("bench", "", "", "", app.chosen().backend().name(), "none", java);
             Queue<GradedRun> tries = new ConcurrentLinkedQueue<>();
             Grading grading = new Grading(
                     new RecordingLedger(
@@ -68,7 +68,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                             tries),
                     new Results(content, engine, Clock.systemUTC()),
                     () -> wrapRunner.apply(
-                            SubmissionRunner.trusting(program, content).withSparesFor(jobs)),
+                            SubmissionRunner.trusting(app, content).withSparesFor(jobs)),
                     TIMEOUT,
                     Grading.Watcher.NONE);
             long begun = System.nanoTime();

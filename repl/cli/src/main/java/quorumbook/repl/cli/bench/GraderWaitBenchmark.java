@@ -16,7 +16,7 @@ import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.Stage;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /**
  * Measures a grader's mean wait for servers, in an exercise whose submissions leave their servers unusable. Each job starts two clusters
@@ -28,7 +28,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     /** The number of parallel jobs is chosen as for a class of this size, but only its first submissions are graded. */
     private static final int CLASS_SIZE = 300;
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final LessonId lesson;
     private final Figure usual;
@@ -37,8 +37,8 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
 
     private long seed;
 
-    GraderWaitBenchmark(Program program, CourseContent content, Lab lab) {
-        this.program = program;
+    GraderWaitBenchmark(AppContext app, CourseContent content, Lab lab) {
+        this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         this.usual = new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, Optional.empty());
@@ -62,7 +62,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
         progress.phase("making class-data archives where there are none, which takes a minute");
-        program.chosen().backend().warm(program.run());
+        app.chosen().backend().warm(app.run());
     }
 
     @Override
@@ -75,7 +75,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     private double meanWait(Jobs jobs) throws Exception {
         Queue<Spent> counted = new ConcurrentLinkedQueue<>();
         List<Paper> tasks = GradedClass.tasks(content, lesson, SUBMISSIONS_PER_JOB * jobs.all(), () -> ++seed);
-        GradedClass.of(tasks, jobs, program, content, delegate -> new TimingRunner(delegate, counted));
+        GradedClass.of(tasks, jobs, app, content, delegate -> new TimingRunner(delegate, counted));
         Spent sum = counted.stream().reduce(Spent.nothing(), Spent::and);
         return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / counted.size();
     }

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /**
  * Measures grading a class that hands in one exercise. The baseline starts a new cluster for each submission.
@@ -28,15 +28,15 @@ final class GradingBenchmark implements SpeedBenchmark {
     private static final int KAFKA_LEARNERS = 20;
     private static final int BASELINE_SUBMISSIONS_PER_JOB = 5;
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final LessonId lesson;
     private final int learners;
     private final Figure figure;
     private long seed;
 
-    GradingBenchmark(Program program, CourseContent content, Lab lab) {
-        this.program = program;
+    GradingBenchmark(AppContext app, CourseContent content, Lab lab) {
+        this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         boolean isQuick = lab.cluster() instanceof Ensemble;
@@ -72,7 +72,7 @@ final class GradingBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         progress.phase("making class-data archives where there are none, which takes a minute");
-        program.chosen().backend().warm(program.run());
+        app.chosen().backend().warm(app.run());
         progress.phase("a first class");
         measureBaseline(wanted);
         measureQuorumbook(wanted);
@@ -92,7 +92,7 @@ final class GradingBenchmark implements SpeedBenchmark {
         GradedClass graded = GradedClass.of(
                 GradedClass.tasks(content, lesson, submissions, () -> ++seed),
                 Jobs.usual(submissions),
-                program,
+                app,
                 content,
                 runner);
         return Map.of(figure.name(), figure.unit().of(graded.took().toNanos()) / submissions);

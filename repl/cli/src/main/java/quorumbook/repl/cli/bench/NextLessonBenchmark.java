@@ -14,7 +14,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Step;
 
 /** Measures {@code /next} to a lesson that needs three new brokers, ten seconds after an exercise on one broker was solved. */
@@ -24,12 +24,12 @@ final class NextLessonBenchmark implements SpeedBenchmark {
     private static final LessonId SOLVED = LessonId.parse("kafka/first-client").orElseThrow();
     private static final Duration READING = Duration.ofSeconds(10);
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final Optional<Path> baseline = TimedPrompt.baseline();
 
-    NextLessonBenchmark(Program program, CourseContent content) {
-        this.program = program;
+    NextLessonBenchmark(AppContext app, CourseContent content) {
+        this.app = app;
         this.content = content;
     }
 
@@ -45,18 +45,18 @@ final class NextLessonBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return TimedPrompt.skipReason(program, content);
+        return TimedPrompt.skipReason(app, content);
     }
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
         progress.phase("making the servers' class-data archives where there are none, which takes a minute");
-        program.chosen().backend().warm(program.run());
+        app.chosen().backend().warm(app.run());
     }
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
-        return measure(program.places().home());
+        return measure(app.places().home());
     }
 
     @Override
@@ -68,7 +68,7 @@ final class NextLessonBenchmark implements SpeedBenchmark {
         Answer answer = new AnswerFolder(content.answers(SOLVED), content)
                 .answers(content.lab(SOLVED).orElseThrow())
                 .get(0);
-        try (TimedPrompt prompt = TimedPrompt.start(program, home, answer)) {
+        try (TimedPrompt prompt = TimedPrompt.start(app, home, answer)) {
             prompt.await("first-client> ");
             // Go to the last step, because /next leaves the lesson only from there.
             prompt.enter(

@@ -15,7 +15,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** Measures how long {@code /check} of a program takes: for the model answer of each exercise, and a wrong answer of every third. */
 final class ProgramCheckBenchmark implements SpeedBenchmark {
@@ -38,13 +38,13 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
     /** The second alternative is the wording of an older checkout, which may be the baseline. */
     private static final String FAILURE_SHOWN = "confirming: |A case has failed|" + VERDICT;
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final List<String> leftOut = new ArrayList<>();
     private Progress progress = Progress.silent();
 
-    ProgramCheckBenchmark(Program program, CourseContent content) {
-        this.program = program;
+    ProgramCheckBenchmark(AppContext app, CourseContent content) {
+        this.app = app;
         this.content = content;
     }
 
@@ -70,18 +70,18 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return TimedPrompt.skipReason(program, content);
+        return TimedPrompt.skipReason(app, content);
     }
 
     @Override
     public void prepare(Set<String> wanted, Progress listener) {
         progress = listener;
-        program.chosen().backend().warm(program.run());
+        app.chosen().backend().warm(app.run());
     }
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
-        return measure(program.places().home(), wanted);
+        return measure(app.places().home(), wanted);
     }
 
     @Override
@@ -139,7 +139,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
     /** Loads and checks the answer that many times on new servers. Returns the seconds until each check showed its pass or failure. */
     private List<Double> check(Path home, Answer answer, int times) throws Exception {
         List<Double> seconds = new ArrayList<>();
-        try (TimedPrompt prompt = TimedPrompt.start(program, home, answer)) {
+        try (TimedPrompt prompt = TimedPrompt.start(app, home, answer)) {
             while (seconds.size() < times) {
                 prompt.load(answer);
                 prompt.enter("/check");

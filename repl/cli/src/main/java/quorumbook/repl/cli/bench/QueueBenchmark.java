@@ -18,7 +18,7 @@ import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.net.ListenOptions;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** Measures the grading queue's overhead and scaling. Jobs only sleep, since one machine cannot judge sixteen at full speed. */
 final class QueueBenchmark implements SpeedBenchmark {
@@ -32,13 +32,13 @@ final class QueueBenchmark implements SpeedBenchmark {
     private static final int JOBS_PER_WORKER = 20;
     private static final Duration JOB = Duration.ofSeconds(1);
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private @Nullable EmbeddedBroker broker;
     private @Nullable SimulatedWorkers workers;
 
-    QueueBenchmark(Program program, CourseContent content) {
-        this.program = program;
+    QueueBenchmark(AppContext app, CourseContent content) {
+        this.app = app;
         this.content = content;
     }
 
@@ -61,12 +61,11 @@ final class QueueBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws IOException, InterruptedException {
         Examined sample;
-        try (SubmissionRunner runner =
-                SubmissionRunner.trusting(program, content).withSparesFor(Jobs.asked(1, 1))) {
+        try (SubmissionRunner runner = SubmissionRunner.trusting(app, content).withSparesFor(Jobs.asked(1, 1))) {
             sample = runner.runOnce(EXERCISE, content.answer(EXERCISE).orElseThrow(), 1);
         }
         EmbeddedBroker started = EmbeddedBroker.start(
-                program, new ListenOptions(InetAddress.getByName("127.0.0.1"), Optional.of(0), Optional.empty()));
+                app, new ListenOptions(InetAddress.getByName("127.0.0.1"), Optional.of(0), Optional.empty()));
         broker = started;
         workers = new SimulatedWorkers(started, content, EXERCISE, sample);
     }

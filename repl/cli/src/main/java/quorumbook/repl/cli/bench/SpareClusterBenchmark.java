@@ -49,7 +49,7 @@ final class SpareClusterBenchmark implements SpeedBenchmark {
         Attempt damaged = clusters.begin(lab, ++seed, Progress.silent());
         damaged.done(
                 damaged.cluster().kill(damaged.cluster().spec().nodes().get(0).id()));
-        clusters.spareIfNotReusable();
+        clusters.startSpareIfNotReusable();
         if (!Eventually.holds(TIMEOUT, clusters::hasSpare)) {
             throw new ClusterException(
                     "no spare was made within " + TIMEOUT.toSeconds() + " s: is there memory for a second cluster?");

@@ -15,8 +15,8 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.runtime.LearnerArchive;
-import quorumbook.repl.runtime.Program;
 
 /** Measures the time from {@code exec} to the first prompt, and to the first snippet's result. The baseline is the JDK's {@code jshell}. */
 final class StartUpBenchmark implements SpeedBenchmark {
@@ -28,7 +28,7 @@ final class StartUpBenchmark implements SpeedBenchmark {
     private static final Pattern VALUE = Pattern.compile(Pattern.quote("$1 ==> 2"));
     private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(3);
 
-    private final Program program;
+    private final AppContext app;
     private final Places places;
     private final Path javaHome = Path.of(System.getProperty("java.home"));
     private final Pattern ourPrompt;
@@ -36,9 +36,9 @@ final class StartUpBenchmark implements SpeedBenchmark {
     private Optional<Path> folder = Optional.empty();
 
     /** {@code lesson} is the name of the lesson that a new learner sees first, which is also the text of the prompt. */
-    StartUpBenchmark(Program program, String lesson) {
-        this.program = program;
-        this.places = program.places();
+    StartUpBenchmark(AppContext app, String lesson) {
+        this.app = app;
+        this.places = app.places();
         this.ourPrompt = Pattern.compile(Pattern.quote(lesson + "> "));
     }
 
@@ -79,7 +79,7 @@ final class StartUpBenchmark implements SpeedBenchmark {
         // Otherwise each measured start would create the servers' CDS archives in the background, which would slow it
         // down.
         progress.phase("making the servers' class-data archives where there are none, which takes a minute");
-        program.chosen().backend().warm(program.run());
+        app.chosen().backend().warm(app.run());
         progress.phase("a first start, which makes the workbook's class-data archives");
         measureQuorumbook(wanted);
         if (!Eventually.holds(TRAINING_TIMEOUT, () -> !isTraining())) {
@@ -92,8 +92,8 @@ final class StartUpBenchmark implements SpeedBenchmark {
 
     /** The launcher's marker file exists while a training run is in progress, and after one has failed. */
     private boolean isTraining() throws IOException {
-        Path folder = LearnerArchive.ofThisStart()
-                .map(archive -> archive.place().getParent())
+        Path folder = LearnerArchive.fromLauncher()
+                .map(archive -> archive.file().getParent())
                 .orElse(places.home().resolve("repl/target/app"));
         try (Stream<Path> files = Files.list(folder)) {
             return files.anyMatch(file -> file.toString().endsWith(".untrained"));

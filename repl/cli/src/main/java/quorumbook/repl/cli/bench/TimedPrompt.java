@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Journal;
 
 /** Drives and times the prompt of this or another checkout, in its own pseudo-terminal, with one exercise open. */
@@ -35,26 +35,25 @@ final class TimedPrompt implements AutoCloseable {
                 .map(folder -> Path.of(folder).toAbsolutePath());
     }
 
-    static Optional<String> skipReason(Program program, CourseContent content) {
+    static Optional<String> skipReason(AppContext app, CourseContent content) {
         return content.answer(LessonId.of("zookeeper/lock")).isEmpty()
                 ? Optional.of("needs the answers, which this package does not have")
-                : new StartUpBenchmark(program, "").skipReason();
+                : new StartUpBenchmark(app, "").skipReason();
     }
 
     /** Opens the answer's exercise with the answer's seed. The learner's data is deleted with the run's folder. */
-    static TimedPrompt start(Program program, Path home, Answer answer) throws IOException {
-        Path data =
-                Files.createTempDirectory(Files.createDirectories(program.run().folder()), "learner");
-        Journal.at(data.resolve(program.places().journal().getFileName()))
+    static TimedPrompt start(AppContext app, Path home, Answer answer) throws IOException {
+        Path data = Files.createTempDirectory(Files.createDirectories(app.run().folder()), "learner");
+        Journal.at(data.resolve(app.places().journal().getFileName()))
                 .append(new Journal.Entry(
                         Instant.now(), "opened", answer.exercise().toString(), Long.toString(answer.seed())));
         Map<String, String> environment = Map.of(
                 "JAVA_HOME", System.getProperty("java.home"),
                 "TERM", "xterm-256color",
                 "QUORUMBOOK_LANG", "en",
-                "QUORUMBOOK_RUNTIME", program.chosen().backend().name(),
+                "QUORUMBOOK_RUNTIME", app.chosen().backend().name(),
                 "QUORUMBOOK_DATA", data.toString(),
-                "QUORUMBOOK_STATE", program.places().state().toString());
+                "QUORUMBOOK_STATE", app.places().state().toString());
         return new TimedPrompt(
                 PseudoTerminal.start(List.of(home.resolve("quorumbook").toString()), environment, home), data);
     }

@@ -18,7 +18,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
@@ -28,7 +28,7 @@ final class WatchBenchmark implements SpeedBenchmark {
     private static final int WARM_UPS = 2;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final LessonId lesson;
     private final Figure figure;
@@ -38,8 +38,8 @@ final class WatchBenchmark implements SpeedBenchmark {
     private Optional<Watching> watching = Optional.empty();
     private int saved;
 
-    WatchBenchmark(Program program, CourseContent content, Lab lab) {
-        this.program = program;
+    WatchBenchmark(AppContext app, CourseContent content, Lab lab) {
+        this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
         // There is no goal for Kafka's exercises. They judge behaviour and not state, so their answers start tools and
@@ -47,7 +47,7 @@ final class WatchBenchmark implements SpeedBenchmark {
         Optional<Goal> goal =
                 lab.cluster() instanceof Ensemble ? Optional.of(new Goal.Below(GOAL_SECONDS)) : Optional.empty();
         this.figure = new Figure("watch-" + lesson.name(), "a saved file to its verdict", Unit.SECONDS, goal);
-        this.file = program.run().folder().resolve("saved-" + lesson.name() + ".jsh");
+        this.file = app.run().folder().resolve("saved-" + lesson.name() + ".jsh");
     }
 
     @Override
@@ -57,7 +57,7 @@ final class WatchBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
-        Workbook open = Workbook.inMemory(program, content, screen, () -> 1);
+        Workbook open = Workbook.inMemory(app, content, screen, () -> 1);
         workbook = Optional.of(open);
         open.navigator().open(lesson);
         progress.phase("starting " + open.session().lab().cluster().describe());

@@ -31,7 +31,7 @@ import quorumbook.labs.cluster.SideBySide;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.RemoteCommands;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 import quorumbook.repl.workbook.web.LivePage;
@@ -45,7 +45,7 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
     private static final String TOPIC = "bench";
     private static final NodeId ZK = NodeId.zk(1);
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
     private final CapturingScreen screen = new CapturingScreen();
     /** The actions that {@link #close} runs, in that order. */
@@ -56,8 +56,8 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
     private volatile String page = "";
     private int changes;
 
-    WebUpdateBenchmark(Program program, CourseContent content) {
-        this.program = program;
+    WebUpdateBenchmark(AppContext app, CourseContent content) {
+        this.app = app;
         this.content = content;
     }
 
@@ -78,7 +78,7 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         progress.phase("starting a playground");
-        Workbook workbook = Workbook.inMemory(program, content, screen, () -> 0);
+        Workbook workbook = Workbook.inMemory(app, content, screen, () -> 0);
         cleanUp.add(0, workbook::close);
         workbook.startPlayground(new SideBySide(Ensemble.standalone(), KRaft.combined(1)));
         attempt = Optional.of(workbook.session().attempt());

@@ -38,8 +38,7 @@ class ReleasedProgramIT extends AtThePrompt {
         assertThat(Standing.of(journal.read()).hasPassedExtended(CLIENT.toString()))
                 .isTrue();
         workbook.close();
-        workbook =
-                new Workbook(program, CourseContent.in(HOME), screen, Optional.of(journal), () -> 1, program::clusters);
+        workbook = new Workbook(app, CourseContent.in(HOME), screen, Optional.of(journal), () -> 1, app::clusters);
         workbook.navigator().open(CLIENT);
 
         new PromptConversation(workbook).submitAll("twice(apples)\n/check");
@@ -60,8 +59,7 @@ class ReleasedProgramIT extends AtThePrompt {
         Files.delete(folder.resolve("data/classes.json"));
         Journal journal = Journal.at(folder.resolve("data/progress.journal"));
         workbook.close();
-        workbook =
-                new Workbook(program, CourseContent.in(HOME), screen, Optional.of(journal), () -> 1, program::clusters);
+        workbook = new Workbook(app, CourseContent.in(HOME), screen, Optional.of(journal), () -> 1, app::clusters);
         workbook.navigator().open(LessonId.of("zookeeper/sync"));
 
         new PromptConversation(workbook).submitAll("/check");
@@ -76,7 +74,7 @@ class ReleasedProgramIT extends AtThePrompt {
     @CsvSource({"zookeeper/tree, 332399681", "zookeeper/on-disk, 1215891546"})
     void aTypedHandInStillPasses(String exercise, long draw) throws Exception {
         String handIn = Files.readString(SEVENTH.resolve("classroom/submissions/Ana/" + exercise + ".jsh"));
-        try (SubmissionRunner runner = SubmissionRunner.trusting(program, workbook.book())) {
+        try (SubmissionRunner runner = SubmissionRunner.trusting(app, workbook.book())) {
             Examined examined = runner.runOnce(Paper.of("ana", LessonId.of(exercise), handIn, draw));
 
             assertThat(examined.report().isSolved()).as(examined.transcript()).isTrue();
@@ -86,7 +84,7 @@ class ReleasedProgramIT extends AtThePrompt {
     @Test
     void aGraderRunsEverySectionOfTheHandIn() throws Exception {
         String handIn = Files.readString(RELEASED.resolve("class/ana/zookeeper/java-client.jsh"));
-        try (SubmissionRunner runner = SubmissionRunner.trusting(program, workbook.book())) {
+        try (SubmissionRunner runner = SubmissionRunner.trusting(app, workbook.book())) {
             Examined examined = runner.runOnce(Paper.of("ana", CLIENT, handIn, 1));
 
             assertThat(examined.transcript()).contains("Created /scratch");

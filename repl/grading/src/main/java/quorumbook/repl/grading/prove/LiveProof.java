@@ -32,7 +32,7 @@ import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerRun;
 import quorumbook.repl.proof.ProofResult;
 import quorumbook.repl.proof.ProofResult.Status;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /**
  * Runs answers on real servers. It hands them to the grader, so they are scheduled, limited and retried exactly as a
@@ -41,7 +41,7 @@ import quorumbook.repl.runtime.Program;
  * @param jobs how many answers run at the same time, each on its own cluster
  * @param walks see {@link SearchListener#walks}
  */
-public record LiveProof(Program program, CourseContent content, int jobs, int walks) {
+public record LiveProof(AppContext app, CourseContent content, int jobs, int walks) {
     /** The time limit for one answer, including the start of its servers. */
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
@@ -76,10 +76,10 @@ public record LiveProof(Program program, CourseContent content, int jobs, int wa
     }
 
     private void buildArchives(List<Answer> answers) {
-        program.chosen()
+        app.chosen()
                 .backend()
                 .warm(
-                        program.run(),
+                        app.run(),
                         answers.stream()
                                 .flatMap(answer -> answer.lab().cluster().nodes().stream())
                                 .map(NodeSpec::software)
@@ -104,7 +104,7 @@ public record LiveProof(Program program, CourseContent content, int jobs, int wa
 
     private void grade(List<Answer> answers, Consumer<ProofResult> listener) throws IOException, InterruptedException {
         Map<Paper, Answer> papers = answers.stream().collect(Collectors.toMap(LiveProof::paper, Function.identity()));
-        Supplier<String> runtime = program.chosen().backend()::name;
+        Supplier<String> runtime = app.chosen().backend()::name;
         Jobs parallel = Jobs.asked(jobs, papers.size());
         Grading grading = new Grading(
                 new Collector(papers, runtime, listener),
@@ -123,7 +123,7 @@ public record LiveProof(Program program, CourseContent content, int jobs, int wa
     }
 
     private SubmissionRunner runner(Jobs parallel) {
-        SubmissionRunner runner = SubmissionRunner.trusting(program, content).withSparesFor(parallel);
+        SubmissionRunner runner = SubmissionRunner.trusting(app, content).withSparesFor(parallel);
         runner.followSearches(new SearchListener() {
             @Override
             public int walks() {

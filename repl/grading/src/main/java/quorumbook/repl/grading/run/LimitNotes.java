@@ -42,8 +42,9 @@ public final class LimitNotes {
      * returns the one that equals it. If none does, it returns the stored note.
      */
     public static String translatable(String stored, String submission, Limits limits) {
-        Stream<String> notes =
-                JavaLevelNotes.isOne(stored) ? JavaLevelNotes.possible(submission) : possible(submission, limits);
+        Stream<String> notes = JavaLevelNotes.isJavaLevelNote(stored)
+                ? JavaLevelNotes.possible(submission)
+                : possible(submission, limits);
         return notes.filter(stored::equals).findFirst().orElse(stored);
     }
 

@@ -77,7 +77,7 @@ public record StoreLedger(
     }
 
     private boolean isFailureToRejudge(AttemptResult result) {
-        boolean usesNewerJava = result.limits().stream().anyMatch(JavaLevelNotes::isOne);
+        boolean usesNewerJava = result.limits().stream().anyMatch(JavaLevelNotes::isJavaLevelNote);
         return result.failsOrdinaryCheck()
                 && rejudgingVersion
                         .filter(running ->

@@ -41,9 +41,9 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.BoundedScreen;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.runtime.AppContext;
+import quorumbook.repl.runtime.AttemptResources;
 import quorumbook.repl.runtime.Clusters;
-import quorumbook.repl.runtime.Program;
-import quorumbook.repl.runtime.Station;
 
 /** Runs each submission in an {@link AttemptSession} of its own, checks it, and decides whether the report counts. */
 public final class SubmissionRunner implements Runner {
@@ -55,11 +55,11 @@ public final class SubmissionRunner implements Runner {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
     private static final int LOG_LINES = 200;
 
-    private final Program program;
+    private final AppContext app;
     private final CourseContent content;
-    private final Station station;
+    private final AttemptResources resources;
     private final Clusters clusters;
-    private final BiFunction<Station, Screen, Interpreters> interpreters;
+    private final BiFunction<AttemptResources, Screen, Interpreters> interpreters;
     private final Limits limits;
     private final ScheduledExecutorService clock = DaemonThreads.scheduler("quorumbook-time-limit", 1);
     private volatile boolean keepsSpare;
@@ -70,22 +70,22 @@ public final class SubmissionRunner implements Runner {
 
     /** @param interpreters creates the interpreters for one submission, inside or outside the sandbox */
     public SubmissionRunner(
-            Program program,
+            AppContext app,
             CourseContent content,
-            BiFunction<Station, Screen, Interpreters> interpreters,
+            BiFunction<AttemptResources, Screen, Interpreters> interpreters,
             Limits limits) {
-        this.program = program;
+        this.app = app;
         this.content = content;
-        this.station = program.station();
-        this.clusters = station.clusters();
+        this.resources = app.newResources();
+        this.clusters = resources.clusters();
         this.interpreters = interpreters;
         this.limits = limits;
     }
 
     /** A runner without a sandbox, and with the default limits. */
-    public static SubmissionRunner trusting(Program program, CourseContent content) {
+    public static SubmissionRunner trusting(AppContext app, CourseContent content) {
         return new SubmissionRunner(
-                program, content, (station, screen) -> Interpreters.of(program, station, screen), Limits.usual());
+                app, content, (resources, screen) -> Interpreters.of(app, resources, screen), Limits.usual());
     }
 
     /** If these jobs have spare clusters, the runner starts the next submission's servers while the current submission runs. */
@@ -117,7 +117,7 @@ public final class SubmissionRunner implements Runner {
 
     @Override
     public boolean canStartServers() {
-        return program.isServed();
+        return app.isRuntimeAvailable();
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class SubmissionRunner implements Runner {
         BoundedScreen screen = new BoundedScreen(
                 limits.kept(), limits.output(), transcriptLanguage, () -> clock.execute(onFlood.get()));
         SessionHost host =
-                new SessionHost(() -> clusters, interpreters.apply(station, screen), screen, content.answerWords());
+                new SessionHost(() -> clusters, interpreters.apply(resources, screen), screen, content.answerWords());
         Optional<Attempt> attempt = Optional.empty();
         Checked checked;
         try {
@@ -312,6 +312,6 @@ public final class SubmissionRunner implements Runner {
     @Override
     public void close() {
         clock.shutdownNow();
-        station.close();
+        resources.close();
     }
 }

@@ -12,7 +12,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.look.GoldenText;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** What a teacher reads of a run. Release 8234cac7 prints the same transcript. */
 @Tag("smoke")
@@ -22,8 +22,8 @@ class GradedTranscriptIT {
     @Test
     void badInputIsTheLearnersAndDoesNotEndTheRun(@TempDir Path folder) throws Exception {
         String submission = "zk create /a b\nget /a\n/goto lock\n/chekc\n/kill\n/start zk9\nzk get /none\n6 * 7\n";
-        try (Program program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-                Runner runner = SubmissionRunner.trusting(program, CourseContent.in(HOME))) {
+        try (AppContext app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
+                Runner runner = SubmissionRunner.trusting(app, CourseContent.in(HOME))) {
             Examined examined = runner.runOnce(LessonId.of("zookeeper/tree"), submission, 1);
 
             assertThat(examined.report().outcome()).isEqualTo(Verdict.Outcome.FAIL);

@@ -22,8 +22,8 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.proof.MachineNames;
-import quorumbook.repl.runtime.Program;
-import quorumbook.repl.runtime.Station;
+import quorumbook.repl.runtime.AppContext;
+import quorumbook.repl.runtime.AttemptResources;
 
 /** Runs the examples of lessons on real servers, and stores their output. It reuses the servers where it can, and runs no check. */
 public final class ExampleRecorder implements AutoCloseable {
@@ -40,21 +40,21 @@ public final class ExampleRecorder implements AutoCloseable {
 
     private static final int MAX_QUIET_WAITS = 10;
 
-    private final Program program;
-    private final Station station;
+    private final AppContext app;
+    private final AttemptResources resources;
     private final CourseContent content;
     private final List<Translator> languages;
     private final MachineNames names;
     private volatile boolean stopped;
 
-    public ExampleRecorder(Program program, CourseContent content) {
-        this.program = program;
-        this.station = program.station();
+    public ExampleRecorder(AppContext app, CourseContent content) {
+        this.app = app;
+        this.resources = app.newResources();
         this.content = content;
         this.languages = content.languages().tags().stream()
                 .map(content.languages()::load)
                 .toList();
-        this.names = MachineNames.ofThisMachine(program.places());
+        this.names = MachineNames.ofThisMachine(app.places());
     }
 
     /**
@@ -68,7 +68,7 @@ public final class ExampleRecorder implements AutoCloseable {
         new FailureExample(content, data).copyFromRecording();
         OutputScreen screen = new OutputScreen();
         SessionHost host = new SessionHost(
-                station::clusters, Interpreters.of(program, station, screen), screen, content.answerWords());
+                resources::clusters, Interpreters.of(app, resources, screen), screen, content.answerWords());
         AttemptSession session = new AttemptSession(host, content.servers(lesson.id()), SEED, SessionListener.NONE);
         try (host) {
             try {
@@ -164,6 +164,6 @@ public final class ExampleRecorder implements AutoCloseable {
 
     @Override
     public void close() {
-        station.close();
+        resources.close();
     }
 }

@@ -46,7 +46,7 @@ class AfterAPassTest extends AtThePrompt {
     private CapturingScreen start(Path home, int daysLater, String... answers) {
         CapturingScreen attended = new CapturingScreen(answers);
         workbook.close();
-        workbook = new Workbook(program, CourseContent.in(home), attended, Optional.of(journal()), () -> 1, () -> {
+        workbook = new Workbook(app, CourseContent.in(home), attended, Optional.of(journal()), () -> 1, () -> {
             throw new ClusterException("No servers.");
         });
         workbook.useReviewClock(Clock.fixed(TODAY.plus(Duration.ofDays(daysLater)), ZoneOffset.UTC));

@@ -19,7 +19,7 @@ class AsTypedIT extends AtThePrompt {
     @Test
     void theSubmissionWaitsWhereThePersonDid() throws Exception {
         CapturingScreen attended = new CapturingScreen("an answer");
-        try (Workbook theirs = Workbook.inMemory(program, CourseContent.in(HOME), attended, () -> 1)) {
+        try (Workbook theirs = Workbook.inMemory(app, CourseContent.in(HOME), attended, () -> 1)) {
             PromptConversation typing = new PromptConversation(theirs);
             theirs.navigator().open(LessonId.of("zookeeper/later-election"));
             typing.submit("/start zk1 zk2 zk3");

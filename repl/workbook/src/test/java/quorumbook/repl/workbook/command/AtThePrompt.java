@@ -8,7 +8,7 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 
 /** A learner's workbook with the first lesson open, in a folder of its own; no server runs before one is wanted. */
@@ -19,14 +19,14 @@ abstract class AtThePrompt {
     Path folder;
 
     final CapturingScreen screen = new CapturingScreen();
-    Program program;
+    AppContext app;
     Workbook workbook;
     PromptConversation dialogue;
 
     @BeforeEach
     void sitDown() {
-        program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-        workbook = Workbook.inMemory(program, CourseContent.in(HOME), screen, () -> 1);
+        app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
+        workbook = Workbook.inMemory(app, CourseContent.in(HOME), screen, () -> 1);
         dialogue = new PromptConversation(workbook);
         workbook.navigator().open(workbook.book().syllabus().first());
     }
@@ -34,6 +34,6 @@ abstract class AtThePrompt {
     @AfterEach
     void leave() {
         workbook.close();
-        program.close();
+        app.close();
     }
 }

@@ -24,7 +24,7 @@ class CommandWordsTest extends AtThePrompt {
     private void open(String lesson, CapturingScreen on) {
         workbook.close();
         Journal journal = Journal.at(folder.resolve("progress.journal"));
-        workbook = new Workbook(program, workbook.book(), on, Optional.of(journal), () -> 1, () -> {
+        workbook = new Workbook(app, workbook.book(), on, Optional.of(journal), () -> 1, () -> {
             throw new ClusterException("These tests need no servers.");
         });
         dialogue = new PromptConversation(workbook);

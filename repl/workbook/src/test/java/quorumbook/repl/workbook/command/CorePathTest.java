@@ -23,7 +23,7 @@ class CorePathTest extends AtThePrompt {
     void restart() {
         workbook.close();
         workbook = new Workbook(
-                program,
+                app,
                 CourseContent.in(HOME),
                 screen,
                 Optional.of(Journal.at(folder.resolve("progress.journal"))),

@@ -39,7 +39,7 @@ class DefinitionsIT extends AtThePrompt {
                     return Screen.EditResult.SAVED;
                 });
         Optional<Journal> journal = Optional.of(Journal.at(folder.resolve("data/journal")));
-        workbook = new Workbook(program, CourseContent.in(HOME), editing, journal, () -> 1, program::clusters);
+        workbook = new Workbook(app, CourseContent.in(HOME), editing, journal, () -> 1, app::clusters);
         dialogue = new PromptConversation(workbook);
     }
 

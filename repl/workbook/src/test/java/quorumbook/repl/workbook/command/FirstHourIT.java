@@ -17,12 +17,12 @@ class FirstHourIT extends AtThePrompt {
         workbook.close();
         terminal = new CapturingScreen("y");
         workbook = new Workbook(
-                program,
+                app,
                 CourseContent.in(HOME),
                 terminal,
                 Optional.of(Journal.at(folder.resolve("data/journal"))),
                 () -> 1,
-                program::clusters);
+                app::clusters);
         dialogue = new PromptConversation(workbook);
         return workbook.navigator().resume().plainText();
     }

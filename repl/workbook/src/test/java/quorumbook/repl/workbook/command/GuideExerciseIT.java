@@ -29,8 +29,8 @@ class GuideExerciseIT extends AtThePrompt {
                 course.resolve("shop/orders.md"), "---\ntitle: Orders\n---\n```predict offset\nWhich offset?\n```\n");
         AtomicFiles.write(course.resolve("syllabus.yaml"), "tracks: [{name: shop, title: Shop, lessons: [orders]}]");
         workbook.close();
-        CourseContent content = CourseContent.of(program.places(), Optional.of(course));
-        workbook = new Workbook(program, content, screen, Optional.empty(), () -> 1, program::clusters);
+        CourseContent content = CourseContent.of(app.places(), Optional.of(course));
+        workbook = new Workbook(app, content, screen, Optional.empty(), () -> 1, app::clusters);
         dialogue = new PromptConversation(workbook);
         workbook.navigator().open(LessonId.of("shop/orders"));
 

@@ -72,7 +72,7 @@ class JobsIT extends AtThePrompt {
     private void sitDownToAnswer(String... answers) {
         workbook.close();
         terminal = new CapturingScreen(answers);
-        workbook = Workbook.inMemory(program, CourseContent.in(HOME), terminal, () -> 1);
+        workbook = Workbook.inMemory(app, CourseContent.in(HOME), terminal, () -> 1);
         dialogue = new PromptConversation(workbook);
         workbook.navigator().open(workbook.book().syllabus().first());
     }

@@ -98,7 +98,7 @@ class LookingUpTest extends AtThePrompt {
     @Test
     void helpShowsTenCommandsForTheLessonOnOneScreen() {
         workbook.close();
-        workbook = new Workbook(program, workbook.book(), screen, Optional.empty(), () -> 1, () -> {
+        workbook = new Workbook(app, workbook.book(), screen, Optional.empty(), () -> 1, () -> {
             throw new ClusterException("No servers.");
         });
         Map<String, List<String>> listed = new HashMap<>();

@@ -64,7 +64,7 @@ class PastedAnswersIT extends AtThePrompt {
         String submission = workbook.lesson().submission();
 
         workbook.close();
-        workbook = Workbook.inMemory(program, CourseContent.in(HOME), screen, () -> 1);
+        workbook = Workbook.inMemory(app, CourseContent.in(HOME), screen, () -> 1);
         workbook.navigator().open(exercise);
         PromptConversation grading = new PromptConversation(workbook);
         grading.inputs(submission).forEach(grading::submit);

@@ -38,12 +38,12 @@ class PlaygroundIT extends AtThePrompt {
         Path data = folder.resolve("data");
         workbook.close();
         workbook = new Workbook(
-                program,
+                app,
                 CourseContent.in(HOME),
                 screen,
                 Optional.of(Journal.at(data.resolve("journal"))),
                 () -> 1,
-                program::clusters);
+                app::clusters);
         workbook.navigator().open(LessonId.of("zookeeper/tree"));
         try (PromptConversation prompt = new PromptConversation(workbook)) {
             dialogue = prompt;

@@ -57,12 +57,12 @@ class ProgramIT extends AtThePrompt {
     void restart() throws IOException {
         workbook.close();
         workbook = new Workbook(
-                program,
+                app,
                 CourseContent.in(HOME),
                 screen,
                 Optional.of(Journal.at(folder.resolve("data/journal"))),
                 () -> 1,
-                program::clusters);
+                app::clusters);
         dialogue = new PromptConversation(workbook);
         workbook.navigator().open(CLIENT);
         workbook.openProgram().orElseThrow().file().create();

@@ -63,9 +63,9 @@ class ProjectIT extends AtThePrompt {
                     Files.writeString((Path) arguments[0], BROKEN, StandardOpenOption.APPEND);
                     return Screen.EditResult.SAVED;
                 });
-        CourseContent content = CourseContent.of(program.places(), Optional.of(folder.resolve("course")));
+        CourseContent content = CourseContent.of(app.places(), Optional.of(folder.resolve("course")));
         Optional<Journal> journal = Optional.of(Journal.at(folder.resolve("data/journal")));
-        workbook = new Workbook(program, content, editing, journal, () -> 1, program::clusters);
+        workbook = new Workbook(app, content, editing, journal, () -> 1, app::clusters);
         dialogue = new PromptConversation(workbook);
     }
 

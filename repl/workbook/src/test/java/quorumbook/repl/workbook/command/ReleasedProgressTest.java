@@ -26,10 +26,9 @@ class ReleasedProgressTest extends AtThePrompt {
                 HOME.resolve("repl/cli/src/test/resources/released/data/progress.journal"),
                 folder.resolve("progress.journal"));
         workbook.close();
-        workbook =
-                new Workbook(program, CourseContent.in(HOME), screen, Optional.of(Journal.at(journal)), () -> 1, () -> {
-                    throw new ClusterException("Moving between lessons needs no servers.");
-                });
+        workbook = new Workbook(app, CourseContent.in(HOME), screen, Optional.of(Journal.at(journal)), () -> 1, () -> {
+            throw new ClusterException("Moving between lessons needs no servers.");
+        });
         dialogue = new PromptConversation(workbook);
         workbook.navigator().resume();
     }

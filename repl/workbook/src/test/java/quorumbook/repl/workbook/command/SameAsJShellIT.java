@@ -37,7 +37,7 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.runtime.Station;
+import quorumbook.repl.runtime.AttemptResources;
 import quorumbook.repl.workbook.command.RandomSitting.Kind;
 import quorumbook.repl.workbook.command.RandomSitting.Step;
 
@@ -236,10 +236,10 @@ class SameAsJShellIT extends AtThePrompt {
     private void assertRunsWithoutNewErrors(String saved) throws InterruptedException {
         Lab lab = workbook.session().lab();
         CapturingScreen output = new CapturingScreen();
-        try (Station station = program.station();
+        try (AttemptResources resources = app.newResources();
                 SessionHost host = new SessionHost(
-                        station::clusters,
-                        Interpreters.of(program, output),
+                        resources::clusters,
+                        Interpreters.of(app, output),
                         output,
                         workbook.book().answerWords())) {
             AttemptSession session = new AttemptSession(host, Optional.of(lab), 1, SessionListener.NONE);

@@ -17,7 +17,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 
@@ -31,16 +31,16 @@ class TwoWorkbooksIT {
 
     private final class Terminal {
         final CapturingScreen screen = new CapturingScreen("y", "y");
-        final Program program = Program.begin(
+        final AppContext app = AppContext.begin(
                 new Places(AtThePrompt.HOME, folder, folder.resolve("state" + seeds.incrementAndGet())),
                 RuntimeChoice.PROCESSES);
         final Workbook workbook = new Workbook(
-                program,
+                app,
                 CourseContent.in(AtThePrompt.HOME),
                 screen,
                 Optional.of(Journal.at(folder.resolve("journal"))),
                 seeds::incrementAndGet,
-                program::clusters);
+                app::clusters);
         final PromptConversation prompt = new PromptConversation(workbook);
 
         Terminal() {
@@ -59,7 +59,7 @@ class TwoWorkbooksIT {
     void closeAll() {
         for (Terminal each : open) {
             each.workbook.close();
-            each.program.close();
+            each.app.close();
         }
         open.clear();
     }

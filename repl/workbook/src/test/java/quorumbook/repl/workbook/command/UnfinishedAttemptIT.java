@@ -25,12 +25,12 @@ class UnfinishedAttemptIT extends AtThePrompt {
         workbook.close();
         terminal = new CapturingScreen(answers);
         workbook = new Workbook(
-                program,
+                app,
                 CourseContent.in(HOME),
                 terminal,
                 Optional.of(Journal.at(folder.resolve("data/journal"))),
                 new AtomicLong()::incrementAndGet,
-                program::clusters);
+                app::clusters);
         dialogue = new PromptConversation(workbook);
         return workbook.navigator().resume().plainText();
     }

@@ -22,7 +22,7 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
@@ -38,7 +38,7 @@ abstract class WorkbookWithPage {
     /** With an answer it counts as attended, as a terminal does. */
     final CapturingScreen screen = new CapturingScreen("unused");
 
-    Program program;
+    AppContext app;
     Workbook workbook;
 
     PromptConversation dialogue;
@@ -46,8 +46,8 @@ abstract class WorkbookWithPage {
 
     @BeforeEach
     void startWorkbook() {
-        program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-        workbook = Workbook.inMemory(program, CourseContent.in(HOME), screen, () -> 1);
+        app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
+        workbook = Workbook.inMemory(app, CourseContent.in(HOME), screen, () -> 1);
 
         dialogue = new PromptConversation(workbook);
     }
@@ -56,7 +56,7 @@ abstract class WorkbookWithPage {
     void endWorkbook() {
         dialogue.close();
         workbook.close();
-        program.close();
+        app.close();
     }
 
     void type(String text) {

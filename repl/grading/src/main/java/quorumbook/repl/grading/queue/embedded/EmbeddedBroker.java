@@ -26,7 +26,7 @@ import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.RunTopics;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.net.http.Secrets;
-import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.AppContext;
 
 /** A Kafka broker for one run of {@code grade}. Its data is deleted when it stops. */
 public final class EmbeddedBroker implements AutoCloseable {
@@ -54,13 +54,13 @@ public final class EmbeddedBroker implements AutoCloseable {
      *
      * @throws QueueException if it cannot start; nothing is left running then
      */
-    public static EmbeddedBroker start(Program program, ListenOptions listen) throws InterruptedException {
-        Credentials credentials = credentials(program.places().state().resolve("queue"));
+    public static EmbeddedBroker start(AppContext app, ListenOptions listen) throws InterruptedException {
+        Credentials credentials = credentials(app.places().state().resolve("queue"));
         List<PortClaim> claims = List.of(PortClaim.onFreePort(new Random()), PortClaim.onFreePort(new Random()));
         EmbeddedBroker broker;
         try {
             BrokerSettings settings = settings(listen, claims);
-            broker = new EmbeddedBroker(program.broker(settings.with(credentials)), settings, credentials, claims);
+            broker = new EmbeddedBroker(app.broker(settings.with(credentials)), settings, credentials, claims);
         } catch (RuntimeException e) {
             claims.forEach(PortClaim::close);
             throw e;

@@ -37,42 +37,42 @@ import quorumbook.repl.page.Span;
  * The resources of one running Quorumbook process: its {@link Run} with its folder, its backend, and its clusters, which start on first
  * use.
  */
-public final class Program implements AutoCloseable {
+public final class AppContext implements AutoCloseable {
     private static final String CLOSING = "The workbook is closing.";
 
     private final Places places;
     private final RuntimeChoice choice;
     private final Run run;
-    private final Station mainStation;
+    private final AttemptResources mainResources;
     private Optional<SandboxProvider> provider = Optional.empty();
     private Optional<CompilerPool> compilers = Optional.empty();
     private Optional<Backends.Chosen> chosen = Optional.empty();
     private Optional<Backend> onStandardPorts = Optional.empty();
 
     // A separate lock, so that close() need not wait while the leftover servers of earlier runs are being stopped.
-    private final Object sweeping = new Object();
-    private boolean swept;
+    private final Object cleanupLock = new Object();
+    private boolean leftoversRemoved;
     // Guarded by this.
-    private final List<Station> stations = new ArrayList<>();
+    private final List<AttemptResources> jobResources = new ArrayList<>();
     private final List<StandaloneBroker> brokers = new ArrayList<>();
     private volatile boolean closed;
     private volatile Consumer<String> notices = message -> {};
 
-    private Program(Places places, RuntimeChoice choice, Run run) {
+    private AppContext(Places places, RuntimeChoice choice, Run run) {
         this.places = places;
         this.choice = choice;
         this.run = run;
-        this.mainStation = new Station(() -> chosen().backend(), run);
+        this.mainResources = new AttemptResources(() -> chosen().backend(), run);
     }
 
     /** Starts a run. A shutdown hook closes it however the JVM exits, except on SIGKILL. */
-    public static Program begin(Places places, RuntimeChoice choice) {
-        Program program = new Program(places, choice, Run.begin(places.state()));
-        NativeCodecs.unpackInto(program.run.folder());
-        OwnNameLookup.prepareIn(program.run.folder());
+    public static AppContext begin(Places places, RuntimeChoice choice) {
+        AppContext app = new AppContext(places, choice, Run.begin(places.state()));
+        NativeCodecs.unpackInto(app.run.folder());
+        OwnNameLookup.prepareIn(app.run.folder());
         ZooKeeperPreload.begin();
-        Runtime.getRuntime().addShutdownHook(new Thread(program::close, "quorumbook-closing"));
-        return program;
+        Runtime.getRuntime().addShutdownHook(new Thread(app::close, "quorumbook-closing"));
+        return app;
     }
 
     public Places places() {
@@ -138,36 +138,38 @@ public final class Program implements AutoCloseable {
     }
 
     /** Whether servers can be started now, and also sandboxes if any was requested earlier. May take some seconds. */
-    public boolean isServed() {
+    public boolean isRuntimeAvailable() {
         return chosen().backend().availability() instanceof Availability.Available
-                && wantedProvider().flatMap(SandboxProvider::unavailableReason).isEmpty();
+                && requestedProvider()
+                        .flatMap(SandboxProvider::unavailableReason)
+                        .isEmpty();
     }
 
-    private synchronized Optional<SandboxProvider> wantedProvider() {
+    private synchronized Optional<SandboxProvider> requestedProvider() {
         return provider;
     }
 
-    /** The clusters of this run. Call {@link #sweep} first, because the leftovers of a killed run may occupy their ports. */
+    /** The clusters of this run. Call {@link #removeLeftovers} first, because the leftovers of a killed run may occupy their ports. */
     public Clusters clusters() {
-        return mainStation.clusters();
+        return mainResources.clusters();
     }
 
     /** The cluster and JVMs for the prompt, or for a command that runs one attempt at a time. */
-    public Station mainStation() {
-        return mainStation;
+    public AttemptResources mainResources() {
+        return mainResources;
     }
 
     /** Creates a separate set of clusters and JVMs for one of several parallel jobs. Closing this object closes that set too. */
-    public synchronized Station station() {
-        return station(chosen().backend());
+    public synchronized AttemptResources newResources() {
+        return newResources(chosen().backend());
     }
 
-    /** Like {@link #station()}, with clusters on ports 2181 and 9092 if those are free. */
-    public synchronized Station stationOnStandardPorts() {
+    /** Like {@link #newResources()}, with clusters on ports 2181 and 9092 if those are free. */
+    public synchronized AttemptResources newResourcesOnStandardPorts() {
         if (onStandardPorts.isEmpty()) {
             onStandardPorts = Optional.of(chosen().backend().onStandardPorts());
         }
-        return station(onStandardPorts.get());
+        return newResources(onStandardPorts.get());
     }
 
     /** Starts a Kafka node that belongs to no exercise, always as a process. It stops when it or this object is closed. */
@@ -181,13 +183,13 @@ public final class Program implements AutoCloseable {
         return broker;
     }
 
-    private Station station(Backend backend) {
+    private AttemptResources newResources(Backend backend) {
         if (closed) {
             throw new ClusterException(CLOSING);
         }
-        Station station = new Station(() -> backend, run);
-        stations.add(station);
-        return station;
+        AttemptResources resources = new AttemptResources(() -> backend, run);
+        jobResources.add(resources);
+        return resources;
     }
 
     /**
@@ -195,48 +197,48 @@ public final class Program implements AutoCloseable {
      *
      * @return a sentence for each thing that was removed or could not be removed; empty if there was nothing, and for a later call
      */
-    public List<String> sweep() {
-        synchronized (sweeping) {
-            if (swept) {
+    public List<String> removeLeftovers() {
+        synchronized (cleanupLock) {
+            if (leftoversRemoved) {
                 return List.of();
             }
             // List the dead runs first. A run that dies after this keeps its folder, by which the next start finds its
             // servers.
             List<String> dead = run.dead();
-            List<String> told = new ArrayList<>();
-            boolean whole = true;
+            List<String> messages = new ArrayList<>();
+            boolean allRemoved = true;
             for (Backend backend : Backends.all()) {
-                whole &= goesWell(() -> told.addAll(backend.sweep(run)), told);
+                allRemoved &= tryRemoval(() -> messages.addAll(backend.sweep(run)), messages);
             }
-            if (whole) { // otherwise the next start needs the folders to find the remaining leftovers
-                goesWell(() -> dead.forEach(each -> remove(run.folder(each))), told);
+            if (allRemoved) { // otherwise the next start needs the folders to find the remaining leftovers
+                tryRemoval(() -> dead.forEach(each -> remove(run.folder(each))), messages);
             }
             // This thread is interrupted if the learner leaves the exercise that began the cleanup. A later call then
             // completes it.
-            swept = !Thread.currentThread().isInterrupted();
-            return told;
+            leftoversRemoved = !Thread.currentThread().isInterrupted();
+            return messages;
         }
     }
 
     /** Runs one removal, and returns whether it succeeded. A failure is added to the messages, and does not prevent the start. */
-    private static boolean goesWell(Runnable removing, List<String> told) {
+    private static boolean tryRemoval(Runnable removal, List<String> messages) {
         try {
-            removing.run();
+            removal.run();
             return true;
         } catch (RuntimeException e) {
             if (!Thread.currentThread().isInterrupted()) {
                 Unexpected.log("What an earlier run left behind was not removed.", e);
-                told.add(
+                messages.add(
                         Texts.of("Could not clean up everything that an earlier run left behind: {0}", e.getMessage()));
             }
             return false;
         }
     }
 
-    /** Like {@link #sweep()}, but prints its messages, and any later change of the runtime, on the screen's standard error. */
-    public void sweep(Screen screen) {
+    /** Like {@link #removeLeftovers()}, but prints its messages, and any later change of the runtime, on the screen's standard error. */
+    public void removeLeftovers(Screen screen) {
         notices = sentence -> screen.stream(Screen.Stream.ERR, Texts.of("{0}\n", sentence));
-        sweep().forEach(notices);
+        removeLeftovers().forEach(notices);
     }
 
     @Override
@@ -250,9 +252,9 @@ public final class Program implements AutoCloseable {
 
         compilers.ifPresent(CompilerPool::close);
         // These lists need no lock here, because nothing is added to them once closed is set.
-        stations.forEach(Station::close);
+        jobResources.forEach(AttemptResources::close);
         brokers.forEach(StandaloneBroker::close);
-        mainStation.close();
+        mainResources.close();
         NativeCodecs.stopUsing(run.folder());
         run.close();
         remove(run.folder());

@@ -7,26 +7,26 @@ import quorumbook.labs.cluster.Progress;
  * Forwards the progress of background work to a thread that later waits for it. That thread's listener first gets the current phase, and
  * can skip a download.
  */
-final class RelayedProgress implements Progress {
+final class ForwardingProgress implements Progress {
     private Progress listener = Progress.silent();
     private Consumer<Progress> latest = any -> {};
 
-    synchronized void relayTo(Progress waiting) {
+    synchronized void forwardTo(Progress waiting) {
         listener = waiting;
         latest.accept(waiting);
     }
 
     @Override
     public void phase(String words) {
-        relay(each -> each.phase(words));
+        forward(each -> each.phase(words));
     }
 
     @Override
     public void skippable(String words, Runnable skip) {
-        relay(each -> each.skippable(words, skip));
+        forward(each -> each.skippable(words, skip));
     }
 
-    private synchronized void relay(Consumer<Progress> report) {
+    private synchronized void forward(Consumer<Progress> report) {
         latest = report;
         report.accept(listener);
     }

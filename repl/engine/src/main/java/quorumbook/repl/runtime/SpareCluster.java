@@ -27,32 +27,33 @@ import quorumbook.labs.reset.ResetResult;
  * Holds a second cluster, which is started or recovered in the background while the first one is in use and cannot be reused for the next
  * attempt. There is at most one at a time, and the caller of {@link #take} becomes its owner. Thread-safe.
  */
-final class Spare implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Spare.class);
-    private static final Duration READY = Duration.ofSeconds(120);
-    private static final Duration STILL_READY = Duration.ofSeconds(10);
+final class SpareCluster implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SpareCluster.class);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration RECHECK_TIMEOUT = Duration.ofSeconds(10);
     /**
      * If the cluster was ready this recently and all its servers still run, readiness is not checked again. That saves a grader a wait in
      * each attempt.
      */
-    private static final Duration JUST_NOW = Duration.ofSeconds(5);
+    private static final Duration RECHECK_AFTER = Duration.ofSeconds(5);
 
     private final Backend backend;
     private final Run run;
     private final InstantSource clock;
-    private volatile Optional<Making> making = Optional.empty();
+    private volatile Optional<StartTask> startTask = Optional.empty();
 
-    Spare(Backend backend, Run run, InstantSource clock) {
+    SpareCluster(Backend backend, Run run, InstantSource clock) {
         this.backend = backend;
         this.run = run;
         this.clock = clock;
     }
 
     /** The background task that provides the spare cluster. It may be running or done. */
-    private record Making(ClusterSpec shape, FutureTask<Made> made, Thread thread, RelayedProgress progress) {}
+    private record StartTask(
+            ClusterSpec spec, FutureTask<ReadyCluster> ready, Thread thread, ForwardingProgress progress) {}
 
     /** A cluster, and the time at which it became ready. */
-    private record Made(Cluster cluster, Instant seen) {}
+    private record ReadyCluster(Cluster cluster, Instant readyAt) {}
 
     /** Warms up a cluster once it is ready. */
     @FunctionalInterface
@@ -61,24 +62,24 @@ final class Spare implements AutoCloseable {
     }
 
     /** Starts a spare cluster of that spec in the background, unless there is one already or the machine lacks the memory. */
-    synchronized void want(ClusterSpec shape, Warming warming) {
-        if (has(shape)) {
+    synchronized void startIfAbsent(ClusterSpec spec, Warming warming) {
+        if (has(spec)) {
             return;
         }
         close();
         // A second cluster of hand-installed servers would need the same ports as the first.
-        if (shape instanceof HandInstalled || !Room.isThereFor(shape)) {
+        if (spec instanceof HandInstalled || !SpareCapacity.isEnoughFor(spec)) {
             return;
         }
-        RelayedProgress progress = new RelayedProgress();
-        make(shape, progress, () -> brandNew(shape, warming, progress));
+        ForwardingProgress progress = new ForwardingProgress();
+        runInBackground(spec, progress, () -> startNew(spec, warming, progress));
     }
 
     /** Takes ownership of a used cluster, and recovers it in the background as the spare. If that fails, a new cluster is started. */
     synchronized void recover(Cluster used, BrokerRecovery recovery, Warming warming) {
         close();
-        RelayedProgress progress = new RelayedProgress();
-        make(used.spec(), progress, () -> {
+        ForwardingProgress progress = new ForwardingProgress();
+        runInBackground(used.spec(), progress, () -> {
             try {
                 return warmed(used, cluster -> {
                     if (recovery.recover() instanceof ResetResult.NotReusable refused) {
@@ -91,19 +92,19 @@ final class Spare implements AutoCloseable {
                     throw e;
                 }
                 LOG.warn("a new spare is started, since the old cluster is not recovered: {}", e.toString());
-                return brandNew(used.spec(), warming, progress);
+                return startNew(used.spec(), warming, progress);
             }
         });
     }
 
-    private Cluster brandNew(ClusterSpec shape, Warming warming, Progress progress) throws Exception {
-        return warmed(backend.bringUp(shape, run, READY, progress, launched -> {}), warming);
+    private Cluster startNew(ClusterSpec spec, Warming warming, Progress progress) throws Exception {
+        return warmed(backend.bringUp(spec, run, START_TIMEOUT, progress, launched -> {}), warming);
     }
 
-    private void make(ClusterSpec shape, RelayedProgress progress, Callable<Cluster> how) {
-        FutureTask<Made> made = new FutureTask<>(() -> new Made(how.call(), clock.instant()));
-        Thread thread = DaemonThreads.unstarted("quorumbook-spare", made);
-        making = Optional.of(new Making(shape, made, thread, progress));
+    private void runInBackground(ClusterSpec spec, ForwardingProgress progress, Callable<Cluster> provider) {
+        FutureTask<ReadyCluster> ready = new FutureTask<>(() -> new ReadyCluster(provider.call(), clock.instant()));
+        Thread thread = DaemonThreads.unstarted("quorumbook-spare", ready);
+        startTask = Optional.of(new StartTask(spec, ready, thread, progress));
         thread.start();
     }
 
@@ -121,24 +122,24 @@ final class Spare implements AutoCloseable {
      * Hands over the spare cluster of that spec, and waits for it if necessary. Empty if there is none, or if its servers are no longer in
      * their initial condition.
      */
-    synchronized Optional<Cluster> take(ClusterSpec shape, Progress progress) {
-        if (!has(shape)) {
+    synchronized Optional<Cluster> take(ClusterSpec spec, Progress progress) {
+        if (!has(spec)) {
             close();
             return Optional.empty();
         }
         progress.phase("waiting for the spare servers");
-        making.get().progress().relayTo(progress);
+        startTask.get().progress().forwardTo(progress);
         try {
-            Made made = making.get().made().get();
-            making = Optional.empty();
-            if (isAsNew(made)) {
-                return Optional.of(made.cluster());
+            ReadyCluster ready = startTask.get().ready().get();
+            startTask = Optional.empty();
+            if (isInInitialCondition(ready)) {
+                return Optional.of(ready.cluster());
             }
-            LOG.warn("the spare of {} was not as it should be", shape.describe());
-            made.cluster().close();
+            LOG.warn("the spare of {} was not as it should be", spec.describe());
+            ready.cluster().close();
         } catch (ExecutionException e) {
-            making = Optional.empty();
-            LOG.warn("no spare of {}", shape.describe(), e.getCause());
+            startTask = Optional.empty();
+            LOG.warn("no spare of {}", spec.describe(), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             close();
@@ -147,28 +148,28 @@ final class Spare implements AutoCloseable {
     }
 
     /** Whether a spare cluster of that spec is starting or ready. */
-    boolean has(ClusterSpec shape) {
-        return making.filter(each -> each.shape().equals(shape)).isPresent();
+    boolean has(ClusterSpec spec) {
+        return startTask.filter(each -> each.spec().equals(spec)).isPresent();
     }
 
     boolean isReady() {
-        return making.filter(each -> each.made().isDone()).isPresent();
+        return startTask.filter(each -> each.ready().isDone()).isPresent();
     }
 
     /** Whether all servers are in their initial condition. If the cluster has been idle for a while, its readiness is checked again. */
-    private boolean isAsNew(Made made) {
-        Cluster cluster = made.cluster();
+    private boolean isInInitialCondition(ReadyCluster ready) {
+        Cluster cluster = ready.cluster();
         if (!cluster.spec().nodes().stream()
                 .allMatch(node -> cluster.condition(node.id())
                         == (cluster.spec().runsAtFirst(node.id()) ? Condition.RUNNING : Condition.STOPPED))) {
             return false;
         }
-        return clock.instant().isBefore(made.seen().plus(JUST_NOW)) || stillServes(cluster);
+        return clock.instant().isBefore(ready.readyAt().plus(RECHECK_AFTER)) || stillServes(cluster);
     }
 
     private static boolean stillServes(Cluster cluster) {
         try {
-            Readiness.confirm(cluster, STILL_READY);
+            Readiness.confirm(cluster, RECHECK_TIMEOUT);
             return true;
         } catch (ClusterException e) {
             LOG.debug("the spare does not serve any more", e);
@@ -179,26 +180,26 @@ final class Spare implements AutoCloseable {
     /** Aborts the start of the spare cluster, or shuts it down if it is ready. Returns when all its servers have stopped. */
     @Override
     public synchronized void close() {
-        if (making.isEmpty()) {
+        if (startTask.isEmpty()) {
             return;
         }
-        Making given = making.get();
-        making = Optional.empty();
+        StartTask task = startTask.get();
+        startTask = Optional.empty();
         // An interrupt ends the thread's wait, and the thread then stops the servers that it has started. After
         // cancelling the task instead, this method could not get a finished cluster to close it.
-        given.thread().interrupt();
+        task.thread().interrupt();
         boolean interrupted = Thread.interrupted();
         // Keep waiting after an interrupt, which comes when the learner changes the exercise again. No other code would
         // stop these servers.
-        while (given.thread().isAlive()) {
+        while (task.thread().isAlive()) {
             try {
-                given.thread().join();
+                task.thread().join();
             } catch (InterruptedException e) {
                 interrupted = true;
             }
         }
         try {
-            given.made().get().cluster().close();
+            task.ready().get().cluster().close();
         } catch (ExecutionException | CancellationException e) {
             LOG.debug("the spare was given up before it was ready", e);
         } catch (InterruptedException e) {

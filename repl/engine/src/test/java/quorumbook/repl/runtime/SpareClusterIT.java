@@ -34,7 +34,7 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.file.Places;
 
 /** A second cluster for a learner whose servers are spoilt: it is there when it is needed, and never stays behind. */
-class SpareIT {
+class SpareClusterIT {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final NodeId SERVER = NodeId.zk(1);
@@ -44,25 +44,25 @@ class SpareIT {
 
     private final Lab lab = Catalogue.of(LabId.of("zookeeper/tree"));
     private final Lab onAnEnsemble = Catalogue.of(LabId.of("zookeeper/first-start"));
-    private Program program;
+    private AppContext app;
     private Clusters clusters;
 
     @BeforeEach
     void begin() {
-        program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-        clusters = program.clusters();
+        app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
+        clusters = app.clusters();
     }
 
     @AfterEach
     void end() {
-        program.close();
+        app.close();
     }
 
     @Test
     void theNextAttemptIsOnTheSpareOnceServersAreSpoilt() throws Exception {
         Cluster spoilt = spoil();
 
-        clusters.spareIfNotReusable();
+        clusters.startSpareIfNotReusable();
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
         Attempt next = clusters.begin(lab, 2, Progress.silent());
 
@@ -145,7 +145,7 @@ class SpareIT {
     void unharmedServersNeedNoSpare() throws Exception {
         clusters.begin(lab, 1, Progress.silent());
 
-        clusters.spareIfNotReusable();
+        clusters.startSpareIfNotReusable();
 
         assertThat(clusterFolders()).isEqualTo(1);
     }
@@ -156,7 +156,7 @@ class SpareIT {
         attempt.done(attempt.cluster().kill(SERVER));
         attempt.done(attempt.cluster().start(SERVER));
 
-        clusters.spareIfNotReusable();
+        clusters.startSpareIfNotReusable();
         Attempt next = clusters.begin(lab, 2, Progress.silent());
 
         assertThat(next.cluster()).isSameAs(attempt.cluster());
@@ -168,7 +168,7 @@ class SpareIT {
     @Test
     void aSpareIsTakenAlthoughTheServerRunsAgain() throws Exception {
         Cluster down = spoil();
-        clusters.spareIfNotReusable();
+        clusters.startSpareIfNotReusable();
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
         down.start(SERVER);
 
@@ -194,7 +194,7 @@ class SpareIT {
     @Test
     void aSpareThatDiedIsNotUsed() throws Exception {
         spoil();
-        clusters.spareIfNotReusable();
+        clusters.startSpareIfNotReusable();
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
         for (ProcessHandle server : servers()) {
             server.destroyForcibly();
@@ -219,8 +219,8 @@ class SpareIT {
     /** Frozen behind our back, a server seems to run: only who asks it finds out. */
     private Optional<Cluster> takeFrozenAfter(Duration standing) throws Exception {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
-        try (Spare spare = new Spare(clusters.backend(), program.run(), now::get)) {
-            spare.want(lab.cluster(), cluster -> {});
+        try (SpareCluster spare = new SpareCluster(clusters.backend(), app.run(), now::get)) {
+            spare.startIfAbsent(lab.cluster(), cluster -> {});
             assertThat(Eventually.holds(PATIENCE, spare::isReady)).isTrue();
             String pid = Long.toString(servers().get(0).pid());
             assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + pid)
@@ -235,11 +235,11 @@ class SpareIT {
     @Test
     void aSpareThatIsOnlyBeingStartedGoesWithTheProgram() throws Exception {
         spoil();
-        clusters.spareIfNotReusable();
+        clusters.startSpareIfNotReusable();
 
-        program.close();
+        app.close();
 
-        assertThat(program.run().folder()).doesNotExist();
+        assertThat(app.run().folder()).doesNotExist();
         assertThat(servers()).isEmpty();
     }
 
@@ -257,7 +257,7 @@ class SpareIT {
     }
 
     private long clusterFolders() throws Exception {
-        try (Stream<Path> all = Files.walk(program.run().folder())) {
+        try (Stream<Path> all = Files.walk(app.run().folder())) {
             return all.filter(each -> each.getFileName().toString().equals(SERVER.toString()))
                     .count();
         }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class RoomTest {
+class SpareCapacityTest {
     @Test
     void onMacOsInactivePagesAreAvailable() {
-        assertThat(Room.availableByVmStat("""
+        assertThat(SpareCapacity.availableByVmStat("""
                 Mach Virtual Memory Statistics: (page size of 16384 bytes)
                 Pages free:                                5000.
                 Pages active:                            400000.
@@ -19,6 +19,6 @@ class RoomTest {
 
     @Test
     void anUnknownReportGivesNoFigure() {
-        assertThat(Room.availableByVmStat("")).isEmpty();
+        assertThat(SpareCapacity.availableByVmStat("")).isEmpty();
     }
 }

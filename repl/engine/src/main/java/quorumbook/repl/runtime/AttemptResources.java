@@ -10,7 +10,7 @@ import quorumbook.repl.engine.tools.kafka.ToolsJvmCache;
 import quorumbook.repl.engine.worker.WorkerJvmPool;
 
 /** The cluster and the pre-started JVMs of one prompt, playground or grading job. Its attempts use them in turn. */
-public final class Station implements AutoCloseable {
+public final class AttemptResources implements AutoCloseable {
     private final Supplier<Backend> backend;
     private final Run run;
     private final ProcessLauncher workers = new ProcessLauncher();
@@ -21,7 +21,7 @@ public final class Station implements AutoCloseable {
     private boolean closed;
 
     /** @param backend called only when servers are needed, because choosing a backend can take a second */
-    Station(Supplier<Backend> backend, Run run) {
+    AttemptResources(Supplier<Backend> backend, Run run) {
         this.backend = backend;
         this.run = run;
     }
@@ -58,6 +58,6 @@ public final class Station implements AutoCloseable {
         }
         warmPool.close();
         toolsJvms.close();
-        clusters.ifPresent(Clusters::end);
+        clusters.ifPresent(Clusters::closePermanently);
     }
 }

@@ -15,10 +15,10 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.machine.Resources;
 
 /** Decides whether the machine has enough memory and threads for a spare cluster. */
-final class Room {
-    private static final long LEFT_FREE = 512L << 20;
-    private static final long OF_A_ZOOKEEPER_SERVER = 110L << 20;
-    private static final long OF_A_KAFKA_NODE = 260L << 20;
+final class SpareCapacity {
+    private static final long RESERVED_BYTES = 512L << 20;
+    private static final long BYTES_PER_ZOOKEEPER_SERVER = 110L << 20;
+    private static final long BYTES_PER_KAFKA_NODE = 260L << 20;
     private static final Path MEMORY = Path.of("/proc/meminfo");
     private static final Pattern AVAILABLE = Pattern.compile("(?m)^MemAvailable:\\s+(\\d+) kB$");
     private static final Path VM_STAT = Path.of("/usr/bin/vm_stat");
@@ -26,19 +26,20 @@ final class Room {
     private static final Pattern AVAILABLE_PAGES =
             Pattern.compile("(?m)^Pages (?:free|inactive|speculative):\\s+(\\d+)");
 
-    private Room() {}
+    private SpareCapacity() {}
 
-    static boolean isThereFor(ClusterSpec shape) {
+    static boolean isEnoughFor(ClusterSpec spec) {
         OptionalLong available = available();
         return available.isPresent()
-                && available.getAsLong() >= LEFT_FREE + need(shape)
+                && available.getAsLong() >= RESERVED_BYTES + requiredBytes(spec)
                 && Resources.withoutDisk().allowExtraServers();
     }
 
-    private static long need(ClusterSpec shape) {
-        return shape.nodes().stream()
+    private static long requiredBytes(ClusterSpec spec) {
+        return spec.nodes().stream()
                 .map(NodeSpec::software)
-                .mapToLong(software -> software == Software.ZOOKEEPER ? OF_A_ZOOKEEPER_SERVER : OF_A_KAFKA_NODE)
+                .mapToLong(
+                        software -> software == Software.ZOOKEEPER ? BYTES_PER_ZOOKEEPER_SERVER : BYTES_PER_KAFKA_NODE)
                 .sum();
     }
 
