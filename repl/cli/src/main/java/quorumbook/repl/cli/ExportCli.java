@@ -27,9 +27,9 @@ import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.course.DueTime;
+import quorumbook.repl.grading.export.AutograderConfig;
 import quorumbook.repl.grading.export.AutograderZip;
-import quorumbook.repl.grading.export.Graded;
-import quorumbook.repl.grading.export.Kit;
+import quorumbook.repl.grading.export.PlatformKit;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.page.Page;
@@ -67,13 +67,13 @@ final class ExportCli implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Kit kit = Kit.named(system)
+        PlatformKit kit = PlatformKit.named(system)
                 .orElseThrow(() -> Usage.wrong(
                         spec,
-                        "There is nothing to export for '" + system + "'; there are " + String.join(", ", Kit.names())
-                                + "."));
+                        "There is nothing to export for '" + system + "'; there are "
+                                + String.join(", ", PlatformKit.names()) + "."));
         CourseContent content = Quorumbook.loadCourse(spec);
-        Graded work = Usage.checked(spec, () -> graded.read(content, spec));
+        AutograderConfig work = Usage.checked(spec, () -> graded.read(content, spec));
         if (graded.isGiven() && !kit.hasConfiguration()) {
             throw Usage.wrong(spec, "export ci has no configuration. Give these options to quorumbook-ci.sh instead.");
         }
@@ -88,8 +88,8 @@ final class ExportCli implements Callable<Integer> {
         return 0;
     }
 
-    private Page writeZip(Kit kit, CourseContent content, Graded work) throws IOException {
-        if (kit != Kit.GRADESCOPE) {
+    private Page writeZip(PlatformKit kit, CourseContent content, AutograderConfig work) throws IOException {
+        if (kit != PlatformKit.GRADESCOPE) {
             throw Usage.wrong(spec, "Only Gradescope takes a zip. Name a folder for " + system + ".");
         }
         if (!graded.namesExercises()) {
@@ -123,7 +123,7 @@ final class ExportCli implements Callable<Integer> {
     }
 
     /** What the teacher has to set on Gradescope. */
-    private static Page settings(CourseContent content, Graded work, Optional<Path> rubricFile) {
+    private static Page settings(CourseContent content, AutograderConfig work, Optional<Path> rubricFile) {
         Rubric rubric = RubricOption.read(rubricFile, content);
         BigDecimal total = work.exercises().stream().map(rubric::max).reduce(BigDecimal.ZERO, BigDecimal::add);
         Page.Builder page = Page.builder()
@@ -139,7 +139,8 @@ final class ExportCli implements Callable<Integer> {
         return page.build();
     }
 
-    private Page writeFolder(Kit kit, CourseContent content, Graded work, Path folder) throws IOException {
+    private Page writeFolder(PlatformKit kit, CourseContent content, AutograderConfig work, Path folder)
+            throws IOException {
         Optional<CourseFolder> course = content.customFolder();
         Optional<Path> copy = course.flatMap(any -> kit.courseFolder()).map(folder::resolve);
         requireAbsent(Stream.concat(kit.presentIn(folder, work).stream(), copy.filter(Files::exists).stream())
@@ -153,12 +154,12 @@ final class ExportCli implements Callable<Integer> {
                                 .orElse(
                                         Span.warning(
                                                 "The course was not copied, because learners can change their repository. Put it in a git repository of its own, and set course_repository in course.conf.sh."))));
-        if (kit == Kit.GITHUB_CLASSROOM) {
+        if (kit == PlatformKit.GITHUB_CLASSROOM) {
             page.line(
                     Span.warning(
                             "GitHub Classroom is retired and collects no points. The workflow still runs on GitHub Actions. For a new course, use export classroom50."));
         }
-        if (kit == Kit.GRADESCOPE && graded.namesExercises()) {
+        if (kit == PlatformKit.GRADESCOPE && graded.namesExercises()) {
             // The teacher may have written a rubric into the folder.
             page.page(settings(
                     content, work, Optional.of(folder.resolve("rubric.yaml")).filter(Files::exists)));
@@ -197,7 +198,7 @@ final class ExportCli implements Callable<Integer> {
         private static final long serialVersionUID = 1;
 
         KitNames() {
-            super(Kit.names());
+            super(PlatformKit.names());
         }
     }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.grading.export.Graded;
+import quorumbook.repl.grading.export.AutograderConfig;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
@@ -42,7 +42,7 @@ final class GradedOption {
     }
 
     /** @throws IllegalArgumentException for a mistake in the options or in their files */
-    Graded read(CourseContent content, CommandSpec spec) {
+    AutograderConfig read(CourseContent content, CommandSpec spec) {
         if (termFile.isPresent() != name.isPresent()) {
             throw new IllegalArgumentException(
                     "An autograder grades one assignment. Give both --term FILE and --assignment NAME.");
@@ -61,6 +61,6 @@ final class GradedOption {
                 : Exercises.named(names, content, spec).stream()
                         .map(LessonId::toString)
                         .toList();
-        return new Graded(ids, rubricFile, assignment);
+        return new AutograderConfig(ids, rubricFile, assignment);
     }
 }

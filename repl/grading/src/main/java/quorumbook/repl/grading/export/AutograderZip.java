@@ -35,7 +35,7 @@ public record AutograderZip(Installation installation, Set<Software> servers) {
     private static final int EXECUTABLE = UnixStat.FILE_FLAG | 0755;
     private static final int READABLE = UnixStat.FILE_FLAG | 0644;
 
-    /** @param scripts the folder to which {@link Kit#GRADESCOPE} was written, with the course's files */
+    /** @param scripts the folder to which {@link PlatformKit#GRADESCOPE} was written, with the course's files */
     public void write(Path scripts, Path zip) throws IOException {
         Map<String, Path> entries = new TreeMap<>();
         addFolder(entries, "", scripts);

@@ -28,7 +28,7 @@ class Classroom50Test {
 
     @BeforeEach
     void layOut() throws Exception {
-        Kit.CLASSROOM50.write(root.resolve("bundle"), Graded.EXAMPLES);
+        PlatformKit.CLASSROOM50.write(root.resolve("bundle"), AutograderConfig.EXAMPLES);
         grader = Pretended.in(root, root.resolve("copy"));
         assumeTrue(grader.run(Map.of(), "sh", "-c", "command -v python3").endsWith("exit 0"), "needs python3");
         assertThat(

@@ -30,8 +30,8 @@ class ClassroomStepTest {
 
     @BeforeEach
     void layOut() throws IOException {
-        Kit.GITHUB_CLASSROOM.write(root.resolve("submission"), Graded.EXAMPLES);
-        Kit.CI.write(root.resolve("course"), Graded.EXAMPLES);
+        PlatformKit.GITHUB_CLASSROOM.write(root.resolve("submission"), AutograderConfig.EXAMPLES);
+        PlatformKit.CI.write(root.resolve("course"), AutograderConfig.EXAMPLES);
         grader = Pretended.in(root, root.resolve("quorumbook"));
     }
 

@@ -30,7 +30,7 @@ class RunAutograderTest {
 
     @BeforeEach
     void layOut() throws IOException {
-        Kit.GRADESCOPE.write(root.resolve("source"), Graded.EXAMPLES);
+        PlatformKit.GRADESCOPE.write(root.resolve("source"), AutograderConfig.EXAMPLES);
         grader = Pretended.in(root, root.resolve("source").resolve("quorumbook"));
         Files.createDirectory(root.resolve("submission"));
     }

@@ -15,8 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param exercises empty to leave the example exercises in the configuration
  * @param assignment provides the late rule
  */
-public record Graded(List<String> exercises, Optional<Path> rubric, Optional<Assignment> assignment) {
-    public static final Graded EXAMPLES = new Graded(List.of(), Optional.empty(), Optional.empty());
+public record AutograderConfig(List<String> exercises, Optional<Path> rubric, Optional<Assignment> assignment) {
+    public static final AutograderConfig EXAMPLES = new AutograderConfig(List.of(), Optional.empty(), Optional.empty());
 
     /** Gradescope allows 40 minutes at most. */
     private static final int LONGEST_TIMEOUT = 40;

@@ -17,24 +17,24 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import tools.jackson.databind.json.JsonMapper;
 
-class KitTest {
+class PlatformKitTest {
     @TempDir
     private Path folder = Path.of("");
 
     @ParameterizedTest
     @EnumSource
-    void isWholeAndSaysWhatToReadNext(Kit kit) throws IOException {
-        List<Path> written = kit.write(folder, Graded.EXAMPLES);
+    void isWholeAndSaysWhatToReadNext(PlatformKit kit) throws IOException {
+        List<Path> written = kit.write(folder, AutograderConfig.EXAMPLES);
 
         assertThat(written).allSatisfy(file -> assertThat(file).isNotEmptyFile());
         assertThat(written.get(written.size() - 1).toString()).endsWith(".md");
-        assertThat(kit.presentIn(folder, Graded.EXAMPLES)).isEqualTo(written);
+        assertThat(kit.presentIn(folder, AutograderConfig.EXAMPLES)).isEqualTo(written);
     }
 
     @ParameterizedTest
     @EnumSource
-    void filesAreOfTheirKind(Kit kit) throws IOException {
-        for (Path file : kit.write(folder, Graded.EXAMPLES)) {
+    void filesAreOfTheirKind(PlatformKit kit) throws IOException {
+        for (Path file : kit.write(folder, AutograderConfig.EXAMPLES)) {
             String text = Files.readString(file);
             if (file.toString().endsWith(".yml")) {
                 assertThat(new Load(LoadSettings.builder().build()).loadFromString(text))
@@ -50,8 +50,8 @@ class KitTest {
     @ParameterizedTest
     @EnumSource
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "has no sh")
-    void scriptsAreWhatAnyShellReads(Kit kit) throws Exception {
-        for (Path file : scripts(kit.write(folder, Graded.EXAMPLES))) {
+    void scriptsAreWhatAnyShellReads(PlatformKit kit) throws Exception {
+        for (Path file : scripts(kit.write(folder, AutograderConfig.EXAMPLES))) {
             assertThat(file).isExecutable();
             Process check = new ProcessBuilder("sh", "-n", file.toString())
                     .redirectErrorStream(true)
@@ -67,8 +67,9 @@ class KitTest {
         Path elsewhere = Files.writeString(folder.resolve("elsewhere"), "precious");
         Files.createSymbolicLink(folder.resolve("setup.sh"), elsewhere);
 
-        assertThat(Kit.GRADESCOPE.presentIn(folder, Graded.EXAMPLES)).containsExactly(folder.resolve("setup.sh"));
-        Kit.GRADESCOPE.write(folder, Graded.EXAMPLES);
+        assertThat(PlatformKit.GRADESCOPE.presentIn(folder, AutograderConfig.EXAMPLES))
+                .containsExactly(folder.resolve("setup.sh"));
+        PlatformKit.GRADESCOPE.write(folder, AutograderConfig.EXAMPLES);
 
         assertThat(elsewhere).hasContent("precious");
         assertThat(folder.resolve("setup.sh")).isRegularFile();
@@ -76,9 +77,9 @@ class KitTest {
 
     @Test
     void isFoundByName() {
-        assertThat(Kit.names()).containsExactly("gradescope", "github-classroom", "classroom50", "ci");
-        assertThat(Kit.named("gradescope")).hasValue(Kit.GRADESCOPE);
-        assertThat(Kit.named("moodle")).isEmpty();
+        assertThat(PlatformKit.names()).containsExactly("gradescope", "github-classroom", "classroom50", "ci");
+        assertThat(PlatformKit.named("gradescope")).hasValue(PlatformKit.GRADESCOPE);
+        assertThat(PlatformKit.named("moodle")).isEmpty();
     }
 
     private static List<Path> scripts(List<Path> files) throws IOException {

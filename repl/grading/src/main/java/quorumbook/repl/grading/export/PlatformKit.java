@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import quorumbook.lessons.text.DecodedText;
 
 /** The set of files that one grading platform needs in order to run Quorumbook. */
-public enum Kit {
+public enum PlatformKit {
     GRADESCOPE(
             "gradescope",
             List.of(
@@ -54,23 +54,23 @@ public enum Kit {
                     Part.downloadScript(""),
                     new Part("README.md", "quorumbook-ci.md")));
 
-    private final String word;
+    private final String id;
 
     @SuppressWarnings("ImmutableEnumChecker") // the list comes from List.of, so it is immutable
     private final List<Part> parts;
 
-    Kit(String word, List<Part> parts) {
-        this.word = word;
+    PlatformKit(String id, List<Part> parts) {
+        this.id = id;
         this.parts = parts;
     }
 
     /** The kit with that name on the command line. */
-    public static Optional<Kit> named(String word) {
-        return Stream.of(values()).filter(kit -> kit.word.equals(word)).findFirst();
+    public static Optional<PlatformKit> named(String id) {
+        return Stream.of(values()).filter(kit -> kit.id.equals(id)).findFirst();
     }
 
     public static List<String> names() {
-        return Stream.of(values()).map(kit -> kit.word).toList();
+        return Stream.of(values()).map(kit -> kit.id).toList();
     }
 
     /**
@@ -86,8 +86,8 @@ public enum Kit {
     }
 
     /** The kit's files that already exist in the folder. A symbolic link counts, whatever its target. */
-    public List<Path> presentIn(Path folder, Graded graded) throws IOException {
-        return files(graded).keySet().stream()
+    public List<Path> presentIn(Path folder, AutograderConfig config) throws IOException {
+        return files(config).keySet().stream()
                 .map(folder::resolve)
                 .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
                 .toList();
@@ -96,9 +96,9 @@ public enum Kit {
     /**
      * Writes all files, and overwrites existing ones. A symbolic link is replaced, not followed. Returns the files, with the README last.
      */
-    public List<Path> write(Path folder, Graded graded) throws IOException {
+    public List<Path> write(Path folder, AutograderConfig config) throws IOException {
         List<Path> written = new ArrayList<>();
-        for (Map.Entry<String, String> each : files(graded).entrySet()) {
+        for (Map.Entry<String, String> each : files(config).entrySet()) {
             Path file = folder.resolve(each.getKey());
             Files.createDirectories(file.toAbsolutePath().getParent());
             Files.deleteIfExists(file);
@@ -113,34 +113,34 @@ public enum Kit {
     }
 
     /** The text of each file, by its path. */
-    private Map<String, String> files(Graded graded) throws IOException {
+    private Map<String, String> files(AutograderConfig config) throws IOException {
         Map<String, String> files = new LinkedHashMap<>();
-        if (graded.rubric().isPresent()) {
+        if (config.rubric().isPresent()) {
             String folder = this == GITHUB_CLASSROOM ? ".github/quorumbook/" : "";
             files.put(
                     folder + "rubric.yaml",
-                    DecodedText.read(graded.rubric().get()).text());
+                    DecodedText.read(config.rubric().get()).text());
         }
         if (this == GRADESCOPE) {
-            graded.termFile().ifPresent(text -> files.put("term.yaml", text));
+            config.termFile().ifPresent(text -> files.put("term.yaml", text));
         }
         for (Part part : parts) {
-            files.put(part.target(), graded.exercises().isEmpty() ? text(part) : configured(text(part), graded));
+            files.put(part.target(), config.exercises().isEmpty() ? text(part) : configured(text(part), config));
         }
         return files;
     }
 
-    private String configured(String text, Graded graded) {
+    private String configured(String text, AutograderConfig config) {
         String named = text.replaceFirst(
-                "(?m)^exercises=\".*\"$", "exercises=\"" + String.join(",", graded.exercises()) + "\"");
-        long deadline = Duration.ofMinutes(graded.timeoutMinutes() - 1L).toSeconds();
+                "(?m)^exercises=\".*\"$", "exercises=\"" + String.join(",", config.exercises()) + "\"");
+        long deadline = Duration.ofMinutes(config.timeoutMinutes() - 1L).toSeconds();
         return this == GRADESCOPE ? named.replaceFirst("(?m)^deadline=\\d+$", "deadline=" + deadline) : named;
     }
 
     /** The file's text with LF line endings, which shells require, even if the project was checked out with CRLF. */
     private String text(Part part) throws IOException {
-        String name = part.resource().equals(Part.DOWNLOAD) ? Part.DOWNLOAD : word + "/" + part.resource();
-        try (InputStream in = Kit.class.getResourceAsStream(name)) {
+        String name = part.resource().equals(Part.DOWNLOAD) ? Part.DOWNLOAD : id + "/" + part.resource();
+        try (InputStream in = PlatformKit.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IOException("The program is incomplete: it has no " + name + ". Build it again.");
             }
