@@ -30,7 +30,8 @@ final class Classroom50 implements Format {
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
         List<Path> files = new ArrayList<>();
-        for (Map.Entry<String, List<Scored>> each : Ordered.byLearner(results).entrySet()) {
+        for (Map.Entry<String, List<Scored>> each :
+                ResultOrder.byLearner(results).entrySet()) {
             Path own = folder.resolve(FileName.of(each.getKey()));
             List<Scored> open =
                     each.getValue().stream().filter(Scored::isForAPerson).toList();
@@ -49,13 +50,13 @@ final class Classroom50 implements Format {
                 .put("max-score", hundredths(Score.sum(results).max()));
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
-            for (Row row : Row.withPoints(each)) {
+            for (ResultRow row : ResultRow.withPoints(each)) {
                 ObjectNode test = tests.addObject()
                         .put("test-name", CleanText.line(each.result().exercise() + ": " + row.claim(), LONGEST_NAME))
                         .put("passed", row.verdict() == Outcome.PASS)
                         .put("score", hundredths(row.earned()))
                         .put("max-score", hundredths(row.max()));
-                Row.notes(List.of(each)).ifPresent(notes -> test.put("notes", notes));
+                ResultRow.notes(List.of(each)).ifPresent(notes -> test.put("notes", notes));
                 if (row.verdict() != Outcome.PASS) {
                     test.put("message", row.message());
                 }

@@ -6,28 +6,29 @@ import quorumbook.repl.page.look.ForeignText;
 public final class CleanText {
     private CleanText() {}
 
-    /** Keeps line breaks. The text is truncated to {@code most} characters, not counting the remark that it was cut. */
-    public static String block(String text, int most) {
-        return cut(ForeignText.printed(text), most);
+    /** Keeps line breaks. The text is truncated to {@code maxLength} characters, not counting the remark that it was cut. */
+    public static String block(String text, int maxLength) {
+        return cut(ForeignText.printed(text), maxLength);
     }
 
     /** Like {@link #block}, but on one line, for names, titles and attributes. */
-    public static String line(String text, int most) {
-        return cut(ForeignText.printed(text).replaceAll("\\s+", " ").strip(), most);
+    public static String line(String text, int maxLength) {
+        return cut(ForeignText.printed(text).replaceAll("\\s+", " ").strip(), maxLength);
     }
 
-    private static String cut(String text, int most) {
-        String first = first(text, most);
+    private static String cut(String text, int maxLength) {
+        String first = first(text, maxLength);
         return first.length() == text.length()
                 ? text
                 : first + "… (cut: " + (text.length() - first.length()) + " more characters)";
     }
 
-    /** The first {@code most} characters at most, without splitting a surrogate pair. */
-    static String first(String text, int most) {
-        if (text.length() <= most) {
+    /** The first {@code maxLength} characters at most, without splitting a surrogate pair. */
+    static String first(String text, int maxLength) {
+        if (text.length() <= maxLength) {
             return text;
         }
-        return text.substring(0, most > 0 && Character.isHighSurrogate(text.charAt(most - 1)) ? most - 1 : most);
+        return text.substring(
+                0, maxLength > 0 && Character.isHighSurrogate(text.charAt(maxLength - 1)) ? maxLength - 1 : maxLength);
     }
 }

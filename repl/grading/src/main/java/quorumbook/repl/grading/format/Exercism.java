@@ -29,9 +29,9 @@ final class Exercism implements Format {
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
         List<Path> files = new ArrayList<>();
-        for (Scored each : Ordered.sorted(results)) {
+        for (Scored each : ResultOrder.sorted(results)) {
             Path file = folder.resolve(FileName.of(each.result().learner()))
-                    .resolve(Ordered.nameOfExercise(each))
+                    .resolve(ResultOrder.nameOfExercise(each))
                     .resolve("results.json");
             files.add(AtomicFiles.write(file, text(each)));
         }
@@ -40,19 +40,19 @@ final class Exercism implements Format {
 
     private static String text(Scored each) {
         ObjectNode root = JsonText.object().put("version", 3);
-        Row.notes(List.of(each)).ifPresent(notes -> root.put("notes", notes));
-        List<Row> rows = Row.of(each);
+        ResultRow.notes(List.of(each)).ifPresent(notes -> root.put("notes", notes));
+        List<ResultRow> rows = ResultRow.of(each);
         Outcome verdict = each.result().verdict();
         if (verdict == Outcome.UNKNOWN || verdict == Outcome.SKIPPED) {
             root.put("status", "error");
             root.put("message", CleanText.block(messages(rows), LONGEST_MESSAGE));
             return JsonText.write(root);
         }
-        root.put("status", Words.of(verdict));
+        root.put("status", OutcomeNames.of(verdict));
         root.putNull("message");
         ArrayNode tests = root.putArray("tests");
-        boolean told = false;
-        for (Row row : rows) {
+        boolean outputAdded = false;
+        for (ResultRow row : rows) {
             ObjectNode test = tests.addObject().put("name", row.claim());
             test.put("status", status(row.verdict()));
             if (row.verdict() == Outcome.PASS) {
@@ -60,16 +60,18 @@ final class Exercism implements Format {
             } else {
                 test.put("message", row.detail());
             }
-            if (!told && row.verdict() == verdict && !each.result().output().isEmpty()) {
+            if (!outputAdded
+                    && row.verdict() == verdict
+                    && !each.result().output().isEmpty()) {
                 test.put("output", output(each.result().output()));
-                told = true;
+                outputAdded = true;
             }
             test.put("test_code", "// " + each.result().exercise() + " " + row.id());
         }
         return JsonText.write(root);
     }
 
-    private static String messages(List<Row> rows) {
+    private static String messages(List<ResultRow> rows) {
         return rows.stream()
                 .filter(row -> row.verdict() != Outcome.PASS)
                 .map(row -> row.claim() + "\n" + row.detail())

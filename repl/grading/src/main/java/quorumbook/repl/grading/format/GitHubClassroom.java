@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * environment variable, which Linux limits to 128 KiB, so the messages are shortened until it fits.
  */
 final class GitHubClassroom implements Format {
-    private static final int MOST_ENCODED = 120_000;
+    private static final int MAX_ENCODED_LENGTH = 120_000;
     private static final int LONGEST_TEXT = 2_000;
     private static final int LONGEST_NAME = 200;
     private static final int SHORTEST_TEXT = 20;
@@ -35,7 +35,8 @@ final class GitHubClassroom implements Format {
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
         List<Path> files = new ArrayList<>();
-        for (Map.Entry<String, List<Scored>> each : Ordered.byLearner(results).entrySet()) {
+        for (Map.Entry<String, List<Scored>> each :
+                ResultOrder.byLearner(results).entrySet()) {
             Path own = folder.resolve(FileName.of(each.getKey()));
             String json = json(each.getValue());
             files.add(AtomicFiles.write(own.resolve("result.json"), json));
@@ -46,8 +47,10 @@ final class GitHubClassroom implements Format {
 
     private static String json(List<Scored> results) {
         String json = JsonText.write(tree(results, LONGEST_TEXT));
-        for (int most = LONGEST_TEXT / 2; encoded(json).length() > MOST_ENCODED && most > SHORTEST_TEXT; most /= 2) {
-            json = JsonText.write(tree(results, most));
+        for (int maxLength = LONGEST_TEXT / 2;
+                encoded(json).length() > MAX_ENCODED_LENGTH && maxLength > SHORTEST_TEXT;
+                maxLength /= 2) {
+            json = JsonText.write(tree(results, maxLength));
         }
         return json;
     }
@@ -56,7 +59,7 @@ final class GitHubClassroom implements Format {
         return Base64.getEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static ObjectNode tree(List<Scored> results, int most) {
+    private static ObjectNode tree(List<Scored> results, int maxLength) {
         ObjectNode root = JsonText.object().put("version", 1);
         // "error" takes precedence over "fail", so that the reader of a failed run knows that it may not be the
         // learner's fault.
@@ -64,12 +67,12 @@ final class GitHubClassroom implements Format {
         root.put("status", open ? "error" : status(results));
         // If the maximum is zero, the reporter sends no points to Classroom, so the previous score stays in effect.
         root.put("max_score", open ? BigDecimal.ZERO : Score.sum(results).max());
-        Row.notes(results).ifPresent(notes -> root.put("notes", notes));
+        ResultRow.notes(results).ifPresent(notes -> root.put("notes", notes));
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
             // Only the whole run is timed, so each test gets that duration. No consumer adds these durations up.
             long duration = each.result().took().toMillis();
-            for (Row row : counted(Row.withPoints(each))) {
+            for (ResultRow row : counted(ResultRow.withPoints(each))) {
                 ObjectNode test = tests.addObject();
                 test.put("name", CleanText.line(each.result().exercise() + ": " + row.claim(), LONGEST_NAME));
                 test.put("status", status(row.verdict()));
@@ -77,11 +80,12 @@ final class GitHubClassroom implements Format {
                 if (row.verdict() == Outcome.PASS) {
                     test.putNull("message");
                 } else {
-                    test.put("message", printed(CleanText.block(row.detail(), most)));
+                    test.put("message", escapeCommands(CleanText.block(row.detail(), maxLength)));
                 }
                 // For a failed test the reporter prints the field test_code and not the message, so the message goes
                 // there too.
-                String code = row.verdict() == Outcome.FAIL ? printed(CleanText.line(row.message(), most)) : "";
+                String code =
+                        row.verdict() == Outcome.FAIL ? escapeCommands(CleanText.line(row.message(), maxLength)) : "";
                 test.put("test_code", code)
                         .put("filename", "")
                         .put("line_no", 0)
@@ -95,13 +99,13 @@ final class GitHubClassroom implements Format {
      * Escapes text that the reporter prints. GitHub executes a line that begins with {@code ::}, and any text after {@code ##[}, as a
      * workflow command. A learner's text could otherwise set its own points.
      */
-    static String printed(String text) {
+    static String escapeCommands(String text) {
         return text.replace("::", ": :").replace("##[", "## [");
     }
 
     /** Leaves out passed checks that are worth no points, because the reporter's page awards points for every passed test. */
-    private static List<Row> counted(List<Row> rows) {
-        List<Row> counted = rows.stream()
+    private static List<ResultRow> counted(List<ResultRow> rows) {
+        List<ResultRow> counted = rows.stream()
                 .filter(row -> row.verdict() != Outcome.PASS || row.max().signum() > 0)
                 .toList();
         return counted.isEmpty() ? rows : counted;

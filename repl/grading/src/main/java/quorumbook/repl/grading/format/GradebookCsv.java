@@ -24,7 +24,7 @@ import quorumbook.repl.grading.rubric.Total;
  * them, because a learning platform would treat any number as the final grade.
  */
 final class GradebookCsv implements Format {
-    private static final List<String> ATTEMPT = List.of(
+    private static final List<String> ATTEMPT_COLUMNS = List.of(
             "learner",
             "exercise",
             "verdict",
@@ -77,7 +77,7 @@ final class GradebookCsv implements Format {
         totals.forEach(each -> titles.addAll(List.of(each.name() + " total", each.name() + " max")));
         table.add(titles);
         for (Map.Entry<String, List<Scored>> learner :
-                Ordered.byLearner(results).entrySet()) {
+                ResultOrder.byLearner(results).entrySet()) {
             Map<String, Scored> own = learner.getValue().stream()
                     .collect(Collectors.toMap(each -> each.result().exercise(), each -> each, (one, other) -> other));
             List<String> cells = new ArrayList<>(List.of(learner.getKey()));
@@ -108,12 +108,12 @@ final class GradebookCsv implements Format {
 
     private static String attempts(List<Scored> results) {
         List<List<String>> table = new ArrayList<>();
-        table.add(ATTEMPT);
-        Ordered.sorted(results).forEach(each -> table.add(attempt(each)));
+        table.add(ATTEMPT_COLUMNS);
+        ResultOrder.sorted(results).forEach(each -> table.add(attempt(each)));
         return csv(table);
     }
 
-    /** The cells under {@link #ATTEMPT}. */
+    /** The cells under {@link #ATTEMPT_COLUMNS}. */
     private static List<String> attempt(Scored each) {
         AttemptResult result = each.result();
         long passed = result.checks().stream()
@@ -122,7 +122,7 @@ final class GradebookCsv implements Format {
         return List.of(
                 result.learner(),
                 result.exercise(),
-                Words.of(result.verdict()),
+                OutcomeNames.of(result.verdict()),
                 points(each),
                 plain(each.points().max()),
                 plain(each.points().open()),

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes Gradescope's {@code LEARNER/results.json}. A check that could not be judged has no score, or the score of the learner's previous
- * submission if {@link Before} has one. The total score is always written, because Gradescope would otherwise add up the tests itself.
+ * submission if {@link PreviousScores} has one. The total score is always written, because Gradescope would otherwise add up the tests itself.
  */
 final class Gradescope implements Format {
     private static final String NOT_COMPLETED =
@@ -34,20 +34,20 @@ final class Gradescope implements Format {
 
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
-        Map<String, List<Scored>> learners = Ordered.byLearner(results);
-        Before before = learners.size() == 1 ? Before.in(folder) : Before.nothing();
+        Map<String, List<Scored>> learners = ResultOrder.byLearner(results);
+        PreviousScores previous = learners.size() == 1 ? PreviousScores.in(folder) : PreviousScores.nothing();
         List<Path> files = new ArrayList<>();
         for (Map.Entry<String, List<Scored>> each : learners.entrySet()) {
             Path file = folder.resolve(FileName.of(each.getKey())).resolve("results.json");
-            files.add(AtomicFiles.write(file, JsonText.write(tree(each.getValue(), before))));
+            files.add(AtomicFiles.write(file, JsonText.write(tree(each.getValue(), previous))));
         }
         return files;
     }
 
-    private static ObjectNode tree(List<Scored> results, Before before) {
+    private static ObjectNode tree(List<Scored> results, PreviousScores previous) {
         ArrayNode tests = JsonText.MAPPER.createArrayNode();
         for (int i = 0; i < results.size(); i++) {
-            addTests(tests, i + 1, results.get(i), before);
+            addTests(tests, i + 1, results.get(i), previous);
         }
         BigDecimal score = tests.valueStream()
                 .map(test -> test.path("score").decimalValue(BigDecimal.ZERO))
@@ -67,18 +67,19 @@ final class Gradescope implements Format {
         return root;
     }
 
-    private static void addTests(ArrayNode tests, int number, Scored each, Before before) {
+    private static void addTests(ArrayNode tests, int number, Scored each, PreviousScores previous) {
         // Earlier scores may fill only the undecided points, so that they cannot restore points that a cap has removed.
-        BigDecimal room = each.points().open();
+        BigDecimal undecidedPoints = each.points().open();
         int place = 0;
-        for (Row row : rows(each, before)) {
+        for (ResultRow row : rows(each, previous)) {
             String name = testName(each.result().exercise(), row.claim());
-            Optional<BigDecimal> earlier = row.open() && room.signum() > 0
-                    ? before.score(each.result().exercise(), row)
-                            .map(row.max().min(room.add(row.earned()))::min)
+            Optional<BigDecimal> earlier = row.open() && undecidedPoints.signum() > 0
+                    ? previous.score(each.result().exercise(), row)
+                            .map(row.max().min(undecidedPoints.add(row.earned()))::min)
                             .map(score -> score.max(row.earned()))
                     : Optional.empty();
-            room = room.subtract(earlier.orElse(row.earned()).subtract(row.earned()));
+            undecidedPoints =
+                    undecidedPoints.subtract(earlier.orElse(row.earned()).subtract(row.earned()));
             tests.add(test(name, number + "." + ++place, each, row, earlier));
         }
     }
@@ -88,15 +89,16 @@ final class Gradescope implements Format {
     }
 
     /** If the result does not list all checks, the missing ones are added from the previous submission. */
-    private static List<Row> rows(Scored each, Before before) {
-        List<Row> rows = new ArrayList<>(Row.withPoints(each));
+    private static List<ResultRow> rows(Scored each, PreviousScores previous) {
+        List<ResultRow> rows = new ArrayList<>(ResultRow.withPoints(each));
         if (rows.get(rows.size() - 1).isOpenRest()) {
-            rows.addAll(before.rowsBesides(each.result().exercise(), rows));
+            rows.addAll(previous.rowsBesides(each.result().exercise(), rows));
         }
         return rows;
     }
 
-    private static ObjectNode test(String name, String number, Scored each, Row row, Optional<BigDecimal> earlier) {
+    private static ObjectNode test(
+            String name, String number, Scored each, ResultRow row, Optional<BigDecimal> earlier) {
         ObjectNode test = JsonText.object();
         String detail = row.detail();
         switch (row.verdict()) {
@@ -114,8 +116,9 @@ final class Gradescope implements Format {
             detail = detail + "\n" + EARLIER;
         }
         test.put("name", name).put("name_format", "text").put("number", number);
-        test.put("output", detail.isEmpty() ? Words.of(row.verdict()) : detail).put("output_format", "text");
-        test.putArray("tags").add(Words.of(row.verdict()));
+        test.put("output", detail.isEmpty() ? OutcomeNames.of(row.verdict()) : detail)
+                .put("output_format", "text");
+        test.putArray("tags").add(OutcomeNames.of(row.verdict()));
         test.putObject("extra_data").put("exercise", each.result().exercise()).put("check", row.id());
         return test;
     }
@@ -139,9 +142,9 @@ final class Gradescope implements Format {
                 lines.add(exercise + ": "
                         + (each.result().nothingHandedIn()
                                 ? AttemptResult.NOTHING_HANDED_IN
-                                : Words.of(each.result().verdict())));
+                                : OutcomeNames.of(each.result().verdict())));
             }
-            Row.notes(List.of(each)).ifPresent(lines::add);
+            ResultRow.notes(List.of(each)).ifPresent(lines::add);
             each.points().capped().ifPresent(why -> lines.add(exercise + ": " + why));
             each.result().limits().forEach(limit -> lines.add(exercise + ": " + limit));
         }

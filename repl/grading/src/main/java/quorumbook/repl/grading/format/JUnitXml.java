@@ -38,14 +38,14 @@ final class JUnitXml implements Format {
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
         List<Path> files = new ArrayList<>();
-        for (Scored each : Ordered.sorted(results)) {
+        for (Scored each : ResultOrder.sorted(results)) {
             files.add(AtomicFiles.write(folder.resolve("TEST-" + suite(each) + ".xml"), text(each)));
         }
         return files;
     }
 
     private static String suite(Scored each) {
-        return FileName.of(each.result().learner()) + "." + Ordered.nameOfExercise(each);
+        return FileName.of(each.result().learner()) + "." + ResultOrder.nameOfExercise(each);
     }
 
     private static String text(Scored each) throws IOException {
@@ -66,7 +66,7 @@ final class JUnitXml implements Format {
 
     private static void suite(XMLStreamWriter out, Scored each) throws XMLStreamException {
         AttemptResult result = each.result();
-        List<Row> rows = Row.of(each);
+        List<ResultRow> rows = ResultRow.of(each);
         out.writeStartElement("testsuite");
         out.writeAttribute("name", suite(each));
         out.writeAttribute("tests", "" + rows.size());
@@ -84,7 +84,7 @@ final class JUnitXml implements Format {
         out.writeEndElement();
     }
 
-    private static String count(List<Row> rows, Outcome verdict) {
+    private static String count(List<ResultRow> rows, Outcome verdict) {
         return "" + rows.stream().filter(row -> row.verdict() == verdict).count();
     }
 
@@ -98,12 +98,12 @@ final class JUnitXml implements Format {
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("learner", result.learner());
         properties.put("exercise", result.exercise());
-        properties.put("verdict", Words.of(result.verdict()));
+        properties.put("verdict", OutcomeNames.of(result.verdict()));
         properties.put("points", points.earned().toPlainString());
         properties.put("points.max", points.max().toPlainString());
         properties.put("points.open", points.open().toPlainString());
         points.capped().ifPresent(why -> properties.put("points.capped", why));
-        Row.notes(List.of(each)).ifPresent(notes -> properties.put("points.notes", notes));
+        ResultRow.notes(List.of(each)).ifPresent(notes -> properties.put("points.notes", notes));
         properties.put("attempt", result.attempt());
         properties.put("seed", Long.toString(result.seed()));
         properties.put("submitted", result.submitted());
@@ -130,22 +130,22 @@ final class JUnitXml implements Format {
     }
 
     /** The child elements are in the order that Surefire's schema requires. */
-    private static void testcase(XMLStreamWriter out, String suite, Row row, boolean flaky, String output)
+    private static void testcase(XMLStreamWriter out, String suite, ResultRow row, boolean flaky, String output)
             throws XMLStreamException {
         start(out, 1, "testcase");
         out.writeAttribute("name", row.id());
         out.writeAttribute("classname", suite);
         out.writeAttribute("time", "0.000");
-        String told = row.claim() + "\n" + row.detail();
+        String description = row.claim() + "\n" + row.detail();
         switch (row.verdict()) {
             case PASS -> {}
-            case FAIL -> problem(out, "failure", row, told);
+            case FAIL -> problem(out, "failure", row, description);
             case SKIPPED -> {
                 out.writeCharacters("\n    ");
                 out.writeEmptyElement("skipped");
                 out.writeAttribute("message", row.message());
             }
-            case UNKNOWN -> problem(out, "error", row, told);
+            case UNKNOWN -> problem(out, "error", row, description);
         }
         if (flaky) {
             start(out, 2, "flakyError");
@@ -163,11 +163,12 @@ final class JUnitXml implements Format {
         end(out, 1);
     }
 
-    private static void problem(XMLStreamWriter out, String element, Row row, String told) throws XMLStreamException {
+    private static void problem(XMLStreamWriter out, String element, ResultRow row, String description)
+            throws XMLStreamException {
         start(out, 2, element);
         out.writeAttribute("message", row.message());
-        out.writeAttribute("type", Words.of(row.verdict()));
-        out.writeCharacters(told);
+        out.writeAttribute("type", OutcomeNames.of(row.verdict()));
+        out.writeCharacters(description);
         out.writeEndElement();
     }
 

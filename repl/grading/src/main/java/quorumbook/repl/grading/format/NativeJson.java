@@ -30,9 +30,9 @@ final class NativeJson implements Format {
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
         List<Path> files = new ArrayList<>();
-        for (Scored each : Ordered.sorted(results)) {
+        for (Scored each : ResultOrder.sorted(results)) {
             Path file = folder.resolve(FileName.of(each.result().learner()))
-                    .resolve(Ordered.nameOfExercise(each) + ".json");
+                    .resolve(ResultOrder.nameOfExercise(each) + ".json");
             files.add(AtomicFiles.write(file, text(each)));
         }
         return files;

@@ -49,7 +49,7 @@ public final class VerdictTable {
     /** Quotes the cell if necessary, and puts an apostrophe before text that a spreadsheet would evaluate as a formula. */
     private static String cell(String text) {
         String plain = !text.isEmpty() && "=+-@\t\r".indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
-        boolean simple = plain.chars().noneMatch(letter -> letter == ',' || letter == '"' || letter < ' ');
+        boolean simple = plain.chars().noneMatch(character -> character == ',' || character == '"' || character < ' ');
         return simple ? plain : '"' + plain.replace("\"", "\"\"") + '"';
     }
 }

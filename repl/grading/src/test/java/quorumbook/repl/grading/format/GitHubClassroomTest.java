@@ -80,7 +80,7 @@ class GitHubClassroomTest {
 
     @Test
     void noLearnersTextIsACommandToGitHub() {
-        assertThat(GitHubClassroom.printed("actual: a\n ::notice::Points 10/10\nb ##[notice]Points 10/10"))
+        assertThat(GitHubClassroom.escapeCommands("actual: a\n ::notice::Points 10/10\nb ##[notice]Points 10/10"))
                 .isEqualTo("actual: a\n : :notice: :Points 10/10\nb ## [notice]Points 10/10");
     }
 

@@ -23,7 +23,7 @@ import quorumbook.repl.grading.rubric.Scored;
  * @param detail the reason with all details, on several lines
  * @param open whether the points are undecided, so that a person must review the result before they count as zero
  */
-record Row(
+record ResultRow(
         String id,
         String claim,
         Outcome verdict,
@@ -38,10 +38,10 @@ record Row(
     private static final int LONGEST_LINE = 400;
     private static final int LONGEST_TEXT = 4_000;
 
-    static List<Row> of(Scored scored) {
+    static List<ResultRow> of(Scored scored) {
         AttemptResult result = scored.result();
         Points points = scored.points();
-        List<Row> rows = new ArrayList<>();
+        List<ResultRow> rows = new ArrayList<>();
         for (int i = 0; i < result.checks().size(); i++) {
             rows.add(of(result, result.checks().get(i), points.checks().get(i)));
         }
@@ -52,13 +52,13 @@ record Row(
     }
 
     /** For the formats that add up their rows: missing work is a failed row with the maximum, and an override is one more row. */
-    static List<Row> withPoints(Scored scored) {
+    static List<ResultRow> withPoints(Scored scored) {
         boolean isMissing = scored.result().nothingHandedIn() && !scored.is(Adjustment.Flag.OVERRIDDEN);
-        List<Row> rows = new ArrayList<>(isMissing ? List.of(missing(scored.points())) : of(scored));
+        List<ResultRow> rows = new ArrayList<>(isMissing ? List.of(missing(scored.points())) : of(scored));
         if (scored.is(Adjustment.Flag.OVERRIDDEN)) {
             Points points = scored.points();
             String text = CleanText.line(scored.adjustment().text(), LONGEST_TEXT);
-            rows.add(new Row(
+            rows.add(new ResultRow(
                     Points.OVERRIDE,
                     "the points that the teacher has set",
                     points.earned().compareTo(points.max()) == 0 ? Outcome.PASS : Outcome.FAIL,
@@ -77,9 +77,9 @@ record Row(
     }
 
     /** A row for a check that has no verdict in this run, and is known only from an earlier run. */
-    static Row unnamed(String id, String claim, BigDecimal max) {
+    static ResultRow notJudged(String id, String claim, BigDecimal max) {
         String why = "not judged this time";
-        return new Row(id, claim, Outcome.UNKNOWN, why, why, BigDecimal.ZERO.setScale(2), max, true);
+        return new ResultRow(id, claim, Outcome.UNKNOWN, why, why, BigDecimal.ZERO.setScale(2), max, true);
     }
 
     /** Whether this is the remainder row, and the missing verdicts are not the learner's fault. */
@@ -87,8 +87,8 @@ record Row(
         return open && id.equals(REST);
     }
 
-    private static Row of(AttemptResult result, CheckResult check, CheckPoints points) {
-        return new Row(
+    private static ResultRow of(AttemptResult result, CheckResult check, CheckPoints points) {
+        return new ResultRow(
                 CleanText.line(check.id(), LONGEST_LINE),
                 CleanText.line(check.claim(), LONGEST_LINE),
                 check.verdict(),
@@ -99,9 +99,9 @@ record Row(
                 points.open());
     }
 
-    private static Row missing(Points points) {
+    private static ResultRow missing(Points points) {
         String why = AttemptResult.NOTHING_HANDED_IN;
-        return new Row(
+        return new ResultRow(
                 REST,
                 "an answer was handed in",
                 Outcome.FAIL,
@@ -112,7 +112,7 @@ record Row(
                 false);
     }
 
-    private static Row rest(AttemptResult result, Points points) {
+    private static ResultRow rest(AttemptResult result, Points points) {
         boolean charged = result.trouble().isPresent() && result.blame() == Blame.LEARNER;
         String why = result.trouble()
                 .orElseGet(() -> result.checks().size() + " of " + result.declared() + " checks said something");
@@ -123,7 +123,7 @@ record Row(
         } else if (!charged) {
             lines.add("This is not the learner's doing; a person should look.");
         }
-        return new Row(
+        return new ResultRow(
                 REST,
                 "the whole exercise was judged",
                 charged ? Outcome.SKIPPED : Outcome.UNKNOWN,

@@ -11,33 +11,33 @@ import quorumbook.repl.grading.intake.GradescopeMetadata;
 import tools.jackson.databind.JsonNode;
 
 /** The scores of a learner's previous submission, according to the {@link GradescopeMetadata}. */
-final class Before {
+final class PreviousScores {
     private final List<Score> scores;
 
-    private Before(List<Score> scores) {
+    private PreviousScores(List<Score> scores) {
         this.scores = scores;
     }
 
     /**
      * The points that a test earned, and its maximum at that time.
      *
-     * @param check the check's id, or {@link Row#REST} if the results have none. Earlier releases also wrote that value for a carried-over
+     * @param check the check's id, or {@link ResultRow#REST} if the results have none. Earlier releases also wrote that value for a carried-over
      *     score.
      */
     private record Score(String exercise, String check, String claim, BigDecimal earned, BigDecimal max) {
-        boolean isOf(Row row) {
-            return check.equals(Row.REST)
+        boolean isOf(ResultRow row) {
+            return check.equals(ResultRow.REST)
                     ? Gradescope.testName(exercise, claim).equals(Gradescope.testName(exercise, row.claim()))
                     : check.equals(row.id());
         }
     }
 
-    static Before nothing() {
-        return new Before(List.of());
+    static PreviousScores nothing() {
+        return new PreviousScores(List.of());
     }
 
     /** Reads the copy of Gradescope's metadata in that folder. The result has no scores if the file is missing or has no usable results. */
-    static Before in(Path folder) throws IOException {
+    static PreviousScores in(Path folder) throws IOException {
         // Gradescope includes results only for the latest submission. A submission whose autograder crashed does not
         // count.
         return GradescopeMetadata.in(folder).stream()
@@ -46,8 +46,8 @@ final class Before {
                 .filter(each -> !each.path("autograder_error").asBoolean(false))
                 .filter(each -> each.path("results").path("tests").isArray())
                 .reduce((earlier, later) -> later)
-                .map(latest -> new Before(scores(latest)))
-                .orElseGet(Before::nothing);
+                .map(latest -> new PreviousScores(scores(latest)))
+                .orElseGet(PreviousScores::nothing);
     }
 
     private static List<Score> scores(JsonNode submission) {
@@ -56,7 +56,7 @@ final class Before {
             String[] name = test.path("name").stringValue("").split(": ", 2);
             if (name.length == 2 && test.path("score").isNumber()) {
                 BigDecimal earned = test.path("score").decimalValue().max(BigDecimal.ZERO);
-                String check = test.path("extra_data").path("check").stringValue(Row.REST);
+                String check = test.path("extra_data").path("check").stringValue(ResultRow.REST);
                 scores.add(new Score(
                         name[0], check, name[1], earned, test.path("max_score").decimalValue(earned)));
             }
@@ -65,15 +65,15 @@ final class Before {
     }
 
     /** The previous score of the row's check. */
-    Optional<BigDecimal> score(String exercise, Row row) {
+    Optional<BigDecimal> score(String exercise, ResultRow row) {
         return of(exercise).filter(each -> each.isOf(row)).findFirst().map(Score::earned);
     }
 
     /** The exercise's previous tests that are missing from these rows, as rows with an unknown verdict. */
-    List<Row> rowsBesides(String exercise, List<Row> rows) {
+    List<ResultRow> rowsBesides(String exercise, List<ResultRow> rows) {
         return of(exercise)
                 .filter(each -> rows.stream().noneMatch(each::isOf))
-                .map(each -> Row.unnamed(each.check(), each.claim(), each.max()))
+                .map(each -> ResultRow.notJudged(each.check(), each.claim(), each.max()))
                 .toList();
     }
 

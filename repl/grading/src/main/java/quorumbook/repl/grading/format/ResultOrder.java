@@ -9,13 +9,13 @@ import quorumbook.repl.file.FileName;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** Sorts results by learner and exercise for all formats, so that the output does not depend on the order of grading. */
-final class Ordered {
+final class ResultOrder {
     private static final Comparator<Scored> ORDER = Comparator.<Scored, String>comparing(
                     each -> each.result().learner())
             .thenComparing(each -> each.result().exercise())
             .thenComparing(each -> each.result().attempt());
 
-    private Ordered() {}
+    private ResultOrder() {}
 
     static List<Scored> sorted(List<Scored> results) {
         return results.stream().sorted(ORDER).toList();
