@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.grading.gradebook.Assigned;
+import quorumbook.repl.grading.gradebook.AssignedExercises;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entries;
 import quorumbook.repl.grading.gradebook.Entry;
@@ -210,7 +210,7 @@ final class ClassScorer {
         listed.addAll(request.rubric().listed());
         listed.addAll(marked);
         List<String> downloaded = group.downloaded();
-        Set<String> shown = Assigned.among(results, listed);
+        Set<String> shown = AssignedExercises.among(results, listed);
         List<String> assigned = Stream.concat(request.content().exerciseIds().stream(), shown.stream())
                 .filter(shown::contains)
                 .distinct()

@@ -33,20 +33,21 @@ final class CanvasCsv implements GradebookFormat {
      *
      * @param existing the heading of that assignment in Canvas's export, which has its id
      */
-    private record Target(Total total, BigDecimal ours, Optional<String> existing, BigDecimal maximum) {
+    private record Target(Total total, BigDecimal ourMaximum, Optional<String> existing, BigDecimal maximum) {
         static Target of(Total total, ClassGrades grades) {
-            BigDecimal ours = grades.max(total.exercises());
+            BigDecimal ourMaximum = grades.max(total.exercises());
             List<String> found = Stream.of(total.name(), total.name().replaceFirst(".*/", ""))
                     .flatMap(title -> grades.roster().map(each -> each.canvasAssignments(title)).stream())
                     .filter(headings -> !headings.isEmpty())
                     .findFirst()
                     .orElse(List.of());
             // An assignment of 0 points is for extra credit, so the points cannot be scaled to its maximum.
-            Optional<BigDecimal> theirs = grades.roster()
+            Optional<BigDecimal> canvasMaximum = grades.roster()
                     .filter(any -> found.size() == 1)
                     .map(each -> each.pointsPossible().get(found.get(0)))
                     .filter(points -> points.signum() > 0);
-            return new Target(total, ours, theirs.map(any -> found.get(0)), theirs.orElse(ours));
+            return new Target(
+                    total, ourMaximum, canvasMaximum.map(any -> found.get(0)), canvasMaximum.orElse(ourMaximum));
         }
 
         String heading() {
@@ -54,7 +55,7 @@ final class CanvasCsv implements GradebookFormat {
         }
 
         Optional<BigDecimal> points(Entry entry) {
-            return entry.pointsForASite(total.exercises()).map(points -> Score.scaled(points, ours, maximum));
+            return entry.pointsForASite(total.exercises()).map(points -> Score.scaled(points, ourMaximum, maximum));
         }
 
         /** The student's cell in Canvas's export. */
@@ -157,7 +158,7 @@ final class CanvasCsv implements GradebookFormat {
         }
         List<String> warnings = new ArrayList<>(SiteCsv.warnings(leftOut, List.copyOf(erased)));
         SiteCsv.replacements(replaced).ifPresent(warnings::add);
-        SiteCsv.naming(
+        SiteCsv.messageWithNames(
                         "It repeats what the roster has for {0}. If that has changed in Canvas, give a new export as --roster.",
                         kept)
                 .ifPresent(warnings::add);
@@ -167,13 +168,13 @@ final class CanvasCsv implements GradebookFormat {
     private static List<String> maximums(List<Target> columns) {
         List<String> notes = new ArrayList<>();
         columns.stream()
-                .filter(each -> each.ours().compareTo(each.maximum()) != 0)
+                .filter(each -> each.ourMaximum().compareTo(each.maximum()) != 0)
                 .forEach(each -> notes.add(Message.of(
                         "The points are scaled from {0} to the {1} of '{2}' in Canvas.",
-                        Score.plain(each.ours()), Score.plain(each.maximum()), each.heading())));
+                        Score.plain(each.ourMaximum()), Score.plain(each.maximum()), each.heading())));
         List<String> unknown = columns.stream()
                 .filter(each -> each.existing().isEmpty())
-                .map(each -> each.heading() + " " + Score.plain(each.ours()))
+                .map(each -> each.heading() + " " + Score.plain(each.ourMaximum()))
                 .toList();
         if (!unknown.isEmpty()) {
             notes.add(Message.of("An assignment that exists in Canvas must have our maximum: {0}.", unknown));

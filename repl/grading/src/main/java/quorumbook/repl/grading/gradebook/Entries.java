@@ -51,10 +51,10 @@ public final class Entries {
         Map<String, MarkedWork> works = new HashMap<>();
         Map<String, Scored> results = new HashMap<>();
         Set<String> absent = new HashSet<>();
-        latestOfExercise.forEach((exercise, like) -> {
+        latestOfExercise.forEach((exercise, template) -> {
             List<AttemptResult> own = results(person.keys().stream(), exercise);
             if (!own.isEmpty() || isExpected(person, exercise) || overrides.has(person, exercise)) {
-                Scored best = handedIn(person, exercise).orElseGet(() -> missing(person, own, like));
+                Scored best = handedIn(person, exercise).orElseGet(() -> missing(person, own, template));
                 MarkedWork work = overrides.work(
                         new Scored(best.result().of(person.key()), best.points(), best.adjustment()), own);
                 Scored scored = overrides.apply(work);
@@ -76,13 +76,16 @@ public final class Entries {
                 .orElseGet(() -> scoring.term().with(exercise).isPresent());
     }
 
-    private Scored missing(Person person, List<AttemptResult> own, AttemptResult like) {
+    private Scored missing(Person person, List<AttemptResult> own, AttemptResult template) {
         return scoring.rubric()
                 .scored(person.student()
                         .flatMap(student -> perhapsUnmatched(
-                                person.key(), student, like, people.matching().orElseThrow()))
+                                person.key(),
+                                student,
+                                template,
+                                people.matching().orElseThrow()))
                         .orElseGet(() -> own.isEmpty()
-                                ? derived(person.key(), like, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER)
+                                ? derived(person.key(), template, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER)
                                 : own.get(0)));
     }
 
@@ -110,12 +113,12 @@ public final class Entries {
 
     /** A result with undecided points instead of a 0, if there is an unmatched submission that may be this student's. */
     private Optional<AttemptResult> perhapsUnmatched(
-            String key, Student student, AttemptResult like, Matching matching) {
+            String key, Student student, AttemptResult template, Matching matching) {
         Stream<String> possible = matching.unmatched().entrySet().stream()
                 .filter(each -> each.getValue().isEmpty() || each.getValue().contains(student))
                 .flatMap(each -> people.owner(each.getKey()).stream())
                 .flatMap(person -> person.keys().stream());
-        List<AttemptResult> unmatched = results(possible, like.exercise()).stream()
+        List<AttemptResult> unmatched = results(possible, template.exercise()).stream()
                 .filter(result -> !result.nothingHandedIn())
                 .toList();
         if (unmatched.isEmpty()) {
@@ -124,13 +127,13 @@ public final class Entries {
         String which =
                 unmatched.size() > 3 ? "one of " + unmatched.size() + " submissions" : learners(unmatched, " or ");
         String why = "no answer was found, but " + which + " is not matched to the roster and may be theirs";
-        return Optional.of(derived(key, like, why, Blame.NOBODY));
+        return Optional.of(derived(key, template, why, Blame.NOBODY));
     }
 
     /** A result that is derived from the roster and not from a run. It is never stored, so it disappears when its reason does. */
-    private static AttemptResult derived(String learner, AttemptResult like, String why, Blame blame) {
-        UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + like.exercise()).getBytes(StandardCharsets.UTF_8));
-        return like.withoutRun(learner, attempt.toString(), 0, why, blame);
+    private static AttemptResult derived(String learner, AttemptResult template, String why, Blame blame) {
+        UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + template.exercise()).getBytes(StandardCharsets.UTF_8));
+        return template.withoutRun(learner, attempt.toString(), 0, why, blame);
     }
 
     private static String learners(List<AttemptResult> results, String between) {

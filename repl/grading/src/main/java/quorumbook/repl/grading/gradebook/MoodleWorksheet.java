@@ -24,10 +24,10 @@ import quorumbook.repl.grading.rubric.Score;
  *
  * @param original the worksheet that Moodle wrote
  * @param unlisted the students who are in no worksheet for these exercises
- * @param ours the sum of the exercises' maximum points in Quorumbook
+ * @param ourMaximum the sum of the exercises' maximum points in Quorumbook
  */
 public record MoodleWorksheet(
-        Roster original, List<Line> lines, List<Entry> unlisted, List<String> exercises, BigDecimal ours) {
+        Roster original, List<Line> lines, List<Entry> unlisted, List<String> exercises, BigDecimal ourMaximum) {
     /** @param isOverdue whether Moodle has no submission from this student, and their deadline has passed */
     public record Line(MoodleRow row, Entry entry, boolean isOverdue) {}
 
@@ -62,11 +62,11 @@ public record MoodleWorksheet(
                     modified(line.row())));
         }
         List<String> notes = new ArrayList<>();
-        BigDecimal theirs = maximum(original).orElseThrow();
-        if (ours.compareTo(theirs) != 0) {
+        BigDecimal moodleMaximum = maximum(original).orElseThrow();
+        if (ourMaximum.compareTo(moodleMaximum) != 0) {
             notes.add(Message.of(
                     "The points are scaled from {0} to Moodle's maximum of {1}.",
-                    Score.plain(ours), Score.plain(theirs)));
+                    Score.plain(ourMaximum), Score.plain(moodleMaximum)));
         }
         SiteCsv.latePenalties(lines.stream().map(Line::entry).toList(), exercises)
                 .ifPresent(notes::add);
@@ -75,7 +75,7 @@ public record MoodleWorksheet(
 
     /** Moodle leaves an empty grade out of the course total, so overdue work gets a 0, unless the teacher has graded it there. */
     private Optional<BigDecimal> grade(Line line) {
-        BigDecimal theirs = line.row()
+        BigDecimal moodleMaximum = line.row()
                 .number(Column.MAXIMUM_GRADE)
                 .or(() -> maximum(original))
                 .orElseThrow();
@@ -86,7 +86,7 @@ public record MoodleWorksheet(
                         .allMatch(each -> each.result().nothingHandedIn() && !each.is(Adjustment.Flag.OVERRIDDEN));
         return line.entry()
                 .pointsForASite(exercises)
-                .map(points -> Score.scaled(points, ours, theirs))
+                .map(points -> Score.scaled(points, ourMaximum, moodleMaximum))
                 .or(() -> Optional.of(BigDecimal.ZERO.setScale(2)).filter(any -> getsZero));
     }
 
@@ -116,18 +116,18 @@ public record MoodleWorksheet(
             }
         }
         return Stream.of(
-                        SiteCsv.naming(
+                        SiteCsv.messageWithNames(
                                 "Moodle will skip these grades, because they are locked or overridden in its gradebook: {0}. Unlock them or enter them there.",
                                 locked),
                         SiteCsv.replacements(replaced),
-                        SiteCsv.naming(
+                        SiteCsv.messageWithNames(
                                 "It has no row for {0}, whose points therefore do not reach Moodle. Run grade with a new worksheet of that assignment.",
                                 unlisted.stream()
                                         .filter(each ->
                                                 each.pointsForASite(exercises).isPresent())
                                         .map(Entry::name)
                                         .toList()),
-                        SiteCsv.naming(
+                        SiteCsv.messageWithNames(
                                 "The time of the last grade is not understood, so Moodle may skip {0}. Let the upload update records that were modified more recently.",
                                 undated))
                 .flatMap(Optional::stream)

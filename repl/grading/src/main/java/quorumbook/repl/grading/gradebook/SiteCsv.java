@@ -20,7 +20,7 @@ import quorumbook.repl.grading.rubric.Score;
 final class SiteCsv {
 
     private static final int LONGEST_NAME = 200;
-    private static final int MOST_NAMES = 12;
+    private static final int MAX_NAMES = 12;
 
     private SiteCsv() {}
 
@@ -53,10 +53,10 @@ final class SiteCsv {
      */
     static List<String> warnings(List<String> leftOut, List<String> erased) {
         return Stream.of(
-                        naming(
+                        messageWithNames(
                                 "These learners are not in the file, because they are not on the roster or have no id for the site: {0}.",
                                 leftOut),
-                        naming(
+                        messageWithNames(
                                 "An empty cell erases a grade or an \"excused\" on the site, and these students have one: {0}. To avoid that, import one assignment at a time.",
                                 erased))
                 .flatMap(Optional::stream)
@@ -67,7 +67,7 @@ final class SiteCsv {
      * Lists the students without an upload. They get no 0 in the file, because the download may be partial and an import cannot be undone.
      */
     static Optional<String> withoutUpload(List<Entry> entries, List<String> exercises) {
-        return naming(
+        return messageWithNames(
                 "Students without an upload have no row. Enter their 0 on the site: {0}.",
                 entries.stream()
                         .filter(entry -> entry.absent().containsAll(exercises)
@@ -91,21 +91,21 @@ final class SiteCsv {
     /**
      * Describes a grade that the file would replace. A 0 on the site is ignored, as it is usually from an earlier import for missing work.
      */
-    static Optional<String> replacement(String name, Optional<BigDecimal> theirs, BigDecimal ours) {
-        return theirs.filter(each -> each.signum() > 0 && each.compareTo(ours) != 0)
+    static Optional<String> replacement(String name, Optional<BigDecimal> onSite, BigDecimal inFile) {
+        return onSite.filter(each -> each.signum() > 0 && each.compareTo(inFile) != 0)
                 .map(each -> Message.of(
-                        "{0} ({1} on the site, {2} in this file)", name, Score.plain(each), Score.plain(ours)));
+                        "{0} ({1} on the site, {2} in this file)", name, Score.plain(each), Score.plain(inFile)));
     }
 
     static Optional<String> replacements(List<String> replaced) {
-        return naming(
+        return messageWithNames(
                 "It replaces grades that the site has: {0}. To keep one, give it as a mark with --web.", replaced);
     }
 
     /** Fills the template with the list of names, shortened if it is long. Empty if there are no names. */
-    static Optional<String> naming(String template, List<String> names) {
-        String some = names.stream().limit(MOST_NAMES).collect(Texts.joining("; "));
-        String all = names.size() > MOST_NAMES ? Message.of("{0} and {1} more", some, names.size() - MOST_NAMES) : some;
+    static Optional<String> messageWithNames(String template, List<String> names) {
+        String some = names.stream().limit(MAX_NAMES).collect(Texts.joining("; "));
+        String all = names.size() > MAX_NAMES ? Message.of("{0} and {1} more", some, names.size() - MAX_NAMES) : some;
         return Optional.of(template).filter(any -> !names.isEmpty()).map(any -> Message.of(template, all));
     }
 }

@@ -22,9 +22,9 @@ import quorumbook.repl.grading.rubric.Total;
 
 /** Writes the gradebook for Excel and LibreOffice. Names and ids are text cells, so 007123 keeps its zeros and =A1 is not a formula. */
 final class Spreadsheet implements GradebookFormat {
-    private static final List<String> WHO = List.of("Name", "Student ID", "Login or email", "Key");
+    private static final List<String> IDENTITY_HEADINGS = List.of("Name", "Student ID", "Login or email", "Key");
     private static final int LONGEST_CELL = 30_000;
-    private static final int WIDE = 26;
+    private static final int TEXT_COLUMN_WIDTH = 26;
 
     @Override
     public String name() {
@@ -59,7 +59,7 @@ final class Spreadsheet implements GradebookFormat {
             int row = 1;
             for (Entry entry : grades.entries()) {
                 int column = 0;
-                for (String cell : who(entry)) {
+                for (String cell : identityCells(entry)) {
                     text(sheet, row, column++, cell);
                 }
                 for (String exercise : assigned) {
@@ -78,19 +78,23 @@ final class Spreadsheet implements GradebookFormat {
     }
 
     private static void header(Worksheet sheet, List<String> exercises) {
-        List<String> headings = new ArrayList<>(WHO);
+        List<String> headings = new ArrayList<>(IDENTITY_HEADINGS);
         headings.addAll(exercises);
         headings.addAll(List.of("Total", "Max", "Note"));
         for (int column = 0; column < headings.size(); column++) {
             sheet.value(0, column, headings.get(column));
             sheet.style(0, column).bold().set();
-            boolean isText = column < WHO.size() || column == headings.size() - 1;
-            sheet.width(column, isText ? WIDE : Math.max(9, headings.get(column).length() + 2));
+            boolean isText = column < IDENTITY_HEADINGS.size() || column == headings.size() - 1;
+            sheet.width(
+                    column,
+                    isText
+                            ? TEXT_COLUMN_WIDTH
+                            : Math.max(9, headings.get(column).length() + 2));
         }
         sheet.freezePane(1, 1);
     }
 
-    private static List<String> who(Entry entry) {
+    private static List<String> identityCells(Entry entry) {
         Identity identity = entry.person().identity();
         // The ids in Canvas's and Moodle's file names are not student numbers.
         String number = identity.site() == Identity.Site.GRADESCOPE ? identity.id() : "";

@@ -257,9 +257,9 @@ class GradebookFormatsTest {
                 unreadable("ben", LOCK),
                 unreadable("ben", "kafka/acks"));
 
-        assertThat(Assigned.among(week, List.of())).containsExactly(TREE);
-        assertThat(Assigned.among(week, List.of(LOCK))).containsExactly(LOCK, TREE);
-        assertThat(Assigned.among(List.of(passed("ana", TREE), unreadable("ana", LOCK)), List.of()))
+        assertThat(AssignedExercises.among(week, List.of())).containsExactly(TREE);
+        assertThat(AssignedExercises.among(week, List.of(LOCK))).containsExactly(LOCK, TREE);
+        assertThat(AssignedExercises.among(List.of(passed("ana", TREE), unreadable("ana", LOCK)), List.of()))
                 .containsExactly(LOCK, TREE);
     }
 

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /** Determines which exercises a class has been assigned. Without {@code --exercise} there are results for the whole course. */
-public final class Assigned {
-    private Assigned() {}
+public final class AssignedExercises {
+    private AssignedExercises() {}
 
     /**
      * The exercises of these results that are named or that any learner has handed in; all of them if there is no such exercise.
@@ -21,7 +21,7 @@ public final class Assigned {
         // An unreadable archive gives all of a learner's exercises the same error, so a repeated error does not count
         // as a hand-in.
         Map<List<String>, Long> sameTrouble =
-                results.stream().collect(Collectors.groupingBy(Assigned::trouble, Collectors.counting()));
+                results.stream().collect(Collectors.groupingBy(AssignedExercises::trouble, Collectors.counting()));
         Set<String> assigned = exercises(results.stream()
                 .filter(result -> named.contains(result.exercise())
                         || !result.submitted().isEmpty()
