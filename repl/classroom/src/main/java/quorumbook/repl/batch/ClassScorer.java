@@ -133,7 +133,7 @@ final class ClassScorer {
                 || shown.stream().anyMatch(Scored::isForAPerson)
                 || !changed.isEmpty()
                 || !unreadable.isEmpty()
-                || !group.work().withDoubtfulTimes().isEmpty();
+                || !group.work().withAmbiguousTimes().isEmpty();
         List<String> findings = Stream.of(changed, findingsOfGrader, review.remarks(marked, focus))
                 .flatMap(List::stream)
                 .toList();

@@ -175,7 +175,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
     }
 
     private Optional<String> doubtfulTimes() {
-        return joinNames(group.work().withDoubtfulTimes().stream().map(this::name))
+        return joinNames(group.work().withAmbiguousTimes().stream().map(this::name))
                 .map(names -> Message.of(
                         "Two different uploads of {0} have the same time, so a worksheet is older or newer than its download. Give each download again with its own worksheet.",
                         names));

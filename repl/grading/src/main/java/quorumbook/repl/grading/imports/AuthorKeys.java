@@ -41,8 +41,8 @@ final class AuthorKeys {
         mainKeys.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
     }
 
-    String learner(Authorship part) {
-        return mainKeys.getOrDefault(part.key(), part.key());
+    String learner(Authorship authorship) {
+        return mainKeys.getOrDefault(authorship.key(), authorship.key());
     }
 
     /** The additional keys of these learners. The teacher may have used one of them in the overrides or in the term's file. */

@@ -42,12 +42,12 @@ record Authorship(
      * @param all the learner's authorships of all uploads
      */
     Arrival arrival(List<Authorship> all) {
-        boolean givesWay = withSameTime(all)
+        boolean usesOtherWorksheet = withSameTime(all)
                 .anyMatch(other -> other.otherTime().isEmpty() || other.source.number() > source.number());
-        return otherTime().filter(any -> givesWay).orElse(time());
+        return otherTime().filter(any -> usesOtherWorksheet).orElse(time());
     }
 
-    boolean hasDoubtfulTime(List<Authorship> all) {
+    boolean hasAmbiguousTime(List<Authorship> all) {
         return otherTime().isEmpty()
                 && withSameTime(all).anyMatch(other -> other.otherTime().isEmpty());
     }

@@ -27,29 +27,33 @@ public final class ClassWork {
     private final List<HandIn> handIns = new ArrayList<>();
     // The key of both maps is a list of the learner and the exercise.
     private final Map<List<String>, List<HandIn>> drafts = new LinkedHashMap<>();
-    private final Map<List<String>, List<HandIn>> elsewhere = new LinkedHashMap<>();
+    private final Map<List<String>, List<HandIn>> inOtherImports = new LinkedHashMap<>();
 
-    private final Set<String> withDoubtfulTimes = new TreeSet<>();
+    private final Set<String> withAmbiguousTimes = new TreeSet<>();
 
     /** @param roster the teacher's own roster, as opposed to a Moodle worksheet */
     public ClassWork(Scopes scopes, Optional<Roster> roster) {
         this.scopes = scopes;
         moodle = new MoodleClass(scopes, roster);
-        List<Authorship> parts = imports().counting().stream()
+        List<Authorship> authorships = imports().counting().stream()
                 .flatMap(source ->
                         imports().uploads(source).stream().flatMap(upload -> moodle.authors(upload, source).stream()))
                 .toList();
-        keys = new AuthorKeys(parts, moodle);
+        keys = new AuthorKeys(authorships, moodle);
         Map<Integer, List<String>> counted =
                 imports().counting().stream().collect(Collectors.toMap(Import::number, scopes::counted));
         Set<String> graded = counted.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-        for (List<Authorship> own : parts.stream()
+        for (List<Authorship> own : authorships.stream()
                 .collect(Collectors.groupingBy(keys::learner, TreeMap::new, Collectors.toList()))
                 .values()) {
-            for (Authorship part : own) {
-                add(part, part.arrival(own), counted.getOrDefault(part.source().number(), List.of()), graded);
-                if (part.hasDoubtfulTime(own)) {
-                    withDoubtfulTimes.add(keys.learner(part));
+            for (Authorship authorship : own) {
+                add(
+                        authorship,
+                        authorship.arrival(own),
+                        counted.getOrDefault(authorship.source().number(), List.of()),
+                        graded);
+                if (authorship.hasAmbiguousTime(own)) {
+                    withAmbiguousTimes.add(keys.learner(authorship));
                 }
             }
         }
@@ -58,48 +62,56 @@ public final class ClassWork {
     }
 
     /** @param graded the exercises that any import counts for */
-    private void add(Authorship part, Arrival arrival, List<String> counted, Set<String> graded) {
-        Submitted upload = part.upload();
+    private void add(Authorship authorship, Arrival arrival, List<String> counted, Set<String> graded) {
+        Submitted upload = authorship.upload();
         for (String exercise : counted) {
-            List<HandIn> texts = texts(part, exercise, arrival);
+            List<HandIn> texts = texts(authorship, exercise, arrival);
             Optional<Problem> problem = Optional.ofNullable(upload.problems().get(exercise));
-            if (part.isDraft() && !texts.isEmpty()) {
+            if (authorship.isDraft() && !texts.isEmpty()) {
                 addTo(drafts, texts);
                 problem = Optional.of(Problem.DRAFT);
-            } else if (texts.isEmpty() && part.source().kind() != Kind.EARLIER_RELEASE) {
+            } else if (texts.isEmpty() && authorship.source().kind() != Kind.EARLIER_RELEASE) {
                 problem = problem.or(() -> Optional.of(Problem.MISSING));
             } else {
                 handIns.addAll(texts);
             }
-            problem.ifPresent(
-                    each -> handIns.add(handIn(part, exercise, "", arrival).with(each)));
+            problem.ifPresent(each ->
+                    handIns.add(handIn(authorship, exercise, "", arrival).with(each)));
         }
         // Note work for exercises that this import does not count for. Skip anonymous learners, who get a different row
         // in each assignment.
         upload.texts().keySet().stream()
-                .filter(exercise -> !part.isAnonymous() && graded.contains(exercise) && !counted.contains(exercise))
-                .forEach(exercise -> addTo(elsewhere, texts(part, exercise, arrival)));
-        if (part.source().kind() == Kind.DOWNLOAD && upload.identity().site() == Identity.Site.MOODLE) {
-            moodle.week(part.source())
+                .filter(exercise ->
+                        !authorship.isAnonymous() && graded.contains(exercise) && !counted.contains(exercise))
+                .forEach(exercise -> addTo(inOtherImports, texts(authorship, exercise, arrival)));
+        if (authorship.source().kind() == Kind.DOWNLOAD && upload.identity().site() == Identity.Site.MOODLE) {
+            moodle.week(authorship.source())
                     .recipients()
                     .computeIfAbsent(upload.identity().id(), any -> new TreeSet<>())
-                    .add(keys.learner(part));
+                    .add(keys.learner(authorship));
         }
     }
 
-    private List<HandIn> texts(Authorship part, String exercise, Arrival ofUpload) {
-        return part.upload().versionsOf(exercise).stream()
-                .map(each -> handIn(part, exercise, each.sha256(), part.times().isEmpty() ? each.arrival() : ofUpload))
+    private List<HandIn> texts(Authorship authorship, String exercise, Arrival ofUpload) {
+        return authorship.upload().versionsOf(exercise).stream()
+                .map(each -> handIn(
+                        authorship, exercise, each.sha256(), authorship.times().isEmpty() ? each.arrival() : ofUpload))
                 .toList();
     }
 
-    private HandIn handIn(Authorship part, String exercise, String sha256, Arrival arrival) {
+    private HandIn handIn(Authorship authorship, String exercise, String sha256, Arrival arrival) {
         return new HandIn(
-                keys.learner(part), exercise, sha256, Optional.empty(), arrival, part.upload(), part.source());
+                keys.learner(authorship),
+                exercise,
+                sha256,
+                Optional.empty(),
+                arrival,
+                authorship.upload(),
+                authorship.source());
     }
 
     private static void addTo(Map<List<String>, List<HandIn>> byAnswer, List<HandIn> texts) {
-        texts.forEach(each -> byAnswer.computeIfAbsent(each.answer(), any -> new ArrayList<>())
+        texts.forEach(each -> byAnswer.computeIfAbsent(each.learnerAndExercise(), any -> new ArrayList<>())
                 .add(each));
     }
 
@@ -121,10 +133,12 @@ public final class ClassWork {
      * Marks work as not graded, instead of missing, if a folder has it for an exercise that the command did not name, as for a late joiner.
      */
     private void addUngradedWork() {
-        Set<List<String>> withText =
-                handIns.stream().filter(HandIn::isText).map(HandIn::answer).collect(Collectors.toSet());
+        Set<List<String>> withText = handIns.stream()
+                .filter(HandIn::isText)
+                .map(HandIn::learnerAndExercise)
+                .collect(Collectors.toSet());
         drafts.keySet().removeAll(withText);
-        elsewhere.keySet().removeAll(withText);
+        inOtherImports.keySet().removeAll(withText);
         for (HandIn each : uncounted()) {
             if (!each.upload().identity().site().isCourseSite()) {
                 handIns.add(each.with(Problem.NOT_GRADED));
@@ -149,7 +163,7 @@ public final class ClassWork {
      * For each learner and exercise without a text that counts: the latest draft, or else the latest text in an import for other exercises.
      */
     public List<HandIn> uncounted() {
-        Map<List<String>, List<HandIn>> all = new LinkedHashMap<>(elsewhere);
+        Map<List<String>, List<HandIn>> all = new LinkedHashMap<>(inOtherImports);
         all.putAll(drafts);
         return all.values().stream()
                 .map(own -> HandIns.inOrder(own).get(own.size() - 1))
@@ -157,12 +171,12 @@ public final class ClassWork {
     }
 
     public boolean isDraft(HandIn uncounted) {
-        return drafts.containsKey(uncounted.answer());
+        return drafts.containsKey(uncounted.learnerAndExercise());
     }
 
     /** The learners who have two different uploads with the same submission time. */
-    public Set<String> withDoubtfulTimes() {
-        return Collections.unmodifiableSet(withDoubtfulTimes);
+    public Set<String> withAmbiguousTimes() {
+        return Collections.unmodifiableSet(withAmbiguousTimes);
     }
 
     public List<MoodleWeek> moodleWeeks() {

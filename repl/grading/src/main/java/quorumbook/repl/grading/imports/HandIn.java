@@ -33,7 +33,7 @@ public record HandIn(
         return upload.receiptKey();
     }
 
-    List<String> answer() {
+    List<String> learnerAndExercise() {
         return List.of(learner, exercise);
     }
 

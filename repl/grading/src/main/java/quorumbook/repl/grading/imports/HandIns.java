@@ -25,7 +25,7 @@ import quorumbook.repl.grading.term.Deadlines;
  */
 public final class HandIns {
     /** Undecided points count as earned, because such a version may be the best one, and only a person can decide that. */
-    private static final Comparator<Scored> BY_WORTH = Comparator.comparing(
+    private static final Comparator<Scored> BY_POINTS = Comparator.comparing(
                     (Scored each) -> each.points().earned().add(each.points().open()))
             .thenComparing(each -> !each.isForAPerson())
             .thenComparing(each -> !each.is(Adjustment.Flag.LATE));
@@ -38,7 +38,8 @@ public final class HandIns {
     /** @param all in the order of their imports */
     public HandIns(List<HandIn> all, Deadlines deadlines) {
         this.deadlines = deadlines;
-        versions = all.stream().collect(Collectors.groupingBy(HandIn::answer, LinkedHashMap::new, Collectors.toList()));
+        versions = all.stream()
+                .collect(Collectors.groupingBy(HandIn::learnerAndExercise, LinkedHashMap::new, Collectors.toList()));
         versions.replaceAll((answer, own) -> own.size() == 1 ? own : inOrder(own));
     }
 
@@ -146,7 +147,7 @@ public final class HandIns {
         Scored best = Collections.max(
                 all,
                 Comparator.comparing((Scored each) -> !each.result().nothingHandedIn())
-                        .thenComparing(BY_WORTH));
+                        .thenComparing(BY_POINTS));
         List<String> others = all.stream()
                 .filter(each -> !each.result().nothingHandedIn()
                         && !each.result().submitted().equals(best.result().submitted()))

@@ -154,7 +154,7 @@ public final class Imports {
         return uploads.stream()
                 .map(each -> each.identity().hidesName() || anonymous.isEmpty()
                         ? each
-                        : each.formerly(anonymous.getOrDefault(each.fingerprint(), "")))
+                        : each.withAnonymousKey(anonymous.getOrDefault(each.fingerprint(), "")))
                 .toList();
     }
 

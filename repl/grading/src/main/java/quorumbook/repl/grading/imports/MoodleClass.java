@@ -139,14 +139,14 @@ final class MoodleClass {
         List<MoodleRow> given = source.worksheets().stream()
                 .flatMap(file -> Stream.ofNullable(rows(file).get(participant)))
                 .toList();
-        List<MoodleRow> said = given.isEmpty() ? List.of(newest) : given;
+        List<MoodleRow> relevantRows = given.isEmpty() ? List.of(newest) : given;
         return new Authorship(
                 source,
                 upload,
                 key,
                 participants.student(participant),
-                said.get(0).isDraft(),
-                said.stream().map(MoodleRow::submitted).distinct().toList());
+                relevantRows.get(0).isDraft(),
+                relevantRows.stream().map(MoodleRow::submitted).distinct().toList());
     }
 
     /** Adds the participant number to an ambiguous name. The download alone reveals namesakes only if both have uploaded. */

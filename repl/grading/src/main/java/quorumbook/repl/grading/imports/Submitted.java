@@ -82,7 +82,7 @@ public record Submitted(
         return anonymousKey.isEmpty() ? key : anonymousKey;
     }
 
-    Submitted formerly(String anonymous) {
+    Submitted withAnonymousKey(String anonymous) {
         return new Submitted(key, anonymous, identity, upload, texts, problems, versions, remarks);
     }
 }

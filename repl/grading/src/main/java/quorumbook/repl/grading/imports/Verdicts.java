@@ -58,7 +58,7 @@ public final class Verdicts {
         return Optional.ofNullable(latestOfExercise.get(handIn.exercise()))
                 .or(() -> results.blank(LessonId.of(handIn.exercise()))
                         .map(blank -> blank.at(handIn.source().time())))
-                .map(like -> like.withoutRun(
+                .map(template -> template.withoutRun(
                         handIn.learner(),
                         UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
                                 .toString(),
