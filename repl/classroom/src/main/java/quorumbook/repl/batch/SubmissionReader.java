@@ -21,9 +21,9 @@ import quorumbook.repl.grading.imports.Imports;
 import quorumbook.repl.grading.imports.Imports.Reading;
 import quorumbook.repl.grading.imports.Scope;
 import quorumbook.repl.grading.imports.Scopes;
-import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.KnownLearners;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.store.Store;
@@ -105,15 +105,15 @@ final class SubmissionReader {
             throw new IllegalArgumentException(
                     "An earlier run had --term, and without it a download belongs to no assignment. Nothing is written. Add --term FILE --assignment NAME, or --accept-changes to go on without due times.");
         }
-        Map<SiteDownload, Earlier> downloads = new LinkedHashMap<>();
+        Map<SiteDownload, KnownLearners> downloads = new LinkedHashMap<>();
         for (Path path : paths) {
-            Earlier earlier = new Earlier(keys, learners);
-            List<Intake> whole = open(List.of(path), List.of(), earlier).learners();
-            downloads.put(SiteDownload.of(path, whole, worksheets), earlier);
+            KnownLearners knownLearners = new KnownLearners(keys, learners);
+            List<Intake> whole = open(List.of(path), List.of(), knownLearners).learners();
+            downloads.put(SiteDownload.of(path, whole, worksheets), knownLearners);
             remember(whole);
         }
         AssignmentChoice choice = new AssignmentChoice(request, List.copyOf(downloads.keySet()), scopes);
-        for (Map.Entry<SiteDownload, Earlier> each : downloads.entrySet()) {
+        for (Map.Entry<SiteDownload, KnownLearners> each : downloads.entrySet()) {
             SiteDownload download = each.getKey();
             // One download may be given twice, under the names of two assignments.
             List<String> exercises = choice.downloads().stream()
@@ -160,8 +160,8 @@ final class SubmissionReader {
             ClassRecords.rootOf(path).ifPresent(roots::add);
         }
         List<String> exercises = roots.isEmpty() || named.isEmpty() ? named : withEarlierExercises(paths, named);
-        Earlier earlier = new Earlier(keys, learners);
-        Intakes found = open(paths, exercises, earlier);
+        KnownLearners knownLearners = new KnownLearners(keys, learners);
+        Intakes found = open(paths, exercises, knownLearners);
         if (found.learners().isEmpty()) {
             throw new IllegalArgumentException("There is no submission in "
                     + paths.stream().map(Path::toString).collect(Collectors.joining(", "))
@@ -171,12 +171,14 @@ final class SubmissionReader {
                 .map(metadata ->
                         found.learners().stream().map(metadata::describe).toList())
                 .orElse(found.learners());
-        List<Intake> whole =
-                exercises.isEmpty() ? own : open(paths, List.of(), earlier).learners();
+        List<Intake> whole = exercises.isEmpty()
+                ? own
+                : open(paths, List.of(), knownLearners).learners();
         List<String> folderRemarks = new ArrayList<>(found.remarks());
         remember(own);
         for (Path root : roots) {
-            ClassRecords records = ClassRecords.read(root, folder -> key(folder, found, earlier), folderRemarks::add);
+            ClassRecords records =
+                    ClassRecords.read(root, folder -> key(folder, found, knownLearners), folderRemarks::add);
             own = records.complete(own);
             whole = records.complete(whole);
             learners = learners.and(records.learners());
@@ -203,23 +205,23 @@ final class SubmissionReader {
     }
 
     /** A folder that is not part of this run has the key that an earlier run gave it. */
-    private static Optional<String> key(Path folder, Intakes found, Earlier earlier) {
+    private static Optional<String> key(Path folder, Intakes found, KnownLearners knownLearners) {
         return Optional.ofNullable(found.keys().get(folder))
                 .or(() -> Optional.of(String.valueOf(folder.getFileName()))
-                        .filter(name -> earlier.keys().contains(name)
+                        .filter(name -> knownLearners.keys().contains(name)
                                 && !found.keys().containsValue(name)
                                 && Files.isDirectory(folder)));
     }
 
     /** Reads the submissions to these exercises, or to all exercises if the list is empty. */
-    private Intakes open(List<Path> paths, List<String> exercises, Earlier earlier) {
+    private Intakes open(List<Path> paths, List<String> exercises, KnownLearners knownLearners) {
         List<String> wanted = request.content().exerciseIds().stream()
                 .filter(id -> exercises.isEmpty() || exercises.contains(id))
                 .toList();
         List<String> known = Intakes.knownIn(request.content());
         return request.oneEach()
-                ? Intakes.ofOneEach(paths, wanted, known, earlier)
-                : Intakes.of(paths, wanted, known, earlier);
+                ? Intakes.ofOneEach(paths, wanted, known, knownLearners)
+                : Intakes.of(paths, wanted, known, knownLearners);
     }
 
     private void remember(List<Intake> found) {

@@ -15,10 +15,10 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.KnownLearners;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.testing.Checkout;
 
@@ -298,7 +298,7 @@ class MoodleSaysTest extends WeeklyClass {
                         List.of(folder.resolve("a")),
                         List.of("zookeeper/tree", "zookeeper/acl"),
                         Checkout.BOOK.exerciseIds(),
-                        Earlier.NOBODY)
+                        KnownLearners.NONE)
                 .learners();
 
         assertThat(found.get(0).exercises().values())

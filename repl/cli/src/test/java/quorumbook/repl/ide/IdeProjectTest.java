@@ -25,9 +25,9 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Sha256;
-import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.KnownLearners;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.SolutionFiles;
 
@@ -74,7 +74,7 @@ class IdeProjectTest {
     }
 
     private Map<String, Handed> handedIn() {
-        return Intakes.ofOneEach(List.of(folder), EXERCISES, Intakes.knownIn(BOOK), Earlier.NOBODY)
+        return Intakes.ofOneEach(List.of(folder), EXERCISES, Intakes.knownIn(BOOK), KnownLearners.NONE)
                 .learners()
                 .get(0)
                 .exercises();

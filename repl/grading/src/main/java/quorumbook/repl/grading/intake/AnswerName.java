@@ -43,7 +43,7 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
                         .filter(id -> contains(words, id) && (mayBeProject || !id.endsWith(ALL_STAGES)))
                         .toList(),
                 folder);
-        boolean whole = exercise.filter(id -> squashed(id).equals(String.join("", words)))
+        boolean whole = exercise.filter(id -> withoutHyphens(id).equals(String.join("", words)))
                 .isPresent();
         String ending = name.group(3).toLowerCase(Locale.ROOT);
         if (ending.equals("txt")) {
@@ -94,12 +94,12 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
     }
 
     /** The exercise's name without its hyphens, which the name of a Java class cannot have. */
-    private static String squashed(String exercise) {
+    private static String withoutHyphens(String exercise) {
         return String.join("", words(nameOf(exercise)));
     }
 
     private static boolean contains(List<String> words, String exercise) {
-        String wanted = squashed(exercise);
+        String wanted = withoutHyphens(exercise);
         for (int first = 0; first < words.size(); first++) {
             StringBuilder joined = new StringBuilder();
             for (int next = first; next < words.size() && joined.length() < wanted.length(); next++) {
@@ -113,9 +113,11 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
     }
 
     private static Optional<String> longest(List<String> named, String folder) {
-        int most = named.stream().mapToInt(id -> squashed(id).length()).max().orElse(0);
-        List<String> longest =
-                named.stream().filter(id -> squashed(id).length() == most).toList();
+        int maxLength =
+                named.stream().mapToInt(id -> withoutHyphens(id).length()).max().orElse(0);
+        List<String> longest = named.stream()
+                .filter(id -> withoutHyphens(id).length() == maxLength)
+                .toList();
         List<String> chosen = longest.size() == 1
                 ? longest
                 : longest.stream()

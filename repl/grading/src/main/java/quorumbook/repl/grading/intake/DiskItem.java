@@ -26,7 +26,7 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
     }
 
     /** This item as the root of a separate submission, so that no path outside it can be read. */
-    DiskItem byItself() {
+    DiskItem asRoot() {
         return new DiskItem(path, path, kind);
     }
 
@@ -54,7 +54,7 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
     }
 
     @Override
-    public List<Item> inside() throws IOException {
+    public List<Item> children() throws IOException {
         return List.copyOf(entries());
     }
 
@@ -67,8 +67,8 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
                     continue; // deleted since it was listed
                 }
                 found.add(new DiskItem(root, child, kind(child)));
-                if (found.size() > MOST_ENTRIES) {
-                    throw new Refusal(Texts.of("The folder holds more than {0} files.", MOST_ENTRIES));
+                if (found.size() > MAX_ENTRIES) {
+                    throw new Refusal(Texts.of("The folder holds more than {0} files.", MAX_ENTRIES));
                 }
             }
         } catch (DirectoryIteratorException e) {
@@ -79,14 +79,14 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
     }
 
     @Override
-    public byte[] bytes(int most) throws IOException {
+    public byte[] bytes(int maxBytes) throws IOException {
         if (!path.toRealPath().startsWith(root)) {
             throw new Refusal(Texts.of("{0} leads out of the submission.", shown()));
         }
         try (InputStream in = Files.newInputStream(path, LinkOption.NOFOLLOW_LINKS)) {
-            byte[] bytes = in.readNBytes(most + 1);
-            if (bytes.length > most) {
-                throw new Refusal(Texts.of("{0} is larger than {1}.", shown(), Item.size(most)));
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw new Refusal(Texts.of("{0} is larger than {1}.", shown(), Item.size(maxBytes)));
             }
             return bytes;
         }

@@ -196,7 +196,7 @@ final class Downloads {
     /** Parses a Blackboard receipt, whose first line is "Name: Ana Example (aexample)", with the label in the site's language. */
     private static Optional<Identity> fromReceipt(Item receipt, String prefix) {
         try {
-            String first = SavedText.decode(receipt.bytes(SubmittedText.LARGEST))
+            String first = SavedText.decode(receipt.bytes(SubmittedText.MAX_BYTES))
                     .lines()
                     .findFirst()
                     .orElse("")

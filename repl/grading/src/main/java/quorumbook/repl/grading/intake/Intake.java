@@ -50,8 +50,8 @@ public record Intake(
             exercises.forEach(exercise -> all.put(exercise, why));
             return new Intake(key, identity, all, List.of(why.why()));
         }
-        Choice choice = new Choice(Inventory.of(items, known, exercises), exercises);
-        return new Intake(key, identity, choice.handed(), choice.remarks());
+        AnswerChooser chooser = new AnswerChooser(Inventory.of(items, known, exercises), exercises);
+        return new Intake(key, identity, chooser.handed(), chooser.remarks());
     }
 
     /** Whether something was handed in that cannot be graded. */
@@ -60,7 +60,7 @@ public record Intake(
     }
 
     /** A copy under another key, with a remark that gives the reason. */
-    Intake called(String other, String why) {
+    Intake withKey(String other, String why) {
         return new Intake(
                 other,
                 identity,

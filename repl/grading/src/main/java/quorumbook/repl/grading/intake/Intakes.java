@@ -33,8 +33,11 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
      * @throws IllegalArgumentException if one of the paths does not exist; the message names it
      */
     public static Intakes of(
-            List<Path> submissions, Collection<String> exercises, Collection<String> known, Earlier earlier) {
-        return new Submitters(exercises, known, earlier).open(submissions, false);
+            List<Path> submissions,
+            Collection<String> exercises,
+            Collection<String> known,
+            KnownLearners knownLearners) {
+        return new Submitters(exercises, known, knownLearners).open(submissions, false);
     }
 
     /** Whether the path is a course site's download, as a folder or an archive. */
@@ -44,8 +47,11 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
 
     /** Like {@link #of}, but treats each path as one submission, whatever it contains. */
     public static Intakes ofOneEach(
-            List<Path> submissions, Collection<String> exercises, Collection<String> known, Earlier earlier) {
-        return new Submitters(exercises, known, earlier).open(submissions, true);
+            List<Path> submissions,
+            Collection<String> exercises,
+            Collection<String> known,
+            KnownLearners knownLearners) {
+        return new Submitters(exercises, known, knownLearners).open(submissions, true);
     }
 
     /** The paths of the files in one learner's submission, also of those inside its archives. */

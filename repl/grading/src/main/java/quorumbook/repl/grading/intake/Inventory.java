@@ -21,15 +21,15 @@ import quorumbook.labs.text.Texts;
  * the walk, so that only one archive is in memory at a time.
  */
 final class Inventory {
-    static final int DEEPEST = 16;
-    private static final int MOST_FOLDERS = 5_000;
-    private static final int MOST_ARCHIVES = 50;
-    private static final int MOST_FILES = 2_000;
-    private static final int MOST_CHARACTERS = 8 << 20;
+    static final int MAX_DEPTH = 16;
+    private static final int MAX_FOLDERS = 5_000;
+    private static final int MAX_ARCHIVES = 50;
+    private static final int MAX_FILES = 2_000;
+    private static final int MAX_CHARACTERS = 8 << 20;
     private static final Set<String> GENERATED = Set.of("target", "node_modules");
 
     /** In a copy of Quorumbook, these folders hold starter files, the model answers, and classes that are named after the exercises. */
-    private static final Set<String> OF_THE_WORKBOOK = Set.of("lessons", "labs", "repl", "answers", "docs");
+    private static final Set<String> WORKBOOK_FOLDERS = Set.of("lessons", "labs", "repl", "answers", "docs");
 
     private final Collection<String> known;
     private final Collection<String> wanted;
@@ -109,21 +109,21 @@ final class Inventory {
     }
 
     private boolean isFull() {
-        return folders > MOST_FOLDERS
-                || archives > MOST_ARCHIVES
-                || files.size() > MOST_FILES
-                || characters > MOST_CHARACTERS;
+        return folders > MAX_FOLDERS
+                || archives > MAX_ARCHIVES
+                || files.size() > MAX_FILES
+                || characters > MAX_CHARACTERS;
     }
 
-    private void add(List<String> path, Item item, boolean packed) {
+    private void add(List<String> path, Item item, boolean isInArchive) {
         if (isFull()) {
             return;
         }
         if (item.kind() == Item.Kind.FOLDER
                 && !AnswerName.of(item.name(), "", known).isExact()) {
-            folder(path, item, packed);
+            folder(path, item, isInArchive);
         } else if (item.kind() == Item.Kind.FILE && Archives.isArchive(item.name())) {
-            archive(path, item, packed);
+            archive(path, item, isInArchive);
         } else if (item.kind() == Item.Kind.LINK
                 && known.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase)) {
             obstacles.add(new Handed.Unopened(Texts.of("{0} is a link, where a folder should be.", shown(path))));
@@ -132,18 +132,19 @@ final class Inventory {
         }
     }
 
-    private void folder(List<String> path, Item folder, boolean packed) {
+    private void folder(List<String> path, Item folder, boolean isInArchive) {
         folders++;
         try {
-            if (path.size() > DEEPEST) {
+            if (path.size() > MAX_DEPTH) {
                 throw new Refusal("Its folders are nested too deeply.");
             }
-            List<Item> inside = folder.inside().stream().filter(Item::isVisible).toList();
+            List<Item> inside =
+                    folder.children().stream().filter(Item::isVisible).toList();
             boolean workbook = isWorkbook(inside);
             inside.stream()
                     .filter(item ->
-                            !GENERATED.contains(item.name()) && !(workbook && OF_THE_WORKBOOK.contains(item.name())))
-                    .forEach(item -> add(below(path, List.of(item.name())), item, packed));
+                            !GENERATED.contains(item.name()) && !(workbook && WORKBOOK_FOLDERS.contains(item.name())))
+                    .forEach(item -> add(below(path, List.of(item.name())), item, isInArchive));
         } catch (IOException e) {
             obstacle(path, e);
         }
@@ -154,22 +155,22 @@ final class Inventory {
                 && inside.stream().anyMatch(item -> item.name().equals("lessons"));
     }
 
-    private void archive(List<String> path, Item item, boolean packed) {
+    private void archive(List<String> path, Item item, boolean isInArchive) {
         archives++;
         try {
-            if (packed) {
+            if (isInArchive) {
                 throw new Refusal(
                         "An archive inside another archive is not opened. Unpack the inner archive, and hand in its files.");
             } else if (Archives.isTar(item.name())) {
-                flat(path, item.bytes(Zip.LARGEST), Tar::read);
+                flat(path, item.bytes(Zip.MAX_BYTES), Tar::read);
             } else if (Archives.isSevenZip(item.name())) {
-                flat(path, item.bytes(Zip.LARGEST), SevenZip::read);
+                flat(path, item.bytes(Zip.MAX_BYTES), SevenZip::read);
             } else if (Archives.isZip(item.name())) {
-                try (Zip zip = Zip.open(item.bytes(Zip.LARGEST))) {
-                    if (!zip.odd().isEmpty()) {
+                try (Zip zip = Zip.open(item.bytes(Zip.MAX_BYTES))) {
+                    if (!zip.ignoredNames().isEmpty()) {
                         remarks.add(Texts.of(
                                 "{0} of the zip's names lead elsewhere and are not taken, such as '{1}'.",
-                                zip.odd().size(), zip.odd().get(0)));
+                                zip.ignoredNames().size(), zip.ignoredNames().get(0)));
                     }
                     folder(path, zip.root(), true);
                 }
@@ -194,7 +195,7 @@ final class Inventory {
             boolean leftOut = IntStream.range(0, inside.size())
                     .anyMatch(step -> !Item.isVisible(inside.get(step))
                             || GENERATED.contains(inside.get(step))
-                            || (OF_THE_WORKBOOK.contains(inside.get(step))
+                            || (WORKBOOK_FOLDERS.contains(inside.get(step))
                                     && launchers.contains(inside.subList(0, step))));
             if (!leftOut) {
                 add(below(path, inside), item, true);
@@ -204,11 +205,11 @@ final class Inventory {
 
     /** Returns false unless it is a course site's online text with an answer in it. */
     private boolean addOnlineText(List<String> path, Item item) {
-        if (item.kind() != Item.Kind.FILE || !OnlineText.isNameOfOne(item.name())) {
+        if (item.kind() != Item.Kind.FILE || !OnlineText.isFileName(item.name())) {
             return false;
         }
         try {
-            String html = new String(item.bytes(SubmittedText.LARGEST), StandardCharsets.UTF_8);
+            String html = new String(item.bytes(SubmittedText.MAX_BYTES), StandardCharsets.UTF_8);
             Map<String, String> answers = OnlineText.answers(html, known);
             answers.forEach((exercise, text) -> files.add(new Found(
                     path,
@@ -249,7 +250,7 @@ final class Inventory {
                     "{0} is {1}, where a file should be.", shown, item.kind().words()));
         }
         try {
-            return Handed.Text.of(SubmittedText.of(item.bytes(SubmittedText.LARGEST), shown, assumptions::add));
+            return Handed.Text.of(SubmittedText.of(item.bytes(SubmittedText.MAX_BYTES), shown, assumptions::add));
         } catch (Refusal e) {
             return new Handed.Refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {

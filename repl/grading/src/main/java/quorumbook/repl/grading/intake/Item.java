@@ -6,7 +6,7 @@ import java.util.List;
 /** A file or folder of a submission, on disk or in an archive. Its name, size and content are untrusted. */
 interface Item {
     /** The limit for one folder or zip. A submission that a person has put together never has more entries. */
-    int MOST_ENTRIES = 10_000;
+    int MAX_ENTRIES = 10_000;
 
     /** The type of an item, which is known without opening it. */
     enum Kind {
@@ -38,14 +38,14 @@ interface Item {
      *
      * @throws Refusal if there are too many
      */
-    List<Item> inside() throws IOException;
+    List<Item> children() throws IOException;
 
     /**
      * The file's bytes.
      *
-     * @throws Refusal if there are more than {@code most}, or the zip is corrupt
+     * @throws Refusal if there are more than {@code maxBytes}, or the zip is corrupt
      */
-    byte[] bytes(int most) throws IOException;
+    byte[] bytes(int maxBytes) throws IOException;
 
     /** False for hidden files, and for the metadata that macOS and Windows add to folders. */
     default boolean isVisible() {

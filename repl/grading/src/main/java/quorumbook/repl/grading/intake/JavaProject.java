@@ -78,10 +78,10 @@ final class JavaProject {
         characters += text.length();
         return with(
                 file,
-                text.length() > SubmittedText.LARGEST
+                text.length() > SubmittedText.MAX_BYTES
                         ? new Handed.Refused(Texts.of(
                                 "{0} and the classes that it uses are larger than {1}.",
-                                file.shown(), Item.size(SubmittedText.LARGEST)))
+                                file.shown(), Item.size(SubmittedText.MAX_BYTES)))
                         : Handed.Text.of(text));
     }
 

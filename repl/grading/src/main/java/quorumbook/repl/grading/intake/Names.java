@@ -11,7 +11,7 @@ import quorumbook.repl.file.Sha256;
 final class Names {
     private static final int LONGEST_KEY = 72;
     private static final int LONGEST_SHOWN = 120;
-    private static final Set<Integer> LETTERS_THAT_NOBODY_SEES =
+    private static final Set<Integer> INVISIBLE_LETTERS =
             Set.of(0x034f, 0x115f, 0x1160, 0x17b4, 0x17b5, 0x180b, 0x180c, 0x180d, 0x180f, 0x3164, 0xffa0);
     private static final Pattern WINDOWS_DEVICE =
             Pattern.compile("(con|prn|aux|nul|com[0-9]|lpt[0-9])(\\..*)?", Pattern.CASE_INSENSITIVE);
@@ -35,14 +35,14 @@ final class Names {
             key = "learner";
         }
         if (bytes(key) > LONGEST_KEY) {
-            String sum = Sha256.of(name).substring(0, 8);
-            key = cut(key, LONGEST_KEY - sum.length() - 1).replaceAll("[.-]+$", "") + "-" + sum;
+            String hash = Sha256.of(name).substring(0, 8);
+            key = cut(key, LONGEST_KEY - hash.length() - 1).replaceAll("[.-]+$", "") + "-" + hash;
         }
         return WINDOWS_DEVICE.matcher(key).matches() ? "_" + key : key;
     }
 
     private static boolean isPlain(int point) {
-        if (LETTERS_THAT_NOBODY_SEES.contains(point) || isVariationSelector(point)) {
+        if (INVISIBLE_LETTERS.contains(point) || isVariationSelector(point)) {
             return false;
         }
         int type = Character.getType(point);
@@ -60,9 +60,9 @@ final class Names {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static String cut(String text, int most) {
+    private static String cut(String text, int maxBytes) {
         String cut = text;
-        while (bytes(cut) > most) {
+        while (bytes(cut) > maxBytes) {
             cut = cut.substring(0, cut.offsetByCodePoints(cut.length(), -1));
         }
         return cut;
@@ -97,7 +97,7 @@ final class Names {
                     Character.UNASSIGNED,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR -> false;
-            default -> !LETTERS_THAT_NOBODY_SEES.contains(point);
+            default -> !INVISIBLE_LETTERS.contains(point);
         };
     }
 }

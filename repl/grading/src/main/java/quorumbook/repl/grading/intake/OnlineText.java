@@ -14,7 +14,7 @@ import quorumbook.repl.attempt.Submission;
 final class OnlineText {
     private OnlineText() {}
 
-    static boolean isNameOfOne(String file) {
+    static boolean isFileName(String file) {
         return file.equals("onlinetext.html") || file.equals("text.html");
     }
 

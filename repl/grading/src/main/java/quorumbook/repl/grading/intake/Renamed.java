@@ -16,12 +16,12 @@ record Renamed(String name, Item item) implements Item {
     }
 
     @Override
-    public List<Item> inside() throws IOException {
-        return item.inside();
+    public List<Item> children() throws IOException {
+        return item.children();
     }
 
     @Override
-    public byte[] bytes(int most) throws IOException {
-        return item.bytes(most);
+    public byte[] bytes(int maxBytes) throws IOException {
+        return item.bytes(maxBytes);
     }
 }

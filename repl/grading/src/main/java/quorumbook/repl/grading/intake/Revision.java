@@ -17,7 +17,8 @@ public record Revision(String exercise, Handed.Text text, Arrival arrival) {
         List<Item> items = new ArrayList<>();
         Tar.visit(exercise + ".jsh", Item.Kind.FILE, new ByteArrayInputStream(file), (path, item) -> items.add(item));
         List<String> only = List.of(exercise);
-        return new Choice(Inventory.of(items, only, only), only).handed().get(exercise) instanceof Handed.Text text
+        return new AnswerChooser(Inventory.of(items, only, only), only).handed().get(exercise)
+                        instanceof Handed.Text text
                 ? Optional.of(new Revision(exercise, text, arrival))
                 : Optional.empty();
     }

@@ -43,13 +43,13 @@ final class SevenZip {
 
     private static void requireWithinLimits(SevenZFile archive) throws Refusal {
         int entries = 0;
-        long left = Zip.LARGEST;
+        long left = Zip.MAX_BYTES;
         for (SevenZArchiveEntry entry : archive.getEntries()) {
             left -= entry.getSize();
-            if (++entries > Item.MOST_ENTRIES || left < 0) {
+            if (++entries > Item.MAX_ENTRIES || left < 0) {
                 throw new Refusal(Message.of(
                         "The archive holds more than {0}, or more than {1} files.",
-                        Item.size(Zip.LARGEST), Item.MOST_ENTRIES));
+                        Item.size(Zip.MAX_BYTES), Item.MAX_ENTRIES));
             }
         }
     }

@@ -8,7 +8,7 @@ import quorumbook.repl.input.SubmissionText;
 
 /** Decodes a submitted file as {@code check} does, and turns what is not plain text into a {@link Refusal}. */
 final class SubmittedText {
-    static final int LARGEST = SavedText.MAX_SUBMISSION_BYTES;
+    static final int MAX_BYTES = SavedText.MAX_SUBMISSION_BYTES;
 
     private SubmittedText() {}
 

@@ -28,9 +28,9 @@ import quorumbook.repl.file.Sha256;
 final class Submitters {
     private final Collection<String> exercises;
     private final Collection<String> known;
-    private final Earlier earlier;
+    private final KnownLearners knownLearners;
 
-    private final OneOrMany oneOrMany;
+    private final SubmissionDetector detector;
     private final List<String> remarks = new ArrayList<>();
 
     /** Sorted by path, so that a learner's key does not depend on the order of the command's arguments. */
@@ -42,17 +42,17 @@ final class Submitters {
     /** By site and key. */
     private final Map<String, List<Upload>> uploads = new TreeMap<>();
 
-    Submitters(Collection<String> exercises, Collection<String> known, Earlier earlier) {
+    Submitters(Collection<String> exercises, Collection<String> known, KnownLearners knownLearners) {
         this.exercises = exercises;
         this.known = known;
-        this.earlier = earlier;
+        this.knownLearners = knownLearners;
 
-        this.oneOrMany = new OneOrMany(known);
+        this.detector = new SubmissionDetector(known);
     }
 
     Intakes open(List<Path> submissions, boolean oneEach) {
         List<DiskItem> given = submissions.stream()
-                .map(Submitters::real)
+                .map(Submitters::realItem)
                 .distinct()
                 .sorted(Comparator.comparing(DiskItem::path))
                 .toList();
@@ -67,12 +67,13 @@ final class Submitters {
         Set<String> taken = new HashSet<>();
         uploads.forEach((id, all) -> {
             List<Upload> own = latest(all);
-            String key = earlier.keyOf(own);
+            String key = knownLearners.keyOf(own);
             // If two learners match the same earlier key, the second gets a new one.
-            String free = taken.add(key) ? key : Names.key(own.get(0).key());
-            opened.put(place(Path.of("downloads"), id), intake(free, all));
+            String unusedKey = taken.add(key) ? key : Names.key(own.get(0).key());
+            opened.put(place(Path.of("downloads"), id), intake(unusedKey, all));
         });
-        List<Intake> learners = narrowed(new Namesakes(earlier::knows).toldApart(opened, alone));
+        List<Intake> learners =
+                limitedToExercisesInUse(new Namesakes(knownLearners::knows).withDistinctKeys(opened, alone));
         Map<Path, String> keys = new HashMap<>();
         Iterator<Intake> inOrder = learners.iterator();
         opened.keySet().forEach(path -> keys.put(path, inOrder.next().learner()));
@@ -99,12 +100,12 @@ final class Submitters {
     }
 
     static boolean isDownload(Path path) {
-        DiskItem given = real(path);
+        DiskItem given = realItem(path);
         try {
             boolean isZip = given.kind() == Item.Kind.FILE && Archives.isZip(given.name());
             return (isZip || given.kind() == Item.Kind.FOLDER)
                     && Downloads.in(visible(unwrapped(
-                                    isZip ? Zip.open(given.bytes(Zip.LARGEST)).root() : given)))
+                                    isZip ? Zip.open(given.bytes(Zip.MAX_BYTES)).root() : given)))
                             .isPresent();
         } catch (IOException e) {
             return false; // the error is reported when the path is opened as a submission
@@ -114,7 +115,7 @@ final class Submitters {
     /**
      * Without --exercise, an unreadable archive would count for the whole course. This limits it to exercises that a learner has handed in.
      */
-    private List<Intake> narrowed(List<Intake> all) {
+    private List<Intake> limitedToExercisesInUse(List<Intake> all) {
         Set<String> inUse = all.stream()
                 .flatMap(intake -> intake.exercises().entrySet().stream()
                         .filter(each -> !(each.getValue() instanceof Handed.Unopened)
@@ -128,7 +129,7 @@ final class Submitters {
                 : all.stream().map(intake -> intake.only(inUse)).toList();
     }
 
-    private static DiskItem real(Path submission) {
+    private static DiskItem realItem(Path submission) {
         try {
             return DiskItem.given(submission);
         } catch (IOException e) {
@@ -146,8 +147,8 @@ final class Submitters {
                 if (openAsDownload(given.path(), unwrapped(given))) {
                     return true;
                 }
-                List<Item> inside = given.inside();
-                if (oneOrMany.isOne(inside)) {
+                List<Item> inside = given.children();
+                if (detector.isOneSubmission(inside)) {
                     return false;
                 }
                 warnIfSmall(given, inside, openEach(given.path(), inside), besideOthers);
@@ -158,14 +159,14 @@ final class Submitters {
             }
             // The zip stays open, because its uploads are read after all paths were searched. It is in memory, so it
             // needs no closing.
-            Zip zip = Zip.open(given.bytes(Zip.LARGEST));
+            Zip zip = Zip.open(given.bytes(Zip.MAX_BYTES));
             zip.names().remark(Names.shown(given.name())).ifPresent(remarks::add);
             List<Item> inside = unwrapped(zip.root());
             if (openAsDownload(given.path(), inside)) {
                 return true;
             }
             // One of several zips may be a learner's upload, and must not create results for other learners.
-            if (besideOthers || oneOrMany.isOne(inside) || !oneOrMany.shareAnExercise(visible(inside))) {
+            if (besideOthers || detector.isOneSubmission(inside) || !detector.shareAnExercise(visible(inside))) {
                 return false;
             }
             remarks.add(Names.shown(given.name()) + " was read as a whole class. If it is one learner's, add --one.");
@@ -178,9 +179,9 @@ final class Submitters {
 
     /** The folder's entries, without the single wrapper folders that packing and unpacking put around them. */
     private static List<Item> unwrapped(Item folder) throws IOException {
-        List<Item> inside = folder.inside();
+        List<Item> inside = folder.children();
         for (int depth = 0; depth < 3 && isWrapper(visible(inside)); depth++) {
-            inside = visible(inside).get(0).inside();
+            inside = visible(inside).get(0).children();
         }
         return inside;
     }
@@ -212,7 +213,7 @@ final class Submitters {
     private List<Path> openEach(Path group, List<Item> inside) {
         Map<String, List<Item>> byOwner = new LinkedHashMap<>();
         for (Item child : visible(inside)) {
-            Item item = child instanceof DiskItem onDisk ? asSubmission(onDisk.byItself()) : child;
+            Item item = child instanceof DiskItem onDisk ? asSubmission(onDisk.asRoot()) : child;
             if (isOutput(child)) {
                 remarks.add("%s in %s is what an earlier run wrote, and is not taken."
                         .formatted(Names.shown(child.name()), Names.shown(group.toString())));
@@ -230,11 +231,11 @@ final class Submitters {
         for (List<Item> items : byOwner.values()) {
             // Two archives with the same base name may be two people's. Each key keeps the extension, except .zip, as
             // in the first release.
-            boolean apart = items.size() > 1 && items.stream().allMatch(item -> Archives.isArchive(item.name()));
-            for (List<Item> own : apart ? items.stream().map(List::of).toList() : List.of(items)) {
+            boolean keepSeparate = items.size() > 1 && items.stream().allMatch(item -> Archives.isArchive(item.name()));
+            for (List<Item> own : keepSeparate ? items.stream().map(List::of).toList() : List.of(items)) {
                 Item first = own.get(0);
                 Path place = first instanceof DiskItem onDisk ? onDisk.path() : place(group, first.name());
-                open(place, apart && !Archives.isZip(first.name()) ? first.name() : owner(first), own);
+                open(place, keepSeparate && !Archives.isZip(first.name()) ? first.name() : owner(first), own);
                 places.add(place);
             }
         }
@@ -260,29 +261,29 @@ final class Submitters {
 
     private void open(Path place, String owner, List<Item> items) {
         String name = owner;
-        Path around = place.getParent();
+        Path parent = place.getParent();
         // /submit always writes "submission", so the learner's name is that of the parent folder.
-        if (name.equalsIgnoreCase("submission") && around != null && around.getFileName() != null) {
-            name = around.getFileName().toString();
+        if (name.equalsIgnoreCase("submission") && parent != null && parent.getFileName() != null) {
+            name = parent.getFileName().toString();
         }
         // The first release kept every file extension except .zip in the key.
-        String released = Names.key(String.valueOf(place.getFileName()));
-        String key = earlier.knows(released)
-                        && !earlier.knows(Names.key(name))
+        String firstReleaseKey = Names.key(String.valueOf(place.getFileName()));
+        String key = knownLearners.knows(firstReleaseKey)
+                        && !knownLearners.knows(Names.key(name))
                         && items.get(0).kind() == Item.Kind.FILE
-                ? released
+                ? firstReleaseKey
                 : Names.key(name);
         Intake intake = Intake.of(key, Identity.named(name), items, exercises, known);
         opened.put(
                 place,
                 key.equals(name)
                         ? intake
-                        : intake.called(key, "Handed in as '" + Names.shown(name) + "', called " + key + " here."));
+                        : intake.withKey(key, "Handed in as '" + Names.shown(name) + "', called " + key + " here."));
     }
 
     private void warnIfSmall(DiskItem given, List<Item> inside, List<Path> learners, boolean besideOthers) {
         List<Item> answering = visible(inside).stream()
-                .filter(item -> oneOrMany.leadsToAnswers(item)
+                .filter(item -> detector.containsAnswers(item)
                         || AnswerName.of(item.name(), "", known).form() == AnswerName.Form.CODE)
                 .limit(2)
                 .toList();
@@ -312,7 +313,8 @@ final class Submitters {
         try (InputStream in = Files.newInputStream(item.path(), LinkOption.NOFOLLOW_LINKS)) {
             return Archives.beginsAsZip(in.readNBytes(4)) ? new Renamed(item.name() + ".zip", item) : item;
         } catch (IOException e) {
-            return new Renamed(item.name() + ".zip", item); // the error is reported when the file is opened as an archive
+            return new Renamed(
+                    item.name() + ".zip", item); // the error is reported when the file is opened as an archive
         }
     }
 

@@ -36,9 +36,9 @@ final class Tar {
             int entries = 0;
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 // A sparse file can declare terabytes, all of which would have to be read in order to skip it.
-                if (++entries > Item.MOST_ENTRIES || entry.isSparse()) {
+                if (++entries > Item.MAX_ENTRIES || entry.isSparse()) {
                     throw new Refusal(
-                            Texts.of("The archive holds a sparse file, or more than {0} files.", Item.MOST_ENTRIES));
+                            Texts.of("The archive holds a sparse file, or more than {0} files.", Item.MAX_ENTRIES));
                 }
                 if (!entry.isDirectory()) {
                     visit(entry.getName(), kind(entry), tar, visitor);
@@ -55,7 +55,7 @@ final class Tar {
     }
 
     static void visit(String name, Item.Kind kind, InputStream content, Visitor visitor) {
-        List<String> path = Stream.of(name.split("/", Inventory.DEEPEST))
+        List<String> path = Stream.of(name.split("/", Inventory.MAX_DEPTH))
                 .filter(step -> !step.isEmpty() && !step.equals("."))
                 .toList();
         if (!path.isEmpty()) {
@@ -69,9 +69,9 @@ final class Tar {
             return bytes;
         }
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-            byte[] all = in.readNBytes(Zip.LARGEST + 1);
-            if (all.length > Zip.LARGEST) {
-                throw new Refusal(Texts.of("The archive holds more than {0}.", Item.size(Zip.LARGEST)));
+            byte[] all = in.readNBytes(Zip.MAX_BYTES + 1);
+            if (all.length > Zip.MAX_BYTES) {
+                throw new Refusal(Texts.of("The archive holds more than {0}.", Item.size(Zip.MAX_BYTES)));
             }
             return all;
         }
@@ -92,20 +92,20 @@ final class Tar {
 
     private record Entry(String name, String shown, Item.Kind kind, InputStream content) implements Item {
         @Override
-        public List<Item> inside() {
+        public List<Item> children() {
             return List.of();
         }
 
         @Override
-        public byte[] bytes(int most) throws Refusal {
+        public byte[] bytes(int maxBytes) throws Refusal {
             byte[] bytes;
             try {
-                bytes = content.readNBytes(most + 1);
+                bytes = content.readNBytes(maxBytes + 1);
             } catch (IOException e) {
                 throw damaged();
             }
-            if (bytes.length > most) {
-                throw new Refusal(Texts.of("{0} is larger than {1}.", shown, Item.size(most)));
+            if (bytes.length > maxBytes) {
+                throw new Refusal(Texts.of("{0} is larger than {1}.", shown, Item.size(maxBytes)));
             }
             return bytes;
         }

@@ -20,21 +20,21 @@ import quorumbook.labs.text.Texts;
  */
 final class Zip implements AutoCloseable {
     /** The size limit. A zip of source files is far smaller, but one that includes a Git history may be this large. */
-    static final int LARGEST = 32 * 1024 * 1024;
+    static final int MAX_BYTES = 32 * 1024 * 1024;
 
     /** Deeper entries are ignored, because a malicious name may contain thousands of slashes. */
-    private static final int DEEPEST = 16;
+    private static final int MAX_DEPTH = 16;
 
     /** The limit for all names and extra fields together. Names, dates and owners normally take about 100 bytes for each file. */
-    private static final int MOST_SAID = 3 * 1024 * 1024;
+    private static final int MAX_METADATA_BYTES = 3 * 1024 * 1024;
 
     /** The length of a central directory entry without its name and extra fields. */
-    private static final int ENTRY = 46;
+    private static final int ENTRY_HEADER_BYTES = 46;
 
     private final ZipFile file;
     private final ZipNames names;
     private final Branch root = new Branch("", "");
-    private final List<String> odd = new ArrayList<>();
+    private final List<String> ignoredNames = new ArrayList<>();
 
     private Zip(ZipFile file) {
         this.file = file;
@@ -43,7 +43,7 @@ final class Zip implements AutoCloseable {
 
     /** @throws Refusal if these bytes are not a zip, or if it has too many entries or too much metadata */
     static Zip open(byte[] bytes) throws Refusal {
-        refuseCrowds(bytes);
+        requireSmallDirectory(bytes);
         ZipFile file;
         try {
             file = ZipFile.builder()
@@ -66,24 +66,24 @@ final class Zip implements AutoCloseable {
      * Rejects a central directory that would fill the memory when the library parses it. The zip's own counts cannot be trusted, so this
      * scans for the signature that begins each entry. That gives upper bounds for the entries and for their names and extra fields.
      */
-    private static void refuseCrowds(byte[] bytes) throws Refusal {
-        int marks = 0;
-        long said = 0;
-        for (int at = 0; at + ENTRY <= bytes.length; at++) {
+    private static void requireSmallDirectory(byte[] bytes) throws Refusal {
+        int signatures = 0;
+        long metadataBytes = 0;
+        for (int at = 0; at + ENTRY_HEADER_BYTES <= bytes.length; at++) {
             if (bytes[at] == 'P' && bytes[at + 1] == 'K' && bytes[at + 2] == 1 && bytes[at + 3] == 2) {
-                marks++;
-                said += number(bytes, at + 28) + number(bytes, at + 30);
+                signatures++;
+                metadataBytes += unsignedShort(bytes, at + 28) + unsignedShort(bytes, at + 30);
             }
         }
-        if (marks > Item.MOST_ENTRIES) {
-            throw new Refusal(Texts.of("The zip holds more than {0} files.", Item.MOST_ENTRIES));
+        if (signatures > Item.MAX_ENTRIES) {
+            throw new Refusal(Texts.of("The zip holds more than {0} files.", Item.MAX_ENTRIES));
         }
-        if (said > MOST_SAID) {
-            throw new Refusal(Texts.of("The zip says more than {0} about its files.", Item.size(MOST_SAID)));
+        if (metadataBytes > MAX_METADATA_BYTES) {
+            throw new Refusal(Texts.of("The zip says more than {0} about its files.", Item.size(MAX_METADATA_BYTES)));
         }
     }
 
-    private static int number(byte[] bytes, int at) {
+    private static int unsignedShort(byte[] bytes, int at) {
         return (bytes[at] & 0xff) + ((bytes[at + 1] & 0xff) << 8);
     }
 
@@ -93,8 +93,8 @@ final class Zip implements AutoCloseable {
     }
 
     /** The sanitised names of the entries that were ignored because their path is empty, too deep, or points outside the zip. */
-    List<String> odd() {
-        return odd;
+    List<String> ignoredNames() {
+        return ignoredNames;
     }
 
     ZipNames names() {
@@ -108,25 +108,26 @@ final class Zip implements AutoCloseable {
     private void add(ZipArchiveEntry entry) {
         // Some versions of Windows' own zip tool wrote backslashes.
         String path = names.name(entry).replace('\\', '/');
-        List<String> steps = new ArrayList<>(List.of(path.split("/", -1)));
-        steps.removeIf(step -> step.equals("."));
-        boolean folder = steps.size() > 1 && steps.get(steps.size() - 1).isEmpty();
+        List<String> segments = new ArrayList<>(List.of(path.split("/", -1)));
+        segments.removeIf(step -> step.equals("."));
+        boolean folder =
+                segments.size() > 1 && segments.get(segments.size() - 1).isEmpty();
         if (folder) {
-            steps.remove(steps.size() - 1);
+            segments.remove(segments.size() - 1);
         }
-        if (steps.isEmpty()
-                || steps.size() > DEEPEST
-                || steps.contains("")
-                || steps.contains("..")
-                || steps.get(0).matches("[A-Za-z]:.*")) {
-            odd.add(Names.shown(names.name(entry)));
+        if (segments.isEmpty()
+                || segments.size() > MAX_DEPTH
+                || segments.contains("")
+                || segments.contains("..")
+                || segments.get(0).matches("[A-Za-z]:.*")) {
+            ignoredNames.add(Names.shown(names.name(entry)));
             return;
         }
         Branch branch = root;
-        for (String step : steps.subList(0, steps.size() - 1)) {
+        for (String step : segments.subList(0, segments.size() - 1)) {
             branch = branch.branch(step);
         }
-        String name = steps.get(steps.size() - 1);
+        String name = segments.get(segments.size() - 1);
         if (folder) {
             branch.branch(name);
         } else {
@@ -175,14 +176,14 @@ final class Zip implements AutoCloseable {
         }
 
         @Override
-        public List<Item> inside() {
+        public List<Item> children() {
             List<Item> inside = new ArrayList<>(branches.values());
             inside.addAll(leaves);
             return inside;
         }
 
         @Override
-        public byte[] bytes(int most) throws Refusal {
+        public byte[] bytes(int maxBytes) throws Refusal {
             throw new Refusal(Texts.of("{0} is a folder.", shown()));
         }
     }
@@ -219,12 +220,12 @@ final class Zip implements AutoCloseable {
         }
 
         @Override
-        public List<Item> inside() {
+        public List<Item> children() {
             return List.of();
         }
 
         @Override
-        public byte[] bytes(int most) throws Refusal {
+        public byte[] bytes(int maxBytes) throws Refusal {
             if (entry.getGeneralPurposeBit().usesEncryption()) {
                 throw new Refusal(Texts.of("{0} is locked with a password.", shown()));
             }
@@ -234,16 +235,16 @@ final class Zip implements AutoCloseable {
             }
             byte[] bytes;
             try (InputStream in = file.getInputStream(entry)) {
-                bytes = in.readNBytes(most + 1);
+                bytes = in.readNBytes(maxBytes + 1);
             } catch (IOException | RuntimeException e) {
                 throw broken();
             }
-            if (bytes.length > most) {
-                throw new Refusal(Texts.of("{0} is larger than {1}.", shown(), Item.size(most)));
+            if (bytes.length > maxBytes) {
+                throw new Refusal(Texts.of("{0} is larger than {1}.", shown(), Item.size(maxBytes)));
             }
-            CRC32 sum = new CRC32();
-            sum.update(bytes);
-            if (bytes.length != entry.getSize() || sum.getValue() != entry.getCrc()) {
+            CRC32 checksum = new CRC32();
+            checksum.update(bytes);
+            if (bytes.length != entry.getSize() || checksum.getValue() != entry.getCrc()) {
                 throw new Refusal(Texts.of("{0} is damaged: the zip says that it holds something else.", shown()));
             }
             return bytes;

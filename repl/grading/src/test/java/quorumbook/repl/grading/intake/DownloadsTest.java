@@ -64,13 +64,13 @@ class DownloadsTest {
                 .with("submission_metadata.yml", METADATA.formatted(1) + "...\n" + second + "...\n")
                 .at(temp.resolve("week.zip"));
 
-        assertThat(learners(Earlier.NOBODY, download))
+        assertThat(learners(KnownLearners.NONE, download))
                 .extracting(Intake::learner)
                 .containsExactly("ben@example.edu", "zoe@example.edu");
     }
 
-    private static List<Intake> learners(Earlier earlier, Path... given) {
-        return Intakes.of(List.of(given), EXERCISES, EXERCISES, earlier).learners();
+    private static List<Intake> learners(KnownLearners known, Path... given) {
+        return Intakes.of(List.of(given), EXERCISES, EXERCISES, known).learners();
     }
 
     @ParameterizedTest
@@ -88,9 +88,13 @@ class DownloadsTest {
         Path first = week(site, 1, "tree.jsh");
         Path second = week(site, 2, "submission.zip");
 
-        assertThat(learners(Earlier.NOBODY, first)).extracting(Intake::learner).containsExactly(key);
-        assertThat(learners(Earlier.NOBODY, second)).extracting(Intake::learner).containsExactly(key);
-        assertThat(learners(Earlier.NOBODY, first, second)).singleElement().satisfies(both -> {
+        assertThat(learners(KnownLearners.NONE, first))
+                .extracting(Intake::learner)
+                .containsExactly(key);
+        assertThat(learners(KnownLearners.NONE, second))
+                .extracting(Intake::learner)
+                .containsExactly(key);
+        assertThat(learners(KnownLearners.NONE, first, second)).singleElement().satisfies(both -> {
             assertThat(both.identity().name()).isEqualTo(name);
             assertThat(both.exercises()).containsOnlyKeys(EXERCISES);
             assertThat(both.needsAPerson()).isFalse();
@@ -103,10 +107,12 @@ class DownloadsTest {
         "blackboard, Week_1_z_oneil_attempt_2026-10-01-14-20-07_submission", "gradescope, submission_1"
     })
     void aLearnerOfTheFirstReleaseKeepsTheirKey(String site, String released) throws IOException {
-        List<Intake> again = learners(new Earlier(Set.of(released), Learners.NONE), week(site, 1, "submission.zip"));
+        List<Intake> again =
+                learners(new KnownLearners(Set.of(released), Learners.NONE), week(site, 1, "submission.zip"));
         Files.writeString(temp.resolve(Learners.FILE), Learners.NONE.with(again).json());
 
-        List<Intake> later = learners(new Earlier(Set.of(released), Learners.in(temp)), week(site, 2, "tree.jsh"));
+        List<Intake> later =
+                learners(new KnownLearners(Set.of(released), Learners.in(temp)), week(site, 2, "tree.jsh"));
 
         assertThat(again).extracting(Intake::learner).containsExactly(released);
         assertThat(later).extracting(Intake::learner).containsExactly(released);
@@ -120,7 +126,7 @@ class DownloadsTest {
                 .with("张伟_2_assignsubmission_onlinetext/onlinetext.html", "sorry")
                 .at(temp.resolve("all.zip"));
 
-        assertThat(learners(new Earlier(Set.of("张伟"), Learners.NONE), zip))
+        assertThat(learners(new KnownLearners(Set.of("张伟"), Learners.NONE), zip))
                 .extracting(Intake::learner)
                 .containsExactly("张伟_1", "张伟_2");
     }
@@ -132,7 +138,8 @@ class DownloadsTest {
                 .with("HW_ana_attempt_2026-10-01-09-00-00_tree.jsh", "old")
                 .at(temp.resolve("all.zip"));
 
-        assertThat(learners(Earlier.NOBODY, zip).get(0).exercises().values()).containsExactly(Handed.Text.of("new"));
+        assertThat(learners(KnownLearners.NONE, zip).get(0).exercises().values())
+                .containsExactly(Handed.Text.of("new"));
     }
 
     @Test
@@ -146,9 +153,13 @@ class DownloadsTest {
                 .with("week2/kafka/acks.jsh", "2")
                 .at(temp.resolve("cy.zip"));
 
-        assertThat(learners(Earlier.NOBODY, group)).extracting(Intake::learner).containsExactly("ana", "ben");
-        assertThat(learners(Earlier.NOBODY, weeks)).extracting(Intake::learner).containsExactly("cy");
-        assertThat(learners(Earlier.NOBODY, group, weeks))
+        assertThat(learners(KnownLearners.NONE, group))
+                .extracting(Intake::learner)
+                .containsExactly("ana", "ben");
+        assertThat(learners(KnownLearners.NONE, weeks))
+                .extracting(Intake::learner)
+                .containsExactly("cy");
+        assertThat(learners(KnownLearners.NONE, group, weeks))
                 .extracting(Intake::learner)
                 .containsExactly("class", "cy");
     }
@@ -159,7 +170,7 @@ class DownloadsTest {
             Zips.zip().with("tree.jsh", name).at(temp.resolve("hw_1_2_" + name + ".zip"));
         }
 
-        assertThat(learners(Earlier.NOBODY, temp)).hasSize(2);
+        assertThat(learners(KnownLearners.NONE, temp)).hasSize(2);
     }
 
     @Test
@@ -167,7 +178,7 @@ class DownloadsTest {
         Zips.zip().with("tree.jsh", "1").at(temp.resolve("homework.zip"));
         Files.writeString(temp.resolve("homework.7z"), "7z");
 
-        assertThat(learners(Earlier.NOBODY, temp))
+        assertThat(learners(KnownLearners.NONE, temp))
                 .extracting(Intake::learner)
                 .containsExactly("homework.7z", "homework");
     }
@@ -177,6 +188,6 @@ class DownloadsTest {
         Files.writeString(temp.resolve("ana_tree.jsh"), "1");
         Files.writeString(temp.resolve("ben.7z"), "7z");
 
-        assertThat(learners(Earlier.NOBODY, temp).get(1).exercises()).containsOnlyKeys("zookeeper/tree");
+        assertThat(learners(KnownLearners.NONE, temp).get(1).exercises()).containsOnlyKeys("zookeeper/tree");
     }
 }

@@ -445,7 +445,7 @@ class IntakeTest {
         write("zookeeper/tree.jsh", "1");
         Files.createSymbolicLink(temp.resolve("bob"), folder);
 
-        assertThat(Intakes.of(List.of(temp), BOTH, BOTH, Earlier.NOBODY)
+        assertThat(Intakes.of(List.of(temp), BOTH, BOTH, KnownLearners.NONE)
                         .learners()
                         .get(1)
                         .exercises()
@@ -565,7 +565,7 @@ class IntakeTest {
     }
 
     private static Intake opened(Path submission, List<String> exercises) {
-        return Intakes.ofOneEach(List.of(submission), exercises, BOTH, Earlier.NOBODY)
+        return Intakes.ofOneEach(List.of(submission), exercises, BOTH, KnownLearners.NONE)
                 .learners()
                 .get(0);
     }

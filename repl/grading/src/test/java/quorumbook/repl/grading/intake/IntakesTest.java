@@ -23,7 +23,7 @@ import quorumbook.repl.grading.store.Store;
 class IntakesTest {
     private static final List<String> EXERCISES = List.of("zookeeper/tree", "kafka/acks");
     /** In the first run into a folder. */
-    private static final Earlier NOBODY = Earlier.NOBODY;
+    private static final KnownLearners NOBODY = KnownLearners.NONE;
 
     @TempDir
     private Path temp;
@@ -126,7 +126,7 @@ class IntakesTest {
                                 List.of(temp.resolve("monday"), temp.resolve("friday")),
                                 EXERCISES,
                                 EXERCISES,
-                                new Earlier(Set.of("cleo"), Learners.NONE))
+                                new KnownLearners(Set.of("cleo"), Learners.NONE))
                         .learners())
                 .as("who was judged before keeps the name")
                 .extracting(Intake::learner)
@@ -429,7 +429,7 @@ class IntakesTest {
 
         Folders.delete(temp.resolve("monday/ana"));
         Intakes alone =
-                Intakes.of(List.of(classes), EXERCISES, EXERCISES, new Earlier(Set.copyOf(both), Learners.NONE));
+                Intakes.of(List.of(classes), EXERCISES, EXERCISES, new KnownLearners(Set.copyOf(both), Learners.NONE));
 
         assertThat(alone.learners()).extracting(Intake::learner).containsExactly("ana@friday");
         assertThat(alone.learners().get(0).remarks())
@@ -446,7 +446,11 @@ class IntakesTest {
         assertThat(both).containsExactly("ana@friday-submissions", "ana@monday-submissions");
 
         Folders.delete(temp.resolve("friday/submissions/ana"));
-        assertThat(Intakes.of(List.of(classes), EXERCISES, EXERCISES, new Earlier(Set.copyOf(both), Learners.NONE))
+        assertThat(Intakes.of(
+                                List.of(classes),
+                                EXERCISES,
+                                EXERCISES,
+                                new KnownLearners(Set.copyOf(both), Learners.NONE))
                         .learners())
                 .extracting(Intake::learner)
                 .containsExactly("ana@monday-submissions");
@@ -493,7 +497,7 @@ class IntakesTest {
         assertThat(both).doesNotHaveDuplicates().allMatch(each -> each.matches("Li-Wei~[0-9a-f]{4}"));
 
         Folders.delete(group.resolve("Li Wei"));
-        assertThat(Intakes.of(List.of(group), EXERCISES, EXERCISES, new Earlier(Set.copyOf(both), Learners.NONE))
+        assertThat(Intakes.of(List.of(group), EXERCISES, EXERCISES, new KnownLearners(Set.copyOf(both), Learners.NONE))
                         .learners())
                 .extracting(Intake::learner)
                 .containsExactly(both.get(1));

@@ -34,7 +34,8 @@ class SevenZipTest {
 
     @Test
     void anArchiveThatUnpacksBeyondTheLimitIsRefused() throws IOException {
-        assertThat(handed(new byte[Zip.LARGEST + 1], SevenZMethod.DEFLATE, null).why())
+        assertThat(handed(new byte[Zip.MAX_BYTES + 1], SevenZMethod.DEFLATE, null)
+                        .why())
                 .contains("more than 32 MiB");
     }
 
@@ -48,7 +49,7 @@ class SevenZipTest {
             archive.write(content);
             archive.closeArchiveEntry();
         }
-        return Intakes.of(List.of(file), TREE, TREE, Earlier.NOBODY)
+        return Intakes.of(List.of(file), TREE, TREE, KnownLearners.NONE)
                 .learners()
                 .get(0)
                 .exercises()

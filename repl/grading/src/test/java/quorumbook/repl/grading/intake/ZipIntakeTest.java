@@ -208,7 +208,8 @@ class ZipIntakeTest {
         List<String> learners = List.of(names.split(" "));
         learners.forEach(name -> zip.with(name + "/tree.jsh", ANSWER));
 
-        Intakes found = Intakes.of(List.of(zip.at(temp.resolve("class.zip"))), EXERCISES, EXERCISES, Earlier.NOBODY);
+        Intakes found =
+                Intakes.of(List.of(zip.at(temp.resolve("class.zip"))), EXERCISES, EXERCISES, KnownLearners.NONE);
 
         assertThat(found.learners()).extracting(Intake::learner).containsExactlyInAnyOrderElementsOf(learners);
         assertThat(found.remarks().toString().contains("are not UTF-8")).isEqualTo(guessed);
@@ -235,7 +236,7 @@ class ZipIntakeTest {
     }
 
     private static Intake opened(Path submission, List<String> exercises) {
-        return Intakes.ofOneEach(List.of(submission), exercises, EXERCISES, Earlier.NOBODY)
+        return Intakes.ofOneEach(List.of(submission), exercises, EXERCISES, KnownLearners.NONE)
                 .learners()
                 .get(0);
     }

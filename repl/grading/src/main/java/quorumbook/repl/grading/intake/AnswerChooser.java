@@ -15,8 +15,8 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.intake.Inventory.Found;
 
 /** Chooses each exercise's file from an {@link Inventory}, by the rule in docs/teaching/course-sites.md, and reports its assumptions. */
-final class Choice {
-    private static final int MOST_NAMED = 3;
+final class AnswerChooser {
+    private static final int MAX_NAMES = 3;
 
     private final Inventory inventory;
     private final Collection<String> exercises;
@@ -32,7 +32,7 @@ final class Choice {
         DOCUMENT
     }
 
-    Choice(Inventory inventory, Collection<String> exercises) {
+    AnswerChooser(Inventory inventory, Collection<String> exercises) {
         this.inventory = inventory;
         this.exercises = exercises;
         remarks.addAll(inventory.remarks());
@@ -139,15 +139,17 @@ final class Choice {
         while (isShared(equal, first, shared)) {
             shared++;
         }
-        int fork = shared;
-        int least = equal.stream().mapToInt(file -> file.path().size()).min().orElseThrow();
-        List<Found> there = equal.stream()
-                .filter(file -> file.path().size() == least && least <= fork + 2 && liesAt(file, fork))
+        int sharedDepth = shared;
+        int minDepth = equal.stream().mapToInt(file -> file.path().size()).min().orElseThrow();
+        List<Found> direct = equal.stream()
+                .filter(file -> file.path().size() == minDepth
+                        && minDepth <= sharedDepth + 2
+                        && isDirectlyIn(file, sharedDepth))
                 .toList();
         List<Found> submitted = equal.stream()
-                .filter(file -> file.path().get(fork).equalsIgnoreCase("submission"))
+                .filter(file -> file.path().get(sharedDepth).equalsIgnoreCase("submission"))
                 .toList();
-        return Stream.of(there, submitted, equal)
+        return Stream.of(direct, submitted, equal)
                 .filter(some -> !some.isEmpty())
                 .findFirst()
                 .orElseThrow();
@@ -159,12 +161,12 @@ final class Choice {
                         step < file.path().size() - 1 && file.path().get(step).equals(first.get(step)));
     }
 
-    private static boolean liesAt(Found file, int fork) {
-        return file.path().size() == fork + 1
+    private static boolean isDirectlyIn(Found file, int sharedDepth) {
+        return file.path().size() == sharedDepth + 1
                 || file.name()
                         .exercise()
                         .map(AnswerName::trackOf)
-                        .filter(file.path().get(fork)::equalsIgnoreCase)
+                        .filter(file.path().get(sharedDepth)::equalsIgnoreCase)
                         .isPresent();
     }
 
@@ -192,7 +194,7 @@ final class Choice {
     }
 
     private static String names(List<Found> files) {
-        String some = files.stream().limit(MOST_NAMED).map(Found::shown).collect(Collectors.joining(", "));
-        return files.size() > MOST_NAMED ? Texts.of("{0} and {1} more", some, files.size() - MOST_NAMED) : some;
+        String some = files.stream().limit(MAX_NAMES).map(Found::shown).collect(Collectors.joining(", "));
+        return files.size() > MAX_NAMES ? Texts.of("{0} and {1} more", some, files.size() - MAX_NAMES) : some;
     }
 }

@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Decides whether a folder is one learner's submission, or holds the submissions of many learners. */
-record OneOrMany(Collection<String> known) {
+record SubmissionDetector(Collection<String> known) {
     /** Whether the item is a folder or an archive that contains an answer, at any depth. */
-    boolean leadsToAnswers(Item item) {
+    boolean containsAnswers(Item item) {
         return !exercisesIn(item).isEmpty();
     }
 
@@ -27,13 +27,13 @@ record OneOrMany(Collection<String> known) {
     }
 
     /** @param inside everything in the folder, hidden or not */
-    boolean isOne(List<Item> inside) {
+    boolean isOneSubmission(List<Item> inside) {
         if (Inventory.isWorkbook(inside)) {
             return true;
         }
         List<Item> visible = inside.stream().filter(Item::isVisible).toList();
-        boolean submitted = visible.stream().anyMatch(child -> isSubmitted(child) && leadsToAnswers(child));
-        List<Item> own = visible.stream().filter(this::isPartOfOne).toList();
+        boolean submitted = visible.stream().anyMatch(child -> isSubmitted(child) && containsAnswers(child));
+        List<Item> own = visible.stream().filter(this::isPartOfOneSubmission).toList();
         boolean marked = inside.stream().anyMatch(child -> child.name().equals(".git") || isTrack(child));
         if (own.isEmpty() && !marked) {
             // Any other folder or archive could be another learner's, and then this is a class's folder.
@@ -50,7 +50,7 @@ record OneOrMany(Collection<String> known) {
                         .filter(child -> !own.contains(child))
                         .filter(child -> !(submitted
                                 && child.name().toLowerCase(Locale.ROOT).startsWith("submission")))
-                        .filter(child -> leadsToAnswers(child) || isLooseAnswer(child))
+                        .filter(child -> containsAnswers(child) || isLooseAnswer(child))
                         .limit(allowed + 1)
                         .count()
                 <= allowed;
@@ -65,15 +65,15 @@ record OneOrMany(Collection<String> known) {
     }
 
     /** True for the parts of one learner's submission: an exactly named answer, a track's folder with one, or a Maven project's sources. */
-    private boolean isPartOfOne(Item child) {
+    private boolean isPartOfOneSubmission(Item child) {
         if (child.kind() != Item.Kind.FOLDER) {
             return AnswerName.of(child.name(), "", known).isExact();
         }
         try {
             return child.name().equals("src")
-                    ? leadsToAnswers(child)
+                    ? containsAnswers(child)
                     : isTrack(child)
-                            && child.inside().stream()
+                            && child.children().stream()
                                     .anyMatch(file -> AnswerName.of(file.name(), child.name(), known)
                                             .isExact());
         } catch (IOException e) {

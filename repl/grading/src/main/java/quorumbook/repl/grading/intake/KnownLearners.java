@@ -10,10 +10,10 @@ import java.util.TreeSet;
  *
  * @param keys the keys of the learners who have receipts, or are in an import
  */
-public record Earlier(Set<String> keys, Learners learners) {
-    public static final Earlier NOBODY = new Earlier(Set.of(), Learners.NONE);
+public record KnownLearners(Set<String> keys, Learners learners) {
+    public static final KnownLearners NONE = new KnownLearners(Set.of(), Learners.NONE);
 
-    public Earlier {
+    public KnownLearners {
         keys = Collections.unmodifiableSet(new TreeSet<>(keys));
     }
 
@@ -42,7 +42,7 @@ public record Earlier(Set<String> keys, Learners learners) {
         List<String> samePerson = keys.stream()
                 .filter(key -> !isNamesake && isSame(identity, learners.identity(key)))
                 .toList();
-        List<String> released = keys.stream()
+        List<String> firstReleaseKeys = keys.stream()
                 .filter(key -> !isNamesake && Downloads.wasKeyOf(identity, key))
                 .toList();
 
@@ -54,8 +54,9 @@ public record Earlier(Set<String> keys, Learners learners) {
         }
         // Several keys with the same Moodle name may be different people. Keys with the same user id are one person, so
         // any of them will do.
-        boolean isSure = released.size() == 1 || (!released.isEmpty() && identity.site() != Identity.Site.MOODLE);
-        return isSure ? released.get(released.size() - 1) : fresh;
+        boolean isSure = firstReleaseKeys.size() == 1
+                || (!firstReleaseKeys.isEmpty() && identity.site() != Identity.Site.MOODLE);
+        return isSure ? firstReleaseKeys.get(firstReleaseKeys.size() - 1) : fresh;
     }
 
     private static boolean isSame(Identity now, Identity before) {
