@@ -84,7 +84,7 @@ class SandboxIT {
 
     private static void prove(Lab lab, Answer submission) throws InterruptedException {
         long begun = System.nanoTime();
-        Examined examined = examine(LiveProof.paper(submission));
+        Examined examined = examine(LiveProof.task(submission));
         System.out.printf(
                 "sandbox  %-26s  %-50s  %-7s  %5.1f s%n",
                 lab.id(), submission.name(), examined.report().outcome(), (System.nanoTime() - begun) / 1e9);

@@ -86,7 +86,7 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
                                 .collect(Collectors.toSet()));
     }
 
-    public static Paper paper(Answer answer) {
+    public static Paper task(Answer answer) {
         return Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed())
                 .withExtended(answer.isExtended());
     }
@@ -103,22 +103,22 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
     }
 
     private void grade(List<Answer> answers, Consumer<ProofResult> listener) throws IOException, InterruptedException {
-        Map<Paper, Answer> papers = answers.stream().collect(Collectors.toMap(LiveProof::paper, Function.identity()));
+        Map<Paper, Answer> tasks = answers.stream().collect(Collectors.toMap(LiveProof::task, Function.identity()));
         Supplier<String> runtime = app.chosen().backend()::name;
-        Jobs parallel = Jobs.asked(jobs, papers.size());
+        Jobs parallel = Jobs.asked(jobs, tasks.size());
         Grading grading = new Grading(
-                new Collector(papers, runtime, listener),
+                new Collector(tasks, runtime, listener),
                 new Results(content, new Engine("prove", "", "", "", runtime.get(), "none", ""), Clock.systemUTC()),
                 () -> runner(parallel),
                 TIMEOUT.plus(TIME_PER_WALK.multipliedBy(walks)),
                 Grading.Watcher.NONE);
-        int judged = grading.grade(List.copyOf(papers.keySet()), parallel.all(), WorkList.Shapes.of(content, parallel))
+        int judged = grading.grade(List.copyOf(tasks.keySet()), parallel.all(), WorkList.Shapes.of(content, parallel))
                 .size();
         if (grading.standstill().isPresent()) {
             throw new ClusterException(grading.standstill().get());
         }
-        if (judged < papers.size()) {
-            throw new InterruptedException("stopped after %d of %d answers".formatted(judged, papers.size()));
+        if (judged < tasks.size()) {
+            throw new InterruptedException("stopped after %d of %d answers".formatted(judged, tasks.size()));
         }
     }
 
