@@ -40,7 +40,7 @@ public record Job(
         return new ProducerRecord<>(run.jobs().topic(), id, MessageCodec.encode(this));
     }
 
-    public Paper paper() {
+    public Paper task() {
         return Paper.of(learner, LessonId.of(exercise), text, seed).withExtended(extended);
     }
 

@@ -16,9 +16,9 @@ import quorumbook.repl.grading.store.RunRecord;
 /** The result that a worker sends back for one job. */
 public record JobResult(String job, String worker, RunRecord record, Spent spent) {
     /** One run in its serialised form. The result and the history have the same text as in a receipt. */
-    private record Try(String result, Optional<String> history, Map<String, String> serverLogs) {
-        static Try of(RunRecord run) {
-            return new Try(
+    private record SerialisedRun(String result, Optional<String> history, Map<String, String> serverLogs) {
+        static SerialisedRun of(RunRecord run) {
+            return new SerialisedRun(
                     ResultJson.write(run.result()),
                     run.history().map(seen -> text(run.result(), seen)),
                     run.serverLogs());
@@ -39,12 +39,13 @@ public record JobResult(String job, String worker, RunRecord record, Spent spent
         }
     }
 
-    private record Message(String job, String worker, Try counted, Optional<Try> other, Spent spent) {}
+    private record Message(
+            String job, String worker, SerialisedRun counted, Optional<SerialisedRun> other, Spent spent) {}
 
     /** Encodes the result, split into as many records as its size requires. */
     public List<ProducerRecord<String, byte[]>> toRecords(RunTopics run) {
-        Message message =
-                new Message(job, worker, Try.of(record), record.discarded().map(Try::of), spent);
+        Message message = new Message(
+                job, worker, SerialisedRun.of(record), record.discarded().map(SerialisedRun::of), spent);
         return Chunk.split(MessageCodec.encode(message)).stream()
                 .map(chunk -> new ProducerRecord<>(run.results().topic(), job, chunk))
                 .toList();

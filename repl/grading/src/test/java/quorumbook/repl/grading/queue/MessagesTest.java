@@ -66,7 +66,7 @@ class MessagesTest {
     void aWorkerLearnsThatTheExtendedCheckIsAskedFor() throws IOException {
         Paper paper = Samples.paper("ana", "right").withExtended(true);
 
-        assertThat(Job.decode(Samples.job(paper).toRecord(Samples.RUN).value()).paper())
+        assertThat(Job.decode(Samples.job(paper).toRecord(Samples.RUN).value()).task())
                 .isEqualTo(paper);
     }
 

@@ -104,7 +104,7 @@ public final class Coordinator {
         } catch (KafkaException e) {
             QueueException.throwIfPermanent(e, connection.bootstrap());
             throw new QueueException(
-                    connection.unreachable() + " Check the address, then type the same command again.", e);
+                    connection.unreachableMessage() + " Check the address, then type the same command again.", e);
         }
     }
 

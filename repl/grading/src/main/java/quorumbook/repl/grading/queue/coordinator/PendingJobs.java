@@ -80,7 +80,7 @@ public final class PendingJobs {
         if (job == null) {
             return Optional.empty();
         }
-        Paper paper = job.paper();
+        Paper paper = job.task();
         AttemptResult claimed = result.record().result();
         if (!claimed.learner().equals(job.learner())
                 || !claimed.exercise().equals(job.exercise())
@@ -97,11 +97,11 @@ public final class PendingJobs {
 
     /** Records an unknown verdict for the job, which does not count against the learner. */
     AttemptResult giveUp(Job job) throws IOException {
-        return keep(job, RunRecord.withoutEvidence(results.troubled(job.paper(), EXHAUSTED, false)));
+        return keep(job, RunRecord.withoutEvidence(results.troubled(job.task(), EXHAUSTED, false)));
     }
 
     private AttemptResult keep(Job job, RunRecord record) throws IOException {
-        ledger.keep(job.paper(), record);
+        ledger.keep(job.task(), record);
         pending.remove(job.id());
         finished.add(record.result());
         return record.result();

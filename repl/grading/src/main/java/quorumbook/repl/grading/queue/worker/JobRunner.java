@@ -35,7 +35,7 @@ final class JobRunner implements AutoCloseable {
     /** Starts judging the job. Cancelling the future stops the submission and its servers. */
     Future<GradedRun> judge(Job job) {
         return submit(() -> {
-            Paper paper = job.paper();
+            Paper paper = job.task();
             if (!(setup.content().lab(paper.exercise()).orElseThrow().cluster() instanceof HandInstalled)) {
                 return judge(paper, job.limit());
             }

@@ -86,7 +86,7 @@ public final class QueueWorker {
             LOG.debug("the queue does not answer", e);
             endSession();
             if (enter(State.UNREACHABLE)) {
-                listener.warn(connection.unreachable() + " Waiting for it.");
+                listener.warn(connection.unreachableMessage() + " Waiting for it.");
             }
         }
     }

@@ -121,7 +121,7 @@ final class Slot {
         try {
             records = records(job, graded);
         } catch (RuntimeException | OutOfMemoryError e) {
-            graded = run.setup().results().unwritable(job.paper(), judged, e);
+            graded = run.setup().results().unwritable(job.task(), judged, e);
             records = records(job, graded);
         }
         for (ProducerRecord<String, byte[]> record : records) {
