@@ -28,7 +28,7 @@ public final class Coordinator {
             CoordinatorListener listener,
             Outage outage,
             CountDownLatch stopping) {
-        boolean goesOn() {
+        boolean shouldContinue() {
             return !pending.isEmpty() && stopping.getCount() > 0;
         }
 
@@ -39,7 +39,7 @@ public final class Coordinator {
         void tick() {
             workers.tick();
             if (stopping.getCount() > 0) {
-                listener.progress(pending.course(workers.staffed()), rows());
+                listener.progress(pending.course(workers.timeWithWorkers()), rows());
             }
         }
     }
@@ -71,10 +71,10 @@ public final class Coordinator {
      */
     public void run() throws IOException, InterruptedException {
         requireQueue();
-        while (parts.goesOn()) {
+        while (parts.shouldContinue()) {
             try (QueueAdmin admin = new QueueAdmin(parts.connection())) {
                 takeOverEarlierTopics(admin);
-                if (parts.goesOn()) {
+                if (parts.shouldContinue()) {
                     new Round(parts, admin, new RunTopics(version, folder, System.currentTimeMillis())).run();
                 }
             } catch (KafkaException e) {
@@ -110,7 +110,7 @@ public final class Coordinator {
 
     /** Reads and deletes the topics of earlier starts. Workers continue without their coordinator, so these may hold hours of results. */
     private void takeOverEarlierTopics(QueueAdmin admin) throws IOException, InterruptedException {
-        for (RunTopics run : ours(admin.runsWithResults())) {
+        for (RunTopics run : ofThisFolder(admin.runsWithResults())) {
             try (ResultReader reader = new ResultReader(
                     parts.connection(), run, new Inbox(parts.pending(), parts.workers(), parts.listener(), false))) {
                 reader.catchUp();
@@ -120,14 +120,14 @@ public final class Coordinator {
     }
 
     private void deleteTopics(QueueAdmin admin) throws InterruptedException {
-        Set<RunTopics> runs = new HashSet<>(ours(admin.runs()));
-        runs.addAll(ours(admin.runsWithResults()));
+        Set<RunTopics> runs = new HashSet<>(ofThisFolder(admin.runs()));
+        runs.addAll(ofThisFolder(admin.runsWithResults()));
         for (RunTopics run : runs) {
             admin.delete(run);
         }
     }
 
-    private List<RunTopics> ours(List<RunTopics> runs) {
+    private List<RunTopics> ofThisFolder(List<RunTopics> runs) {
         return runs.stream().filter(run -> run.folder().equals(folder)).toList();
     }
 

@@ -23,7 +23,7 @@ final class Inbox implements ResultReader.Handler {
     @Override
     public void status(WorkerStatus status) {
         if (live) {
-            workers.heard(status);
+            workers.update(status);
         }
     }
 

@@ -37,18 +37,18 @@ public final class PendingJobs {
 
     /** @param results creates the results that the coordinator has to write itself, for jobs that it gives up */
     public PendingJobs(
-            List<Paper> papers, StoreLedger ledger, Results results, GraderVersion version, InstantSource clock) {
+            List<Paper> tasks, StoreLedger ledger, Results results, GraderVersion version, InstantSource clock) {
         this.ledger = ledger;
         this.results = results;
         this.clock = clock;
         // Sort by cluster spec, so that a worker can reuse its servers from one job to the next.
-        Map<LessonId, String> shapes = new HashMap<>();
-        Comparator<Paper> order = Comparator.comparing((Paper paper) -> shapes.computeIfAbsent(
+        Map<LessonId, String> clusterSpecs = new HashMap<>();
+        Comparator<Paper> order = Comparator.comparing((Paper paper) -> clusterSpecs.computeIfAbsent(
                         paper.exercise(),
                         id -> ledger.content().lab(id).orElseThrow().cluster().toString()))
                 .thenComparing(paper -> paper.exercise().toString())
                 .thenComparing(Paper::learner);
-        for (Paper paper : papers.stream().sorted(order).toList()) {
+        for (Paper paper : tasks.stream().sorted(order).toList()) {
             ledger.finishedInAnySandbox(paper).ifPresentOrElse(finished::add, () -> {
                 Job job = Job.of(paper, ledger.timeLimit(), version);
                 pending.put(job.id(), job);
@@ -90,17 +90,17 @@ public final class PendingJobs {
         }
         // Use the coordinator's clock. The newest receipt counts when a run is resumed, so all receipts must have times
         // from one clock.
-        AttemptResult kept = keep(job, result.record().at(clock.instant()));
+        AttemptResult kept = store(job, result.record().at(clock.instant()));
         spent = spent.and(result.spent());
         return Optional.of(kept);
     }
 
     /** Records an unknown verdict for the job, which does not count against the learner. */
     AttemptResult giveUp(Job job) throws IOException {
-        return keep(job, RunRecord.withoutEvidence(results.troubled(job.task(), EXHAUSTED, false)));
+        return store(job, RunRecord.withoutEvidence(results.troubled(job.task(), EXHAUSTED, false)));
     }
 
-    private AttemptResult keep(Job job, RunRecord record) throws IOException {
+    private AttemptResult store(Job job, RunRecord record) throws IOException {
         ledger.keep(job.task(), record);
         pending.remove(job.id());
         finished.add(record.result());

@@ -18,10 +18,10 @@ final class Round {
     private static final Duration TICK = Duration.ofSeconds(1);
 
     /** How long the topics may be missing before they count as deleted. A broker of a large cluster may list a new topic a little late. */
-    private static final Duration MISSING = Duration.ofSeconds(10);
+    private static final Duration MISSING_TOPIC_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long workers may be idle while jobs are pending. It exceeds the longest record lock that a broker allows by default. */
-    private static final Duration STALLED = Duration.ofMinutes(3);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
 
     private final Coordinator.Parts parts;
     private final QueueAdmin admin;
@@ -39,14 +39,14 @@ final class Round {
     /** @throws KafkaException if the jobs cannot be published; after that, an outage is retried until it ends */
     void run() throws IOException, InterruptedException {
         admin.create(topics);
-        Exhaustion exhaustion = new Exhaustion(publish());
+        ExhaustedJobs exhaustedJobs = new ExhaustedJobs(publish());
         try (ResultReader reader = new ResultReader(
                 parts.connection(), topics, new Inbox(parts.pending(), parts.workers(), parts.listener(), true))) {
             boolean usable = true;
-            while (usable && parts.goesOn()) {
+            while (usable && parts.shouldContinue()) {
                 try {
                     collect(reader);
-                    usable = !parts.goesOn() || inspect(reader, exhaustion);
+                    usable = !parts.shouldContinue() || inspect(reader, exhaustedJobs);
                     parts.outage().ended();
                 } catch (KafkaException e) {
                     parts.outage().began(e);
@@ -82,19 +82,19 @@ final class Round {
 
     private void collect(ResultReader reader) throws IOException {
         long began = System.nanoTime();
-        while (parts.goesOn() && !hasPassed(TICK, began)) {
+        while (parts.shouldContinue() && !hasPassed(TICK, began)) {
             reader.poll();
         }
     }
 
     /** Gives up exhausted jobs. Returns false if the rest must be published again. */
-    private boolean inspect(ResultReader reader, Exhaustion exhaustion) throws IOException, InterruptedException {
+    private boolean inspect(ResultReader reader, ExhaustedJobs exhaustedJobs) throws IOException, InterruptedException {
         if (!admin.runs().contains(topics)) {
-            return !hasPassed(MISSING, listedAt) || republish("The run's topics are gone.");
+            return !hasPassed(MISSING_TOPIC_TIMEOUT, listedAt) || republish("The run's topics are gone.");
         }
         listedAt = System.nanoTime();
         PendingJobs pending = parts.pending();
-        List<Job> candidates = exhaustion.candidates(
+        List<Job> candidates = exhaustedJobs.candidates(
                 pending.jobs(), admin.backlog(topics), parts.workers().held());
         if (!candidates.isEmpty()) {
             reader.catchUp();
@@ -118,7 +118,7 @@ final class Round {
             busyAt = System.nanoTime();
         }
         pendingBefore = left;
-        return hasPassed(STALLED, busyAt);
+        return hasPassed(STALL_TIMEOUT, busyAt);
     }
 
     private boolean republish(String why) {

@@ -17,14 +17,14 @@ import quorumbook.repl.grading.result.Engine;
 /** The workers that have contacted the coordinator. This table does not assign jobs: the share group does. Not thread-safe. */
 public final class WorkerTable {
     /** A worker that sends no status for this long counts as absent. */
-    static final Duration SILENCE = WorkerStatus.INTERVAL.multipliedBy(4);
+    static final Duration STATUS_TIMEOUT = WorkerStatus.INTERVAL.multipliedBy(4);
 
     private static final int LONGEST_NAME = 64;
 
     private final CoordinatorListener listener;
     private final InstantSource clock;
     private final Map<String, Entry> workers = new TreeMap<>();
-    private Duration staffed = Duration.ZERO;
+    private Duration timeWithWorkers = Duration.ZERO;
     private Instant lastTick;
 
     /**
@@ -36,7 +36,7 @@ public final class WorkerTable {
 
     private static final class Entry {
         private boolean present;
-        private Instant heard = Instant.EPOCH;
+        private Instant lastStatusAt = Instant.EPOCH;
         private List<String> jobs = List.of();
         private int judged;
         private int withoutSandbox;
@@ -48,7 +48,7 @@ public final class WorkerTable {
         lastTick = clock.instant();
     }
 
-    void heard(WorkerStatus status) {
+    void update(WorkerStatus status) {
         String name = printable(status.worker());
         if (status.refusal().isPresent()) {
             listener.warn(
@@ -62,7 +62,7 @@ public final class WorkerTable {
                     "Worker " + name + (present ? " joined, and judges " + status.slots() + " at a time." : " left."));
         }
         worker.present = present;
-        worker.heard = clock.instant();
+        worker.lastStatusAt = clock.instant();
         worker.jobs = status.jobs();
     }
 
@@ -78,14 +78,14 @@ public final class WorkerTable {
     void tick() {
         Instant now = clock.instant();
         if (anyPresent()) {
-            staffed = staffed.plus(Duration.between(lastTick, now));
+            timeWithWorkers = timeWithWorkers.plus(Duration.between(lastTick, now));
         }
         lastTick = now;
         workers.forEach((name, worker) -> {
-            if (worker.present && worker.heard.plus(SILENCE).isBefore(now)) {
+            if (worker.present && worker.lastStatusAt.plus(STATUS_TIMEOUT).isBefore(now)) {
                 worker.present = false;
                 worker.jobs = List.of();
-                listener.warn("Worker " + name + " has been silent for " + SILENCE.toSeconds()
+                listener.warn("Worker " + name + " has been silent for " + STATUS_TIMEOUT.toSeconds()
                         + " s. Other workers get its jobs.");
             }
         });
@@ -101,8 +101,8 @@ public final class WorkerTable {
     }
 
     /** The total time during which at least one worker was present. */
-    Duration staffed() {
-        return staffed;
+    Duration timeWithWorkers() {
+        return timeWithWorkers;
     }
 
     /** @param label gives the label for a job's id, if the job is still pending */

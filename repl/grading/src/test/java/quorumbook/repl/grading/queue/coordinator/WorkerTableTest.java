@@ -17,19 +17,19 @@ class WorkerTableTest {
     @Test
     void theTimeWithoutWorkersDoesNotLowerTheRate() {
         pass(3600);
-        table.heard(new WorkerStatus("pc-1", 2, List.of(), Optional.empty()));
+        table.update(new WorkerStatus("pc-1", 2, List.of(), Optional.empty()));
         pass(5);
-        table.heard(new WorkerStatus("pc-1", 0, List.of(), Optional.empty()));
+        table.update(new WorkerStatus("pc-1", 0, List.of(), Optional.empty()));
         pass(3600);
 
-        assertThat(table.staffed()).hasSeconds(5);
+        assertThat(table.timeWithWorkers()).hasSeconds(5);
         assertThat(events.said).containsExactly("Worker pc-1 joined, and judges 2 at a time.", "Worker pc-1 left.");
     }
 
     @Test
     void aSilentWorkerHoldsNoJobs() {
-        table.heard(new WorkerStatus("pc-1", 2, List.of("job"), Optional.empty()));
-        pass(WorkerTable.SILENCE.toSeconds());
+        table.update(new WorkerStatus("pc-1", 2, List.of("job"), Optional.empty()));
+        pass(WorkerTable.STATUS_TIMEOUT.toSeconds());
         assertThat(table.held()).containsExactly("job");
 
         pass(1);
@@ -40,7 +40,7 @@ class WorkerTableTest {
 
     @Test
     void aNameCannotMoveTheCursor() {
-        table.heard(new WorkerStatus("pc\u001b[2J\n", 1, List.of(), Optional.empty()));
+        table.update(new WorkerStatus("pc\u001b[2J\n", 1, List.of(), Optional.empty()));
 
         assertThat(table.rows(Optional::of)).extracting(WorkerTable.Row::name).containsExactly("pc??2J?");
     }

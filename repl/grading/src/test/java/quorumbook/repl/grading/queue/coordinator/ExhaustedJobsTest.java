@@ -11,15 +11,15 @@ import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueAdmin;
 import quorumbook.repl.grading.queue.Samples;
 
-class ExhaustionTest {
+class ExhaustedJobsTest {
     private static final Job ANA = Samples.job(Samples.paper("ana", "right"));
     private static final Job BEN = Samples.job(Samples.paper("ben", "right"));
 
-    private final Exhaustion exhaustion = new Exhaustion(Map.of(ANA.id(), 4L, BEN.id(), 5L));
+    private final ExhaustedJobs exhaustedJobs = new ExhaustedJobs(Map.of(ANA.id(), 4L, BEN.id(), 5L));
 
     @Test
     void nothingIsExhaustedBeforeAWorkerHasAcknowledgedAJob() {
-        assertThat(exhaustion.candidates(List.of(ANA, BEN), Optional.empty(), Set.of()))
+        assertThat(exhaustedJobs.candidates(List.of(ANA, BEN), Optional.empty(), Set.of()))
                 .isEmpty();
     }
 
@@ -39,7 +39,7 @@ class ExhaustionTest {
     }
 
     private List<Job> candidates(long finishedBelow, long unfinished, String... held) {
-        return exhaustion.candidates(
+        return exhaustedJobs.candidates(
                 List.of(ANA, BEN), Optional.of(new QueueAdmin.Backlog(finishedBelow, unfinished)), Set.of(held));
     }
 }

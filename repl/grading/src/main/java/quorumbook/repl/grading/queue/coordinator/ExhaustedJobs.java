@@ -11,12 +11,12 @@ import quorumbook.repl.grading.queue.QueueAdmin;
  * Finds the jobs that have reached their delivery limit, which Kafka does not report. A worker stores its result before it accepts a job,
  * so a job that the share group has finished and that has no result will never get one. Not thread-safe.
  */
-final class Exhaustion {
+final class ExhaustedJobs {
     private final Map<String, Long> offsets;
     private boolean wasDrained;
 
     /** @param offsets of the published jobs, by id */
-    Exhaustion(Map<String, Long> offsets) {
+    ExhaustedJobs(Map<String, Long> offsets) {
         this.offsets = offsets;
     }
 
