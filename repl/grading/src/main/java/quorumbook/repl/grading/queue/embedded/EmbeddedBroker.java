@@ -33,7 +33,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     public static final int DEFAULT_PORT = 7492;
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
-    private static final int MOST_RESTARTS = 3;
+    private static final int MAX_RESTARTS = 3;
 
     private final StandaloneBroker process;
     private final BrokerSettings settings;
@@ -150,7 +150,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         if (process.isAlive()) {
             return false;
         }
-        if (++restarts > MOST_RESTARTS) {
+        if (++restarts > MAX_RESTARTS) {
             throw failure("has died " + restarts + " times");
         }
         process.start();
