@@ -24,7 +24,7 @@ final class JobRunner implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-job"));
 
     // Accessed only on the executor's thread.
-    private @Nullable RetryingGrader judge;
+    private @Nullable RetryingGrader grader;
 
     /** @param fixedPorts held during an exercise in which the submission chooses the ports, since two submissions may choose the same */
     JobRunner(WorkerSetup setup, Lock fixedPorts) {
@@ -50,14 +50,14 @@ final class JobRunner implements AutoCloseable {
 
     /** The grader is created once, with the first job's limit, because all jobs of a run have the same limit. */
     private GradedRun judge(Paper paper, Duration limit) throws InterruptedException {
-        if (judge == null) {
-            judge = new RetryingGrader(
+        if (grader == null) {
+            grader = new RetryingGrader(
                     setup.results(), () -> setup.runners().apply(limit), RetryingGrader.timeoutFor(limit), () -> false);
         }
         try {
-            return judge.judge(paper);
+            return grader.judge(paper);
         } catch (InterruptedException e) {
-            endServers();
+            stopServers();
             throw e;
         }
     }
@@ -66,9 +66,9 @@ final class JobRunner implements AutoCloseable {
         return thread.submit(step);
     }
 
-    private void endServers() {
-        RetryingGrader ending = judge;
-        judge = null;
+    private void stopServers() {
+        RetryingGrader ending = grader;
+        grader = null;
         if (ending != null) {
             ending.close();
         }
@@ -76,7 +76,7 @@ final class JobRunner implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.execute(this::endServers);
+        thread.execute(this::stopServers);
         thread.shutdown();
         try {
             if (!thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {

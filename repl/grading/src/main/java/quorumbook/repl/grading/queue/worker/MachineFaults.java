@@ -8,7 +8,7 @@ import quorumbook.repl.grading.run.GradedRun;
 
 /** Distinguishes a broken machine from a job that fails everywhere: only a broken machine fails several different jobs in a row. */
 final class MachineFaults {
-    private static final int MOST_JOBS_IN_A_ROW = 3;
+    private static final int MAX_FAILED_JOBS_IN_A_ROW = 3;
 
     /** From this delivery on, an infrastructure failure is reported as the job's result, so that its reason reaches the teacher. */
     private static final int LAST_DELIVERY = 3;
@@ -22,8 +22,8 @@ final class MachineFaults {
             return false;
         }
         failed.add(job.id());
-        if (failed.size() >= MOST_JOBS_IN_A_ROW) {
-            throw new QueueException("This worker stops, because it could not judge " + MOST_JOBS_IN_A_ROW
+        if (failed.size() >= MAX_FAILED_JOBS_IN_A_ROW) {
+            throw new QueueException("This worker stops, because it could not judge " + MAX_FAILED_JOBS_IN_A_ROW
                     + " different jobs in a row. Other workers will get them. quorumbook doctor may tell what is wrong here. The last reason: "
                     + graded.result().trouble().orElse("none"));
         }
