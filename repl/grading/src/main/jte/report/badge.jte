@@ -1,3 +1,3 @@
 @import quorumbook.repl.grading.report.Standing
 @param Standing standing
-<span class="badge ${standing.look()}">@template.report.verdict(standing)</span>
+<span class="badge ${standing.cssClass()}">@template.report.verdict(standing)</span>

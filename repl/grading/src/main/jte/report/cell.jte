@@ -6,9 +6,9 @@
 @param String learner
 @param Gradebook.Exercise exercise
 @param boolean startsTrack
-!{var standing = page.book().standing(learner, exercise);}
-!{var scored = page.book().scored(learner, exercise);}
-<td class="${standing.look()}${startsTrack ? " first" : ""}" data-points="${scored.map(ClassPage::level).orElse(null)}">
+!{var standing = page.gradebook().standing(learner, exercise);}
+!{var scored = page.gradebook().scored(learner, exercise);}
+<td class="${standing.cssClass()}${startsTrack ? " first" : ""}" data-points="${scored.map(ClassPage::level).orElse(null)}">
 @if(scored.isEmpty())
     @template.report.verdict(standing)
 @else

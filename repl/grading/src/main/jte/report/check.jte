@@ -2,8 +2,8 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.attempt.command.PromptAdvice
 @import quorumbook.repl.grading.report.ExercisePart
-@import quorumbook.repl.grading.report.HintWords
-@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.HintSpans
+@import quorumbook.repl.grading.report.UntrustedText
 @import quorumbook.repl.grading.report.Standing
 @import quorumbook.repl.grading.result.CheckResult
 @import quorumbook.repl.grading.result.Outcome
@@ -11,15 +11,15 @@
 @param CheckResult check
 !{var standing = Standing.of(check.verdict());}
 !{boolean failed = check.verdict() == Outcome.FAIL;}
-<li class="${standing.look()}">
+<li class="${standing.cssClass()}">
     <p class="claim">
         @if(failed && part.earnsPoints(check))<span class="badge partial">${Texts.of("partly right")}</span>@else@template.report.badge(standing)@endif
-        <span class="words">${Plain.cut(failed ? part.headline(check).text() : Texts.of(check.claim()))}</span>
+        <span class="words">${UntrustedText.cut(failed ? part.headline(check).text() : Texts.of(check.claim()))}</span>
         <span class="about">${part.scored().points().sentenceFor(check.id()).orElse("")}</span>
     </p>
     <dl>
         @if(failed)
-            !{var hint = Plain.cut(PromptAdvice.hint(check.hint().orElse("")).strip());}
+            !{var hint = UntrustedText.cut(PromptAdvice.hint(check.hint().orElse("")).strip());}
             @if(part.repeatsEvidence(check))
                 @template.report.row("actual", Texts.of("the same as for an earlier check"))
             @else
@@ -33,7 +33,7 @@
                 @endfor
             @endif
             @if(!hint.isEmpty())
-                <div class="hint"><dt>${Texts.of("hint")}</dt><dd>@for(var span : HintWords.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
+                <div class="hint"><dt>${Texts.of("hint")}</dt><dd>@for(var span : HintSpans.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
             @endif
         @elseif(check.verdict() == Outcome.UNKNOWN)
             @template.report.row("unknown", check.why())
@@ -52,9 +52,9 @@
         <details>
             <summary>${Texts.of("More about this check")}</summary>
             <dl>
-                <div><dt>${Texts.of("requirement")}</dt><dd>${Plain.cut(Texts.of(check.claim()))} <code>${check.id()}</code></dd></div>
+                <div><dt>${Texts.of("requirement")}</dt><dd>${UntrustedText.cut(Texts.of(check.claim()))} <code>${check.id()}</code></dd></div>
                 @if(!PromptAdvice.see(check.see()).isBlank())
-                    <div><dt>${Texts.of("see")}</dt><dd><code>${Plain.cut(check.see().strip())}</code></dd></div>
+                    <div><dt>${Texts.of("see")}</dt><dd><code>${UntrustedText.cut(check.see().strip())}</code></dd></div>
                 @endif
                 @if(!moments.isEmpty())
                     <div><dt>${Texts.of("where")}</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "" : ", "}<a href="#${part.anchor(each.get())}">${Texts.of("moment {0}", each.get())}</a>@endfor</dd></div>

@@ -1,6 +1,6 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ExercisePart
-@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.UntrustedText
 @import quorumbook.repl.grading.result.AttemptResult
 @import quorumbook.repl.grading.result.Outcome
 @import quorumbook.repl.net.http.Templates
@@ -25,10 +25,10 @@
         <p class="remark unknown">${Texts.of("The grader could not judge all of this work. That is not your fault, and your teacher decides the open points.")}</p>
     @endif
     @if(result.trouble().isPresent())
-        <p class="remark ${result.blame() == AttemptResult.Blame.LEARNER ? "skipped" : "unknown"}">${Plain.cut(Texts.of(part.trouble().get()))}</p>
+        <p class="remark ${result.blame() == AttemptResult.Blame.LEARNER ? "skipped" : "unknown"}">${UntrustedText.cut(Texts.of(part.trouble().get()))}</p>
     @endif
     @for(var limit : part.limits())
-        <p class="remark">${Plain.cut(limit)}</p>
+        <p class="remark">${UntrustedText.cut(limit)}</p>
     @endfor
     @if(!result.checks().isEmpty() && result.declared() > result.checks().size())
         <p class="remark unknown">${Texts.of("{0} of {1} checks said nothing.", result.declared() - result.checks().size(), result.declared())}</p>

@@ -17,9 +17,9 @@
                 <a href="#mistakes">${Texts.of("All groups of mistakes")}</a>
             </div>
         @endif
-        @if(!page.book().warnings().isEmpty())
+        @if(!page.gradebook().warnings().isEmpty())
             <div class="remark unknown warnings" role="alert">
-                @for(var warning : page.book().warnings())<p>${warning}</p>@endfor
+                @for(var warning : page.gradebook().warnings())<p>${warning}</p>@endfor
                 @for(var version : page.served().flatMap(each -> each.toAccept()).stream().toList())
                     <button id="accept" value="${version}">${Texts.of("Accept the changes")}</button>
                 @endfor
@@ -27,7 +27,7 @@
         @endif
     </header>
     <main>
-        @if(page.book().learners().isEmpty())
+        @if(page.gradebook().learners().isEmpty())
             <p>${Texts.of("There are no results yet. Nobody's submission has been judged.")}</p>
         @else
             @template.report.notices(page)
@@ -35,10 +35,10 @@
             @template.report.overrides(page)
             @template.report.mistakes(page)
         @endif
-        @if(!page.book().imports().isEmpty())
+        @if(!page.gradebook().imports().isEmpty())
             <section aria-labelledby="imports">
                 <h2 id="imports">${Texts.of("Imports")}</h2>
-                <ul class="remarks">@for(var line : page.book().imports())<li><bdi>${line}</bdi></li>@endfor</ul>
+                <ul class="remarks">@for(var line : page.gradebook().imports())<li><bdi>${line}</bdi></li>@endfor</ul>
                 <p class="about">${Texts.of("To correct one, grade its download again with the right assignment or worksheet. To remove one, run grade --withdraw NUMBER.")}</p>
             </section>
         @endif

@@ -1,14 +1,14 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.LearnerPage
-@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.UntrustedText
 @param LearnerPage page
-!{var book = page.book();}
+!{var book = page.gradebook();}
 !{var learner = page.learner();}
-!{var name = Plain.cut(book.name(learner), 80);}
+!{var name = UntrustedText.cut(book.name(learner), 80);}
 @template.report.layout(title = name, engines = page.engines(), hasFailingCases = page.hasFailingCases(), body = @`
     <header class="feedback">
         <h1><bdi>${name}</bdi></h1>
-        @if(!book.name(learner).equals(learner))<p class="about"><code>${Plain.cut(learner, 80)}</code></p>@endif
+        @if(!book.name(learner).equals(learner))<p class="about"><code>${UntrustedText.cut(learner, 80)}</code></p>@endif
         <p class="score">${book.score(learner).sentence()}</p>
         @template.report.points(book.score(learner))
         @for(var assignment : book.assignments())

@@ -27,7 +27,7 @@
             @for(var each : members)
                 !{var name = page.name(each.result().learner());}
                 <li aria-current="${each.equals(shown) ? "true" : null}">
-                    <input type="checkbox" aria-label="${name}" value="${each.result().learner()}" checked="${selected.contains(each.result().learner())}" data-version="${screen.work(each).version()}" data-points="${Score.plain(each.points().earned())}" data-marked="${each.isMarked()}" data-late="${each.is(Adjustment.Flag.LATE)}" data-unread="${page.isToRead(each)}">
+                    <input type="checkbox" aria-label="${name}" value="${each.result().learner()}" checked="${selected.contains(each.result().learner())}" data-version="${screen.work(each).version()}" data-points="${Score.plain(each.points().earned())}" data-marked="${each.isMarked()}" data-late="${each.is(Adjustment.Flag.LATE)}" data-unread="${page.needsReview(each)}">
                     <a href="${page.link(each)}"><bdi>${name}</bdi></a>
                     @for(var label : each.adjustment().labels())<small>${label}</small>@endfor
                     <span>${Score.of(each).shortly()}</span>

@@ -1,6 +1,6 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.MarkingScreen
-@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.UntrustedText
 @import quorumbook.repl.grading.report.Standing
 @import quorumbook.repl.grading.result.Outcome
 @import quorumbook.repl.grading.rubric.Score
@@ -26,13 +26,13 @@
                 <p class="remark">${Texts.of("This code is from {0}, and does not count. Before any late rule, it would earn {1}. To count it, type its points.", other.source(), Score.of(other.scored()).share())}</p>
             @endfor
             @if(!adjustment.text().isEmpty())<p class="remark">${adjustment.text()} <code>${adjustment.source()}</code></p>@endif
-            @for(var mark : page.book().marks(result))<p class="about"><b>${mark.label()}</b>: ${mark.meaning()}</p>@endfor
-            @for(var note : screen.notes())<p class="remark">${Plain.cut(note)}</p>@endfor
+            @for(var mark : page.gradebook().marks(result))<p class="about"><b>${mark.label()}</b>: ${mark.meaning()}</p>@endfor
+            @for(var note : screen.notes())<p class="remark">${UntrustedText.cut(note)}</p>@endfor
             @for(var check : screen.checksNotPassed())
                 <div class="evidence">
                     <p class="claim">
                         @template.report.badge(Standing.of(check.verdict()))
-                        <b>${Plain.cut(check.verdict() == Outcome.FAIL ? screen.receipt().headline(check).text() : check.claim())}</b>
+                        <b>${UntrustedText.cut(check.verdict() == Outcome.FAIL ? screen.receipt().headline(check).text() : check.claim())}</b>
                         <span class="about">${screen.judged().points().sentenceFor(check.id()).orElse("")}</span>
                     </p>
                     <dl>
@@ -46,7 +46,7 @@
                             @template.report.row(line.line() > 0 ? Texts.of("line {0}", line.line()) : line.method(), line.text())
                         @endfor
                     </dl>
-                    <p class="about">${Plain.cut(check.why())}</p>
+                    <p class="about">${UntrustedText.cut(check.why())}</p>
                 </div>
             @endfor
         </section>

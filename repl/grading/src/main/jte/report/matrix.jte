@@ -2,11 +2,11 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ClassPage
 @import quorumbook.repl.grading.report.Gradebook
-@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.UntrustedText
 @import quorumbook.repl.grading.report.Standing
 @import quorumbook.repl.grading.rubric.Score
 @param ClassPage page
-!{var book = page.book();}
+!{var book = page.gradebook();}
 !{var columns = book.tracks().values().stream().flatMap(List::stream).toList();}
 !{var trackStarts = book.tracks().values().stream().map(track -> track.get(0)).toList();}
 <section class="table">
@@ -56,15 +56,15 @@
                 <td class="number">${Texts.of("of {0}", Score.plain(book.score(book.learners().get(0), assignment).max()))}</td>
             @endfor
             <td class="number">${book.tally().getOrDefault(Standing.PASS, 0)}/${book.learners().size() * columns.size()}</td>
-            <td class="number">${Texts.of("of {0}", Score.plain(book.mostPoints()))}</td>
+            <td class="number">${Texts.of("of {0}", Score.plain(book.maxPoints()))}</td>
         </tr>
         </thead>
         <tbody>
         @for(var learner : book.learners())
             <tr>
-                <th scope="row" class="who" title="${Plain.cut(book.name(learner), 200)}">
-                    <a href="${page.link(learner)}"><bdi>${Plain.cut(book.name(learner), 80)}</bdi></a>
-                    @if(book.hasNamesake(learner))<bdi class="key">${Plain.cut(learner, 80)}</bdi>@endif
+                <th scope="row" class="who" title="${UntrustedText.cut(book.name(learner), 200)}">
+                    <a href="${page.link(learner)}"><bdi>${UntrustedText.cut(book.name(learner), 80)}</bdi></a>
+                    @if(book.hasNamesake(learner))<bdi class="key">${UntrustedText.cut(learner, 80)}</bdi>@endif
                 </th>
                 @for(var exercise : columns)
                     @template.report.cell(page, learner, exercise, trackStarts.contains(exercise))

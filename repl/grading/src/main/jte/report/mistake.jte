@@ -4,13 +4,13 @@
 @import quorumbook.repl.grading.report.ClassPage
 @import quorumbook.repl.grading.report.Gradebook
 @import quorumbook.repl.grading.report.KnownMistakes
-@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.UntrustedText
 @import quorumbook.repl.grading.report.WrongAnswers
 @import quorumbook.repl.grading.result.CheckResult
 @param ClassPage page
 @param Gradebook.Exercise exercise
 @param WrongAnswers.Group group
-!{int shown = KnownMistakes.MOST_ALIKE;}
+!{int shown = KnownMistakes.MAX_LISTED;}
 !{var typical = KnownMistakes.typical(group.names());}
 <p class="count"><b>${group.count()}</b> ${group.count() == 1 ? Texts.of("learner") : Texts.of("learners")}</p>
 <div class="mistake">
@@ -20,7 +20,7 @@
         !{var actuals = kinds.stream().map(CheckResult::actual).distinct().toList();}
         <div class="evidence">
             <p class="claim">
-                <span class="sign" aria-hidden="true">✗</span> <span class="unseen">${Texts.of("fail:")}</span> ${Plain.cut(page.withTemplate(check.claim()), 200)} <code>${check.id()}</code>
+                <span class="sign" aria-hidden="true">✗</span> <span class="unseen">${Texts.of("fail:")}</span> ${UntrustedText.cut(page.withTemplate(check.claim()), 200)} <code>${check.id()}</code>
             </p>
             <dl>
                 @template.report.row("expected", page.withTemplate(check.expected()))

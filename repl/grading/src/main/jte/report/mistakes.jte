@@ -1,6 +1,6 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ClassPage
-@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.UntrustedText
 @param ClassPage page
 <section aria-labelledby="mistakes">
     <h2 id="mistakes">${Texts.of("Which wrong answers were given")}</h2>
@@ -9,11 +9,11 @@
     @else
         <p class="about">${Texts.of("Wrong answers have no names here: the project's folder answers, which has them, was left out or cannot be read.")}</p>
     @endif
-    @for(var exercise : page.book().exercises())
+    @for(var exercise : page.gradebook().exercises())
         !{var groups = page.wrongAnswers(exercise);}
         <article class="exercise" aria-labelledby="${exercise.anchor()}">
-            <h3 id="${exercise.anchor()}">${Plain.cut(Texts.of(exercise.title()), 200)} <code>${exercise.id()}</code></h3>
-            <div class="summary small">@template.report.tally(page.book().tally(exercise))</div>
+            <h3 id="${exercise.anchor()}">${UntrustedText.cut(Texts.of(exercise.title()), 200)} <code>${exercise.id()}</code></h3>
+            <div class="summary small">@template.report.tally(page.gradebook().tally(exercise))</div>
             @if(groups.isEmpty())
                 <p class="about">${Texts.of("Nobody gave a wrong answer.")}</p>
             @else

@@ -1,6 +1,6 @@
-@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.UntrustedText
 @param String name
 @param String text
 @if(!text.isBlank())
-    <div class="${name}"><dt>${name}</dt><dd>${Plain.cut(text.strip())}</dd></div>
+    <div class="${name}"><dt>${name}</dt><dd>${UntrustedText.cut(text.strip())}</dd></div>
 @endif

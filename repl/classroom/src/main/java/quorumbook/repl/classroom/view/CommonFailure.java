@@ -80,7 +80,7 @@ public record CommonFailure(
             if (typical.isPresent()) {
                 String name = Texts.of("{0}, or similar", typical.get().name());
                 mistakes.add(new Mistake(name, typical.get().why(), count, RecordedCase.link(exercise, typical.get())));
-            } else if (!alike.isEmpty() && alike.size() <= KnownMistakes.MOST_ALIKE) {
+            } else if (!alike.isEmpty() && alike.size() <= KnownMistakes.MAX_LISTED) {
                 String names = alike.stream().map(KnownMistakes.Mistake::name).collect(Texts.joining(" or "));
                 String why = alike.size() == 1 ? alike.get(0).why() : "";
                 mistakes.add(new Mistake(

@@ -27,7 +27,7 @@ import quorumbook.repl.grading.rubric.Scored;
  *
  * @param served empty for the static report
  */
-public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport> served) {
+public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedReport> served) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -39,14 +39,14 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
 
     public List<OpenCase> openCases() {
         Map<List<String>, OpenCase> cases = new LinkedHashMap<>();
-        for (Scored each : book.open()) {
+        for (Scored each : gradebook.open()) {
             AttemptResult result = each.result();
-            String why = Plain.cut(withTemplate(each.whyOpen()));
+            String why = UntrustedText.cut(withTemplate(each.whyOpen()));
             String reason = result.again() ? Texts.of("{0} (second run)", why) : why;
             OpenCase open = cases.computeIfAbsent(
                     List.of(result.learner(), reason),
                     any -> new OpenCase(result.learner(), reason, new ArrayList<>()));
-            if (book.isAssigned(result)) {
+            if (gradebook.isAssigned(result)) {
                 open.exercises().add(new Exercise(result.exercise(), result.title()));
             }
         }
@@ -56,8 +56,8 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
     /** Groups each exercise's results by mistake or verdict. Every result is in exactly one group. */
     List<Group> groups() {
         List<Group> groups = new ArrayList<>();
-        for (Exercise exercise : book.exercises()) {
-            Map<Standing, List<Scored>> others = scored(book.of(exercise), exercise)
+        for (Exercise exercise : gradebook.exercises()) {
+            Map<Standing, List<Scored>> others = scored(gradebook.of(exercise), exercise)
                     .filter(each -> each.result().verdict() != Outcome.FAIL)
                     .collect(Collectors.groupingBy(
                             each -> Standing.of(each.result()), TreeMap::new, Collectors.toList()));
@@ -73,19 +73,19 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
     }
 
     private Stream<Scored> scored(Stream<AttemptResult> results, Exercise exercise) {
-        return results.flatMap(result -> book.scored(result.learner(), exercise).stream());
+        return results.flatMap(result -> gradebook.scored(result.learner(), exercise).stream());
     }
 
     /**
      * The review list: submissions whose points a teacher should confirm, except for the {@link #openCases} and the {@link #changed} marks.
      */
-    public List<Group> toRead() {
+    public List<Group> toReview() {
         return groups().stream()
                 .map(group -> new Group(
                         group.exercise(),
                         group.title(),
                         group.members().stream()
-                                .filter(each -> isToRead(each) && !each.isForAPerson() && !each.isMarked())
+                                .filter(each -> needsReview(each) && !each.isForAPerson() && !each.isMarked())
                                 .toList()))
                 .filter(group -> !group.members().isEmpty())
                 .toList();
@@ -97,17 +97,17 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
     }
 
     /** Whether the submission is on the review list. An up-to-date mark removes it, unless the points stay undecided. */
-    public boolean isToRead(Scored scored) {
+    public boolean needsReview(Scored scored) {
         boolean isUnread = scored.isMarked()
                 ? scored.is(Adjustment.Flag.CHANGED)
-                : !reasonsToRead(scored).isEmpty();
+                : !reasonsToReview(scored).isEmpty();
         return isUnread || scored.isForAPerson();
     }
 
     /** The labels of a cell. Those that ask for a review of the points are hidden once the teacher has given a mark. */
     public List<SubmissionMark> labels(Scored scored) {
-        return book.marks(scored.result()).stream()
-                .filter(each -> !scored.isMarked() || !each.questionsThePoints())
+        return gradebook.marks(scored.result()).stream()
+                .filter(each -> !scored.isMarked() || !each.callsForReview())
                 .toList();
     }
 
@@ -127,9 +127,9 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
         return points.earned().compareTo(points.max()) < 0 ? "part" : "full";
     }
 
-    public List<SubmissionMark> reasonsToRead(Scored scored) {
-        return book.marks(scored.result()).stream()
-                .filter(SubmissionMark::questionsThePoints)
+    public List<SubmissionMark> reasonsToReview(Scored scored) {
+        return gradebook.marks(scored.result()).stream()
+                .filter(SubmissionMark::callsForReview)
                 .toList();
     }
 
@@ -139,8 +139,9 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
     }
 
     private Stream<Scored> all() {
-        return book.learners().stream()
-                .flatMap(learner -> book.exercises().stream().flatMap(each -> book.scored(learner, each).stream()));
+        return gradebook.learners().stream()
+                .flatMap(learner ->
+                        gradebook.exercises().stream().flatMap(each -> gradebook.scored(learner, each).stream()));
     }
 
     /** The results for which a line of an overrides file counts. */
@@ -150,9 +151,9 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
 
     public String about() {
         List<Instant> times =
-                book.results().map(AttemptResult::gradedAt).sorted().toList();
-        int learners = book.learners().size();
-        int exercises = book.exercises().size();
+                gradebook.results().map(AttemptResult::gradedAt).sorted().toList();
+        int learners = gradebook.learners().size();
+        int exercises = gradebook.exercises().size();
         String counts = Texts.of(
                 "{0}.",
                 List.of(
@@ -172,12 +173,12 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
 
     /** The learner's name, followed by their key if another learner has the same name. */
     public String name(String learner) {
-        String name = Plain.cut(book.name(learner), 80);
-        return book.hasNamesake(learner) ? name + " (" + Plain.cut(learner, 80) + ")" : name;
+        String name = UntrustedText.cut(gradebook.name(learner), 80);
+        return gradebook.hasNamesake(learner) ? name + " (" + UntrustedText.cut(learner, 80) + ")" : name;
     }
 
     public String link(String learner) {
-        return ReportPages.LEARNERS + "/" + book.file(learner);
+        return ReportPages.LEARNERS + "/" + gradebook.file(learner);
     }
 
     /** A link to the marking screen or, in the static report, to the learner's page. */
@@ -199,10 +200,10 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
     }
 
     public List<WrongAnswers.Group> wrongAnswers(Exercise exercise) {
-        return WrongAnswers.in(book.of(exercise), texts::mistakes);
+        return WrongAnswers.in(gradebook.of(exercise), texts::mistakes);
     }
 
     public List<Engine> engines() {
-        return book.results().map(AttemptResult::engine).distinct().toList();
+        return gradebook.results().map(AttemptResult::engine).distinct().toList();
     }
 }

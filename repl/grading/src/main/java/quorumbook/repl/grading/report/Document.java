@@ -16,7 +16,7 @@ public final class Document {
 
     /** Removes terminal control sequences from every inserted value, replaces its invisible characters, and escapes it. */
     static String render(String template, Object model) {
-        return Templates.render(template, model, text -> Markup.escaped(Plain.text(text)));
+        return Templates.render(template, model, text -> Markup.escaped(UntrustedText.withoutEscapes(text)));
     }
 
     public static String style() {

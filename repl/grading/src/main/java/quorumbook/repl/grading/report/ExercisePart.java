@@ -27,14 +27,14 @@ import quorumbook.repl.page.timeline.Timeline;
 /** One exercise of one learner: its points, its checks with their failing cases, and the details of the run. */
 public final class ExercisePart {
     /** In a timeline with more moments, consecutive acknowledged operations are merged. */
-    private static final int MANY_MOMENTS = 200;
+    private static final int MERGE_THRESHOLD = 200;
     /** A timeline that still has more moments is not drawn, because it would be unreadable and slow in a browser. */
-    private static final int MOST_MOMENTS = 800;
+    private static final int MAX_MOMENTS = 800;
 
-    private static final int MOST_LINKS = 5;
-    private static final int MOST_LIMITS = 20;
-    private static final int MOST_OUTPUT = 20_000;
-    private static final int MOST_CODE = 40_000;
+    private static final int MAX_LINKS = 5;
+    private static final int MAX_LIMITS = 20;
+    private static final int MAX_OUTPUT_LENGTH = 20_000;
+    private static final int MAX_CODE_LENGTH = 40_000;
 
     private final Scored scored;
     private final AttemptResult result;
@@ -61,7 +61,7 @@ public final class ExercisePart {
     }
 
     public String title() {
-        return Plain.cut(Texts.of(exercise.title()), 200);
+        return UntrustedText.cut(Texts.of(exercise.title()), 200);
     }
 
     public Scored scored() {
@@ -106,7 +106,7 @@ public final class ExercisePart {
 
     public List<String> limits() {
         return result.limits().stream()
-                .limit(MOST_LIMITS)
+                .limit(MAX_LIMITS)
                 .map(stored.translatableNote())
                 .toList();
     }
@@ -116,7 +116,7 @@ public final class ExercisePart {
     }
 
     public Optional<String> submission() {
-        return stored.submission().map(code -> Plain.cut(code, MOST_CODE));
+        return stored.submission().map(code -> UntrustedText.cut(code, MAX_CODE_LENGTH));
     }
 
     /** The failing case of the check; empty if it has none. */
@@ -167,7 +167,7 @@ public final class ExercisePart {
                                 .filter(check -> !events(check, history).isEmpty())
                                 .map(check -> new ClaimViolation(headline(check).text(), events(check, history)))
                                 .toList())
-                .folded(MANY_MOMENTS);
+                .folded(MERGE_THRESHOLD);
     }
 
     private static List<Event> events(CheckResult check, History history) {
@@ -186,7 +186,7 @@ public final class ExercisePart {
                 .flatMap(event -> timeline.orElseThrow().momentOf(event).stream())
                 .map(Moment::number)
                 .distinct()
-                .limit(MOST_LINKS)
+                .limit(MAX_LINKS)
                 .toList();
     }
 
@@ -199,7 +199,7 @@ public final class ExercisePart {
     }
 
     public boolean isDrawn() {
-        return timeline.isPresent() && moments().size() <= MOST_MOMENTS;
+        return timeline.isPresent() && moments().size() <= MAX_MOMENTS;
     }
 
     public HtmlTimeline drawing() {
@@ -208,6 +208,7 @@ public final class ExercisePart {
     }
 
     public String output() {
-        return Plain.text(Plain.cut(result.output(), MOST_OUTPUT)).strip();
+        return UntrustedText.withoutEscapes(UntrustedText.cut(result.output(), MAX_OUTPUT_LENGTH))
+                .strip();
     }
 }

@@ -14,7 +14,7 @@ import quorumbook.repl.file.Sha256;
 
 /** Derives a file name from an untrusted name. The result is valid on every file system, and different names give different results. */
 public final class FileName {
-    private static final Pattern TAME = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,48}[a-z0-9])?");
+    private static final Pattern SAFE = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,48}[a-z0-9])?");
     private static final Pattern DEVICE = Pattern.compile("con|prn|aux|nul|com\\d|lpt\\d|index");
     private static final int LONGEST = 40;
     private static final int DIGITS = 16;
@@ -24,13 +24,13 @@ public final class FileName {
     /** The name itself if it is safe; otherwise its safe characters, followed by some digits of its hash. */
     static String of(String name) {
         // Two hyphens introduce the hash, so a name that contains them could imitate the file name of another learner.
-        boolean isTame = TAME.matcher(name).matches() && !DEVICE.matcher(name).matches() && !name.contains("--");
-        if (isTame) {
+        boolean isSafe = SAFE.matcher(name).matches() && !DEVICE.matcher(name).matches() && !name.contains("--");
+        if (isSafe) {
             return name;
         }
-        String tame =
+        String safePart =
                 name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
-        String stem = tame.isEmpty() ? "x" : tame.substring(0, Math.min(LONGEST, tame.length()));
+        String stem = safePart.isEmpty() ? "x" : safePart.substring(0, Math.min(LONGEST, safePart.length()));
         return stem.replaceAll("-$", "") + "--" + Sha256.of(name).substring(0, DIGITS);
     }
 

@@ -164,7 +164,7 @@ public final class Gradebook {
     }
 
     /** The highest maximum of any learner, which is that of a learner with a result for every exercise. */
-    public BigDecimal mostPoints() {
+    public BigDecimal maxPoints() {
         return learners().stream().map(learner -> score(learner).max()).reduce(BigDecimal.ZERO, BigDecimal::max);
     }
 

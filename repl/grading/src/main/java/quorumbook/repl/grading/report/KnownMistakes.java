@@ -29,7 +29,7 @@ import quorumbook.repl.proof.MistakeDigest;
  */
 public final class KnownMistakes {
     /** The most wrong answers with the same evidence that are listed by name. */
-    public static final int MOST_ALIKE = 3;
+    public static final int MAX_LISTED = 3;
 
     private static final String CAUGHT_BY = "// caught by:";
     private static final Pattern PREDICTION = Pattern.compile("(?m)^/predict (\\S+) (.+)");
@@ -75,10 +75,10 @@ public final class KnownMistakes {
     /** @throws IllegalArgumentException if the folder holds no wrong answer, which suggests that the path is wrong */
     public static KnownMistakes in(Path folder) {
         Map<String, Path> folders = new LinkedHashMap<>();
-        for (Path track : within(folder)) {
-            for (Path exercise : within(track)) {
+        for (Path track : children(folder)) {
+            for (Path exercise : children(track)) {
                 Path wrong = exercise.resolve("wrong");
-                if (within(wrong).stream().anyMatch(file -> file.toString().endsWith(PAGE))) {
+                if (children(wrong).stream().anyMatch(file -> file.toString().endsWith(PAGE))) {
                     folders.put(track.getFileName() + "/" + exercise.getFileName(), wrong);
                 }
             }
@@ -97,12 +97,12 @@ public final class KnownMistakes {
         return new KnownMistakes(all);
     }
 
-    private static List<Path> within(Path folder) {
+    private static List<Path> children(Path folder) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (Stream<Path> within = Files.list(folder)) {
-            return within.sorted().toList();
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the answers in " + folder, e);
         }
@@ -126,7 +126,7 @@ public final class KnownMistakes {
         Map<Mistake, Integer> lengths = new HashMap<>();
         Path right = folder.resolveSibling("answer.jsh");
         String model = Files.isRegularFile(right) ? text(right) : "";
-        for (Path file : within(folder)) {
+        for (Path file : children(folder)) {
             String name = file.getFileName().toString();
             Path page = file.resolveSibling(name.replace(ENDING, PAGE));
             if (name.endsWith(ENDING) && Files.isRegularFile(page)) {
@@ -138,14 +138,14 @@ public final class KnownMistakes {
                                 .filter(line -> !line.startsWith("//"))
                                 .mapToInt(String::length)
                                 .sum());
-                known.computeIfAbsent(Fingerprint.ofPage(text(page)), print -> new ArrayList<>())
+                known.computeIfAbsent(Fingerprint.ofPage(text(page)), fingerprint -> new ArrayList<>())
                         .add(mistake);
             }
         }
         known.remove(new Fingerprint(List.of()));
         // In a large group, put the shortest realistic program first, because it shows the mistake most plainly.
         known.values().stream()
-                .filter(alike -> alike.size() > MOST_ALIKE)
+                .filter(alike -> alike.size() > MAX_LISTED)
                 .forEach(alike -> alike.sort(Comparator.comparing((Mistake each) -> !each.isRealistic())
                         .thenComparingInt(each -> lengths.getOrDefault(each, 0))));
         return known;
@@ -154,7 +154,7 @@ public final class KnownMistakes {
     /** The mistake that names a group too large to list. Empty if the group fails like an empty answer, where any name would mislead. */
     public static Optional<Mistake> typical(List<Mistake> alike) {
         long realistic = alike.stream().filter(Mistake::isRealistic).count();
-        return alike.size() > MOST_ALIKE && 2 * realistic > alike.size() ? Optional.of(alike.get(0)) : Optional.empty();
+        return alike.size() > MAX_LISTED && 2 * realistic > alike.size() ? Optional.of(alike.get(0)) : Optional.empty();
     }
 
     private static String text(Path file) {
@@ -201,7 +201,7 @@ public final class KnownMistakes {
     }
 
     /** The wrong answers that fail the same checks with the same evidence. There may be none, one, or several indistinguishable ones. */
-    List<Mistake> like(AttemptResult result) {
+    List<Mistake> matching(AttemptResult result) {
         Map<Fingerprint, List<Mistake>> known = ofExercise(result.exercise());
         List<Fingerprint.Failed> failed = result.checks().stream()
                 .filter(check -> check.verdict() == Outcome.FAIL)

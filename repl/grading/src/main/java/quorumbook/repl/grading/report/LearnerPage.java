@@ -7,14 +7,15 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 
 /** One learner's feedback. It is handed out alone, so it links to no other file, and names no other learner or known wrong answer. */
-public record LearnerPage(Gradebook book, String learner, List<ExercisePart> parts) {
-    static String render(Gradebook book, String learner, Function<AttemptResult, Stored> stored) {
+public record LearnerPage(Gradebook gradebook, String learner, List<ExercisePart> parts) {
+    static String render(Gradebook gradebook, String learner, Function<AttemptResult, Stored> stored) {
         List<ExercisePart> parts = new ArrayList<>();
-        for (Gradebook.Exercise exercise : book.exercises()) {
-            book.scored(learner, exercise)
+        for (Gradebook.Exercise exercise : gradebook.exercises()) {
+            gradebook
+                    .scored(learner, exercise)
                     .ifPresent(scored -> parts.add(new ExercisePart(exercise, scored, stored.apply(scored.result()))));
         }
-        return Document.render("report/learner.jte", new LearnerPage(book, learner, parts));
+        return Document.render("report/learner.jte", new LearnerPage(gradebook, learner, parts));
     }
 
     public boolean hasFailingCases() {
@@ -22,6 +23,6 @@ public record LearnerPage(Gradebook book, String learner, List<ExercisePart> par
     }
 
     public List<Engine> engines() {
-        return book.of(learner).map(AttemptResult::engine).distinct().toList();
+        return gradebook.of(learner).map(AttemptResult::engine).distinct().toList();
     }
 }

@@ -118,7 +118,7 @@ public record MarkingScreen(
         }
         return group.members().stream()
                 .skip(position() + 1L)
-                .filter(each -> !wasListed(shown) || page.isToRead(each))
+                .filter(each -> !wasListed(shown) || page.needsReview(each))
                 .findFirst()
                 .map(page::link)
                 .orElseGet(this::afterGroup);
@@ -131,13 +131,13 @@ public record MarkingScreen(
         return groups.stream()
                 .skip(groups.indexOf(group) + 1L)
                 .flatMap(each -> each.members().stream())
-                .filter(page::isToRead)
+                .filter(page::needsReview)
                 .findFirst()
                 .map(page::link)
                 .orElse(ReportPages.INDEX);
     }
 
     private boolean wasListed(Scored member) {
-        return page.isToRead(work(member).byGrader());
+        return page.needsReview(work(member).byGrader());
     }
 }

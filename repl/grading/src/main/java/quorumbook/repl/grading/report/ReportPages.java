@@ -45,30 +45,31 @@ public final class ReportPages {
 
     /** Writes the pages that have changed since the last call, or are missing. Returns all files, with the class's page first. */
     public synchronized List<Path> write(List<Scored> results, ClassInfo info, Progress progress) {
-        Gradebook book = new Gradebook(results, info);
-        List<String> learners = book.learners();
+        Gradebook gradebook = new Gradebook(results, info);
+        List<String> learners = gradebook.learners();
         List<Path> files = new ArrayList<>();
         for (String learner : learners) {
             progress.reached(files.size(), learners.size());
-            files.add(renewLearner(book, learner));
+            files.add(writeLearnerPageIfChanged(gradebook, learner));
         }
         files.add(
                 0,
-                renew(
+                writeIfChanged(
                         out.resolve(INDEX),
                         List.of(results, info),
                         file -> AtomicFiles.write(
                                 file,
-                                Document.render("report/index.jte", new ClassPage(book, texts, Optional.empty())))));
+                                Document.render(
+                                        "report/index.jte", new ClassPage(gradebook, texts, Optional.empty())))));
         return files;
     }
 
-    private Path renewLearner(Gradebook book, String learner) {
-        List<Scored> own = book.exercises().stream()
-                .flatMap(each -> book.scored(learner, each).stream())
+    private Path writeLearnerPageIfChanged(Gradebook gradebook, String learner) {
+        List<Scored> own = gradebook.exercises().stream()
+                .flatMap(each -> gradebook.scored(learner, each).stream())
                 .toList();
-        String heading = book.name(learner) + book.assignments();
-        return renew(out.resolve(LEARNERS).resolve(book.file(learner)), List.of(heading, own), file -> {
+        String heading = gradebook.name(learner) + gradebook.assignments();
+        return writeIfChanged(out.resolve(LEARNERS).resolve(gradebook.file(learner)), List.of(heading, own), file -> {
             String version = PageVersion.of(heading, own);
             if (PageVersion.isOf(file, version)) {
                 // The page is current, but its receipts are still read, because the class's page quotes their texts.
@@ -77,12 +78,13 @@ public final class ReportPages {
                         .filter(each -> each.verdict() != Outcome.PASS)
                         .forEach(texts::read);
             } else {
-                AtomicFiles.write(file, PageVersion.stamp(LearnerPage.render(book, learner, texts::read), version));
+                AtomicFiles.write(
+                        file, PageVersion.stamp(LearnerPage.render(gradebook, learner, texts::read), version));
             }
         });
     }
 
-    private Path renew(Path file, List<?> content, PageWriter writer) {
+    private Path writeIfChanged(Path file, List<?> content, PageWriter writer) {
         boolean isCurrent = content.equals(written.remove(file)) && Files.exists(file);
         if (isCurrent || failures.attempt(file, () -> writer.write(file))) {
             written.put(file, content);

@@ -47,7 +47,7 @@ public final class ResultTexts {
 
     List<KnownMistakes.Mistake> mistakes(AttemptResult result) {
         return mistakes.computeIfAbsent(
-                result, any -> known.map(each -> each.like(result)).orElse(List.of()));
+                result, any -> known.map(each -> each.matching(result)).orElse(List.of()));
     }
 
     /** The headlines that most of the group's members have. */
@@ -58,7 +58,7 @@ public final class ResultTexts {
                         each -> headlines.getOrDefault(each, List.of()), LinkedHashMap::new, Collectors.counting()));
         return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey().stream()
                 .distinct()
-                .map(each -> Plain.cut(each, 200))
+                .map(each -> UntrustedText.cut(each, 200))
                 .collect(Texts.joining(" "));
     }
 }

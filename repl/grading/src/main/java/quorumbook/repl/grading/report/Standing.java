@@ -46,7 +46,7 @@ public enum Standing {
     }
 
     /** The CSS class of this status. */
-    public String look() {
+    public String cssClass() {
         return (this == MISSING ? SKIPPED : this).name().toLowerCase(Locale.ROOT);
     }
 

@@ -21,14 +21,14 @@ import quorumbook.repl.page.failure.SourceFile;
  *
  * @param translatable maps a stored check to the same check with texts that have their templates
  * @param translatableNote does the same for the note of a limit, or the reason for refusing a file
- * @param today the report from judging the history again with the current version, if a check has failed
+ * @param currentReport the report from judging the history again with the current version, if a check has failed
  */
 public record Stored(
         Optional<History> history,
         Optional<String> submission,
         Map<CheckResult, CheckResult> translatable,
         UnaryOperator<String> translatableNote,
-        Optional<Report> today) {
+        Optional<Report> currentReport) {
     public static final Stored NOTHING = new Stored(Optional.empty(), Optional.empty());
 
     public Stored(Optional<History> history, Optional<String> submission) {
@@ -63,7 +63,8 @@ public record Stored(
 
     /** The headline of a failed check. It is the neutral one unless the current version finds the same failure in the history. */
     public Headline headline(CheckResult check) {
-        return today.flatMap(report -> report.judged().stream()
+        return currentReport
+                .flatMap(report -> report.judged().stream()
                         .filter(each -> each.check().id().equals(check.id())
                                 && each.verdict() instanceof Verdict.Fail now
                                 && isSameFailure(check, now.expected(), now.actual(), now.events()))

@@ -39,7 +39,7 @@ public enum SubmissionMark {
     }
 
     /** Whether a teacher who reads the submission is likely to change its points. */
-    public boolean questionsThePoints() {
+    public boolean callsForReview() {
         return switch (this) {
             case LOST_PASS,
                     OTHER_VERDICT,

@@ -71,7 +71,7 @@ class KnownMistakesTest {
     void aWrongAnswerIsKnownWhateverItsNamesAndNumbersAre() throws IOException {
         KnownMistakes known = KnownMistakes.in(bundle(folder));
 
-        assertThat(known.like(likeOneReplica("ada")))
+        assertThat(known.matching(likeOneReplica("ada")))
                 .containsExactly(
                         new Mistake("one-replica", "topic-keeps-copies", "All of one is one.", Map.of()),
                         new Mistake("two-replicas", "topic-keeps-copies", "", Map.of()));
@@ -85,7 +85,7 @@ class KnownMistakesTest {
                 .withShares()
                 .done();
 
-        assertThat(KnownMistakes.in(bundle(folder)).like(result))
+        assertThat(KnownMistakes.in(bundle(folder)).matching(result))
                 .extracting(Mistake::name)
                 .containsExactly("one-replica", "two-replicas");
     }
@@ -97,7 +97,7 @@ class KnownMistakesTest {
                 .fail("foretold-the-second", "an answer, sealed before the experiment", "no answer yet")
                 .done();
 
-        assertThat(KnownMistakes.in(bundle(folder)).like(result))
+        assertThat(KnownMistakes.in(bundle(folder)).matching(result))
                 .extracting(Mistake::name)
                 .containsExactly("answers-nothing");
     }
@@ -107,20 +107,20 @@ class KnownMistakesTest {
         KnownMistakes known = KnownMistakes.in(bundle(folder));
         String expected = "payments-ffe1 with 1 partition, 3 replicas";
 
-        assertThat(known.like(new Handmade("ada", ACKS)
+        assertThat(known.matching(new Handmade("ada", ACKS)
                         .fail("topic-keeps-copies", expected, "there is no such topic")
                         .done()))
                 .isEmpty();
-        assertThat(known.like(new Handmade("ada", ACKS)
+        assertThat(known.matching(new Handmade("ada", ACKS)
                         .fail("topic-keeps-copies", expected, "1 partition, 1 replicas")
                         .fail("records-are-acknowledged", "1000", "999")
                         .done()))
                 .isEmpty();
-        assertThat(known.like(new Handmade("ada", "kafka/other")
+        assertThat(known.matching(new Handmade("ada", "kafka/other")
                         .fail("topic-keeps-copies", expected, "1 partition, 1 replicas")
                         .done()))
                 .isEmpty();
-        assertThat(known.like(
+        assertThat(known.matching(
                         new Handmade("ada", ACKS).pass("topic-keeps-copies").done()))
                 .isEmpty();
     }
@@ -148,7 +148,7 @@ class KnownMistakesTest {
                         .fail("topic-keeps-copies", "a topic", "a queue")
                         .done());
 
-        List<Group> groups = WrongAnswers.in(results, KnownMistakes.in(bundle(folder))::like);
+        List<Group> groups = WrongAnswers.in(results, KnownMistakes.in(bundle(folder))::matching);
 
         assertThat(groups)
                 .extracting(group ->
@@ -170,7 +170,7 @@ class KnownMistakesTest {
         assumeThat(OURS).as("a copy for learners has no answers").exists();
         KnownMistakes known = KnownMistakes.in(OURS);
 
-        assertThat(known.like(new Handmade("ada", "zookeeper/compare-and-set")
+        assertThat(known.matching(new Handmade("ada", "zookeeper/compare-and-set")
                         .fail(
                                 "every-write-builds-on-the-last",
                                 "when clients share the counter, each write adds 1",
@@ -186,7 +186,7 @@ class KnownMistakesTest {
                         "makes-up-for-the-lost-in-the-end",
                         "old-value-with-the-new-version",
                         "w3-prints-success-words");
-        assertThat(known.like(new Handmade("ada", "kafka/acks")
+        assertThat(known.matching(new Handmade("ada", "kafka/acks")
                         .fail(
                                 "no-acknowledged-record-is-lost",
                                 "every record that send reported is in payments-77fe",
@@ -194,7 +194,7 @@ class KnownMistakesTest {
                         .done()))
                 .extracting(Mistake::name)
                 .contains("acks-one");
-        assertThat(known.like(new Handmade("ada", "zookeeper/node-kinds")
+        assertThat(known.matching(new Handmade("ada", "zookeeper/node-kinds")
                         .fail(
                                 "plain-znodes-are-counted",
                                 "you answer when the last znode created was a plain one",
@@ -202,7 +202,7 @@ class KnownMistakesTest {
                         .done()))
                 .extracting(Mistake::name)
                 .containsExactly("no-plain-znode-before-the-answer");
-        assertThat(known.like(new Handmade("ada", "kafka/topics-and-order")
+        assertThat(known.matching(new Handmade("ada", "kafka/topics-and-order")
                         .fail(
                                 "moves-were-foretold",
                                 "the result matches your prediction for moving-keys: [ana-99fe, ben-0112, cleo-abcd]",

@@ -7,10 +7,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PlainTest {
+class UntrustedTextTest {
     @Test
     void takesOutWhatATerminalWouldObey() {
-        assertThat(Plain.text("a\u001b]0;x\u0007b\u0090q\u009cc\u001b[31md\u009b2Je"))
+        assertThat(UntrustedText.withoutEscapes("a\u001b]0;x\u0007b\u0090q\u009cc\u001b[31md\u009b2Je"))
                 .isEqualTo("abcde");
     }
 
@@ -18,6 +18,6 @@ class PlainTest {
     @ValueSource(strings = {"\u0090", "\u001b]", "\u009b1", "\u001b ", "\u001b]\u009f"})
     @Timeout(60) // Linear time is far below this on any machine, and quadratic time far above.
     void aTextOfNothingButBeginningsIsReadOnce(String beginning) {
-        assertThat(Plain.text(beginning.repeat(200_000))).doesNotContain("\u001b");
+        assertThat(UntrustedText.withoutEscapes(beginning.repeat(200_000))).doesNotContain("\u001b");
     }
 }

@@ -10,17 +10,17 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
 /** Splits a hint's Markdown into spans of text and of code. All other Markdown formatting is dropped. */
-public final class HintWords extends AbstractVisitor {
+public final class HintSpans extends AbstractVisitor {
     private static final Parser PARSER = Parser.builder().build();
 
     private final List<Span> spans = new ArrayList<>();
 
     public record Span(String text, boolean isCode) {}
 
-    private HintWords() {}
+    private HintSpans() {}
 
     public static List<Span> of(String hint) {
-        HintWords words = new HintWords();
+        HintSpans words = new HintSpans();
         PARSER.parse(hint).accept(words);
         return words.spans;
     }

@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
 
 /** Removes terminal control sequences from a learner's output, and truncates long text. */
-public final class Plain {
+public final class UntrustedText {
     private static final Pattern SEQUENCES = Pattern.compile(
             // A terminated control string, such as a window title. The match also stops at the start of another string,
             // because a text of unterminated starts would otherwise be scanned to its end from each of them.
@@ -16,19 +16,19 @@ public final class Plain {
 
     private static final int MAX_MESSAGE = 2_000;
 
-    private Plain() {}
+    private UntrustedText() {}
 
     /** The text without control sequences; its lines end with a line feed. */
-    static String text(String text) {
+    static String withoutEscapes(String text) {
         return SEQUENCES.matcher(text).replaceAll("").replace("\r\n", "\n").replace('\r', '\n');
     }
 
-    /** Truncates the text to {@code most} characters, and appends how many were left out. */
-    public static String cut(String text, int most) {
-        if (text.length() <= most) {
+    /** Truncates the text to {@code maxLength} characters, and appends how many were left out. */
+    public static String cut(String text, int maxLength) {
+        if (text.length() <= maxLength) {
             return text;
         }
-        int end = Character.isHighSurrogate(text.charAt(most - 1)) ? most - 1 : most;
+        int end = Character.isHighSurrogate(text.charAt(maxLength - 1)) ? maxLength - 1 : maxLength;
         return Texts.of("{0} … ({1} characters left out)", text.substring(0, end), text.length() - end);
     }
 
