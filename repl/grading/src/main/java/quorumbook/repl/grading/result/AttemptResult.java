@@ -56,7 +56,7 @@ public record AttemptResult(
     }
 
     /** A copy that reports an infrastructure failure, so that it cannot pass. */
-    public AttemptResult troubled(String why) {
+    public AttemptResult withInfrastructureFailure(String why) {
         return new AttemptResult(
                 learner,
                 exercise,
