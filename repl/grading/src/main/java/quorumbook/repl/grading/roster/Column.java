@@ -50,7 +50,7 @@ public enum Column {
     }
 
     /** Letter case, accents, spaces and punctuation do not matter. Of a heading such as 学号/工号, one part is enough. */
-    static Optional<Column> headed(String heading) {
+    static Optional<Column> withHeading(String heading) {
         return Stream.concat(Stream.of(heading), PARTS.splitAsStream(heading))
                 .map(Spelling::letters)
                 .flatMap(letters -> Stream.of(values()).filter(column -> column.headings.contains(letters)))

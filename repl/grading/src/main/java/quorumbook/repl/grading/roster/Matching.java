@@ -30,7 +30,7 @@ public record Matching(
 
     private static final String PREFIX = "--roster: ";
 
-    private static final int MOST_NAMES = 20;
+    private static final int MAX_NAMES = 20;
 
     public Matching {
         matched = Collections.unmodifiableMap(new TreeMap<>(matched));
@@ -106,8 +106,8 @@ public record Matching(
         }
         List<Student> absent = absent();
         if (!absent.isEmpty()) {
-            String names = absent.stream().limit(MOST_NAMES).map(Student::label).collect(Collectors.joining("; "));
-            String more = absent.size() > MOST_NAMES ? "; and " + (absent.size() - MOST_NAMES) + " more" : "";
+            String names = absent.stream().limit(MAX_NAMES).map(Student::label).collect(Collectors.joining("; "));
+            String more = absent.size() > MAX_NAMES ? "; and " + (absent.size() - MAX_NAMES) + " more" : "";
             remarks.add(PREFIX + "No submission was found for " + absent.size() + " of "
                     + roster.students().size() + " students: " + names + more + ".");
         }

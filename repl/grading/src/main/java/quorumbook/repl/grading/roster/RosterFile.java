@@ -24,9 +24,9 @@ import quorumbook.repl.grading.table.Table;
 
 /** Reads a roster: the export of Canvas, Moodle, Blackboard or Gradescope, or a list that a person made. */
 final class RosterFile {
-    private static final int LARGEST = 16 * 1024 * 1024;
+    private static final int MAX_BYTES = 16 * 1024 * 1024;
 
-    private static final int NARROWEST_WORKSHEET = 7;
+    private static final int MIN_WORKSHEET_COLUMNS = 7;
     private static final Pattern PARTICIPANT = Pattern.compile("\\D+(\\d+)");
     private static final Pattern NUMBER = Pattern.compile("\\S*\\d\\S*");
     private static final Pattern POINTS = Pattern.compile("(\\d+(?:[., ]\\d{3})*)(?:[.,](\\d\\d?))?");
@@ -67,12 +67,12 @@ final class RosterFile {
     private void refuseForeignWorksheet(Table<Column> table) {
         List<Row> rows =
                 table.rows().stream().skip(table.header().isEmpty() ? 1 : 0).toList();
-        boolean looksLikeOne = !rows.isEmpty()
+        boolean looksLikeWorksheet = !rows.isEmpty()
                 && rows.stream()
-                        .allMatch(row -> row.cells().size() >= NARROWEST_WORKSHEET
+                        .allMatch(row -> row.cells().size() >= MIN_WORKSHEET_COLUMNS
                                 && row.cell(0).matches("\\p{L}{3}\\D*\\d+")
                                 && row.cells().stream().anyMatch(cell -> cell.matches("\\d+[.,]00")));
-        if (looksLikeOne
+        if (looksLikeWorksheet
                 && table.columns().getOrDefault(Column.ID, -1) != 0
                 && !table.columns().containsKey(Column.GRADE_MODIFIED)) {
             throw refused(
@@ -102,7 +102,7 @@ final class RosterFile {
             if (!table.separator().isEmpty() && spansLines(table, row)) {
                 throw table.refused(row, "a name or id spans several lines. Look for a missing quotation mark.");
             }
-            Student student = table.header().isEmpty() ? listed(row) : student(row, table);
+            Student student = table.header().isEmpty() ? studentWithoutHeader(row) : student(row, table);
             if (isPointsRow(student) || (isCanvas(table) && student.label().isEmpty())) {
                 continue;
             }
@@ -178,7 +178,7 @@ final class RosterFile {
             throw refused("there is no such file.");
         }
         try {
-            return Table.read(file, LARGEST, new RosterLayout(), remarks::add);
+            return Table.read(file, MAX_BYTES, new RosterLayout(), remarks::add);
         } catch (IOException e) {
             throw refused(e.getMessage() + ".");
         }
@@ -225,7 +225,7 @@ final class RosterFile {
     }
 
     /** Without a header, a cell is an email address, an id if it is one word with a digit, or else a part of the name. */
-    private static Student listed(Row row) {
+    private static Student studentWithoutHeader(Row row) {
         Map<Column, String> cells = new EnumMap<>(Column.class);
         List<String> name = new ArrayList<>();
         for (String cell : row.cells().stream().map(RosterFile::clean).toList()) {

@@ -24,7 +24,7 @@ final class RosterLayout implements Layout<Column> {
     @Override
     public Optional<Column> column(String heading) {
         // "Sid" is a student in a list of names; "SID" is Gradescope's heading.
-        return heading.equals("Sid") ? Optional.empty() : Column.headed(heading);
+        return heading.equals("Sid") ? Optional.empty() : Column.withHeading(heading);
     }
 
     @Override

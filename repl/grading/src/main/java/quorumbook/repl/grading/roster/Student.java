@@ -17,7 +17,7 @@ import quorumbook.repl.grading.intake.Arrival;
  * @param participant Moodle's number for this student in one assignment
  */
 public record Student(long line, String name, String canvasId, String participant, Map<Column, String> cells) {
-    private static final Pattern SIGNS = Pattern.compile("amp;|[&<>\"`|':\\\\/_\\s]");
+    private static final Pattern SPECIAL_CHARACTERS = Pattern.compile("amp;|[&<>\"`|':\\\\/_\\s]");
     private static final List<DateTimeFormatter> TIMES = List.of(
             DateTimeFormatter.ofPattern("EEEE, [d MMMM][MMMM d,] uuuu, h:mm a", Locale.US),
             DateTimeFormatter.ofPattern("EEEE, [d MMMM][MMMM d,] uuuu, H:mm", Locale.US),
@@ -66,7 +66,9 @@ public record Student(long line, String name, String canvasId, String participan
 
     /** @param folder its name in the download, where {@code &} has become {@code amp;} */
     public static String groupOf(String folder) {
-        return SIGNS.matcher(Normalizer.normalize(folder, Normalizer.Form.NFC)).replaceAll("");
+        return SPECIAL_CHARACTERS
+                .matcher(Normalizer.normalize(folder, Normalizer.Form.NFC))
+                .replaceAll("");
     }
 
     /** Whether it is a row of a worksheet for anonymous marking. */
