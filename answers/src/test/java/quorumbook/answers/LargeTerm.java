@@ -77,7 +77,7 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
                 exercises,
                 Term.read(Files.writeString(folder.resolve("term.yaml"), term), Answers.BOOK.exerciseIds()),
                 Optional.empty(),
-                Rubric.plain(CourseChecks.of(Answers.BOOK).exercises()),
+                Rubric.defaults(CourseChecks.of(Answers.BOOK).exercises()),
                 new GradeRequest.Formats(List.of(), List.of(), false),
                 Optional.of(1L),
                 Optional.of(Instant.now()),

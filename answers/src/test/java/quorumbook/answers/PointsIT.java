@@ -25,7 +25,7 @@ import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.run.Paper;
@@ -186,8 +186,8 @@ class PointsIT {
                 .findFirst()
                 .orElseThrow();
         assumeFalse(submission.lab().comparesTimings() && result.has(Outcome.UNKNOWN), "the machine is too noisy");
-        Points points =
-                Rubric.plain(Map.of(exercise, Declared.of(submission.lab()))).score(result);
+        Points points = Rubric.defaults(Map.of(exercise, DeclaredChecks.of(submission.lab())))
+                .score(result);
 
         assertThat(result.verdict()).as("%s", result).isEqualTo(Outcome.FAIL);
         assertThat(points.open()).as("%s", result.checks()).isEqualByComparingTo(BigDecimal.ZERO);

@@ -39,7 +39,7 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.result.ResultJson;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.Examined;
@@ -68,7 +68,7 @@ class RecordedGradesTest {
                     write(grades, lab.id().toString(), out);
                     assertThat(grades.results()).hasSameSizeAs(Answers.of(lab));
                     assertThat(grades.results().stream()
-                                    .filter(Scored::isForAPerson)
+                                    .filter(Scored::needsReview)
                                     .map(each -> each.result().learner() + ": " + each.whyOpen()))
                             .as("open points in %s", lab.id())
                             .isEmpty();
@@ -96,11 +96,11 @@ class RecordedGradesTest {
                         .map(name -> name + "," + name)
                         .collect(Collectors.joining("\n", "Name,Username\n", "\n"))));
 
-        Declared checks = Declared.of(lab);
+        DeclaredChecks checks = DeclaredChecks.of(lab);
         return new Entries(
                         results,
                         People.of(Learners.NONE, names, Optional.of(roster)),
-                        Scoring.of(Rubric.plain(Map.of(lab.id().toString(), checks))))
+                        Scoring.of(Rubric.defaults(Map.of(lab.id().toString(), checks))))
                 .withoutMarks();
     }
 

@@ -29,7 +29,7 @@ import quorumbook.repl.attempt.command.ScreenVerdict;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.Examined;
@@ -171,7 +171,7 @@ class TranslationsTest {
                 new Examined(
                         report, "", new TreeMap<>(), List.of(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),
                 false);
-        Declared declared = Declared.of(answer.lab());
-        return Rubric.plain(Map.of(result.exercise(), declared)).scored(result);
+        DeclaredChecks declared = DeclaredChecks.of(answer.lab());
+        return Rubric.defaults(Map.of(result.exercise(), declared)).scored(result);
     }
 }

@@ -13,8 +13,8 @@
     @template.report.verdict(standing)
 @else
     !{var score = Score.of(scored.get());}
-    <a href="${page.link(learner, exercise)}" title="${page.tooltip(scored.get().result())}; ${score.sentence()}" aria-label="${score.isForAPerson() ? Texts.of("open") : score.shortly()} ${standing.word()}: ${page.name(learner)}, ${exercise.id()}">
-    @if(score.isForAPerson())<b class="word">${Texts.of("open")}</b>@else<span data-max="${Score.plain(score.max())}" class="points">${score.shortly()}</span>@endif
+    <a href="${page.link(learner, exercise)}" title="${page.tooltip(scored.get().result())}; ${score.sentence()}" aria-label="${score.needsReview() ? Texts.of("open") : score.shortText()} ${standing.word()}: ${page.name(learner)}, ${exercise.id()}">
+    @if(score.needsReview())<b class="word">${Texts.of("open")}</b>@else<span data-max="${Score.plain(score.max())}" class="points">${score.shortText()}</span>@endif
     @template.report.verdict(standing)
     </a>
     @for(var label : scored.get().adjustment().labels())

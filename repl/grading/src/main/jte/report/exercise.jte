@@ -21,7 +21,7 @@
     @if(scored.points().capped().isPresent())
         <p class="remark">${scored.points().capped().get()}</p>
     @endif
-    @if(result.verdict() == Outcome.UNKNOWN && scored.isForAPerson())
+    @if(result.verdict() == Outcome.UNKNOWN && scored.needsReview())
         <p class="remark unknown">${Texts.of("The grader could not judge all of this work. That is not your fault, and your teacher decides the open points.")}</p>
     @endif
     @if(result.trouble().isPresent())

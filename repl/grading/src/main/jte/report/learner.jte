@@ -21,7 +21,7 @@
                 <li>
                     <a href="#${part.exercise().anchor()}">${part.title()}</a>
                     @template.report.points(part.score())
-                    <span class="points">${part.score().share()}</span>
+                    <span class="points">${part.score().fractionText()}</span>
                     @template.report.comment(part.scored().adjustment().comment())
                 </li>
             @endfor

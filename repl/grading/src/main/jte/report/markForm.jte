@@ -8,7 +8,7 @@
 !{var members = screen.group().members();}
 !{var selected = screen.selected();}
 <form autocomplete="off" data-exercise="${shown.result().exercise()}" data-comment="${screen.work(shown).comment()}">
-    <label>${Texts.of("Points")} <input name="points" inputmode="decimal" size="5" placeholder="${Score.of(screen.byGrader()).shortly()}" value="${screen.work(shown).setPoints()}"> / ${Score.plain(shown.points().max())}</label>
+    <label>${Texts.of("Points")} <input name="points" inputmode="decimal" size="5" placeholder="${Score.of(screen.byGrader()).shortText()}" value="${screen.work(shown).setPoints()}"> / ${Score.plain(shown.points().max())}</label>
     <p class="about">${Texts.of("If you leave them empty, the points follow the grader.")}</p>
     <label>${Texts.of("Comment for the learner")} <textarea name="comment" placeholder="${Texts.of("Shift+Enter starts a new line.")}" rows="3"></textarea></label>
     @if(shown.is(Adjustment.Flag.LATE))<p class="caution">${Texts.of("This work is late. Points that you set replace any late penalty.")}</p>@endif
@@ -30,7 +30,7 @@
                     <input type="checkbox" aria-label="${name}" value="${each.result().learner()}" checked="${selected.contains(each.result().learner())}" data-version="${screen.work(each).version()}" data-points="${Score.plain(each.points().earned())}" data-marked="${each.isMarked()}" data-late="${each.is(Adjustment.Flag.LATE)}" data-unread="${page.needsReview(each)}">
                     <a href="${page.link(each)}"><bdi>${name}</bdi></a>
                     @for(var label : each.adjustment().labels())<small>${label}</small>@endfor
-                    <span>${Score.of(each).shortly()}</span>
+                    <span>${Score.of(each).shortText()}</span>
                 </li>
             @endfor
         </ul>

@@ -21,9 +21,9 @@
             @template.report.code(screen.receipt().submission().orElse(""))
         </section>
         <section class="findings" tabindex="0">
-            <p><b>${Texts.of("From the grader: {0}", Score.of(screen.byGrader()).share())}</b> <a href="${page.link(result.learner())}#${screen.group().exercise().anchor()}">${Texts.of("The learner's feedback")}</a></p>
+            <p><b>${Texts.of("From the grader: {0}", Score.of(screen.byGrader()).fractionText())}</b> <a href="${page.link(result.learner())}#${screen.group().exercise().anchor()}">${Texts.of("The learner's feedback")}</a></p>
             @for(var other : screen.uncounted().stream().toList())
-                <p class="remark">${Texts.of("This code is from {0}, and does not count. Before any late rule, it would earn {1}. To count it, type its points.", other.source(), Score.of(other.scored()).share())}</p>
+                <p class="remark">${Texts.of("This code is from {0}, and does not count. Before any late rule, it would earn {1}. To count it, type its points.", other.source(), Score.of(other.scored()).fractionText())}</p>
             @endfor
             @if(!adjustment.text().isEmpty())<p class="remark">${adjustment.text()} <code>${adjustment.source()}</code></p>@endif
             @for(var mark : page.gradebook().marks(result))<p class="about"><b>${mark.label()}</b>: ${mark.meaning()}</p>@endfor

@@ -70,10 +70,10 @@
                     @template.report.cell(page, learner, exercise, trackStarts.contains(exercise))
                 @endfor
                 @for(var assignment : book.assignments())
-                    <td class="number">${book.score(learner, assignment).shortly()}</td>
+                    <td class="number">${book.score(learner, assignment).shortText()}</td>
                 @endfor
                 <td class="number">${book.tally(learner).getOrDefault(Standing.PASS, 0)}/${columns.size()}</td>
-                <td class="number" title="${book.score(learner).sentence()}">${book.score(learner).shortly()}</td>
+                <td class="number" title="${book.score(learner).sentence()}">${book.score(learner).shortText()}</td>
             </tr>
         @endfor
         </tbody>

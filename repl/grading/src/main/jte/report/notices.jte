@@ -7,7 +7,7 @@
 @param ClassPage page
 !{var changed = page.changed().stream().<Content>map(each -> @`
     <b><a href="${page.link(each)}"><bdi>${page.name(each.result().learner())}</bdi></a></b>
-    <span>${each.result().exercise()} <b>${Score.of(each).share()}</b></span>
+    <span>${each.result().exercise()} <b>${Score.of(each).fractionText()}</b></span>
     <span>${each.adjustment().changesText()} <code class="override">${each.adjustment().source()}</code></span>
 `);}
 !{var cases = page.openCases().stream().<Content>map(open -> @`
@@ -33,7 +33,7 @@
         @endfor
         @template.report.foldable(folded = group.members().size() > 1, summary = Texts.of("Who: {0} learners", group.members().size()), body = @`
             @for(var each : group.members())
-                <span class="reason"><a href="${page.link(each)}"><bdi>${page.name(each.result().learner())}</bdi></a> ${Score.of(each).share()}</span>
+                <span class="reason"><a href="${page.link(each)}"><bdi>${page.name(each.result().learner())}</bdi></a> ${Score.of(each).fractionText()}</span>
                 <code class="override">${page.overrideLine(each)}</code>
             @endfor
         `)

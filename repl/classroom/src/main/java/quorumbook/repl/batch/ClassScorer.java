@@ -118,7 +118,7 @@ final class ClassScorer {
         ClassGrades grades = new ClassGrades(List.copyOf(rows.values()), group.roster());
         Set<String> assigned = Set.copyOf(exercises.assigned());
         List<Scored> shown =
-                grades.results(each -> assigned.contains(each.result().exercise()) || each.isForAPerson());
+                grades.results(each -> assigned.contains(each.result().exercise()) || each.needsReview());
         List<Scored> marked = shown.stream().filter(Scored::isMarked).toList();
         List<String> changed = marked.stream()
                 .filter(each -> each.is(Adjustment.Flag.CHANGED))
@@ -130,7 +130,7 @@ final class ClassScorer {
                 group.handIns().unreadable().filter(current::isUnmarked).toList();
         List<String> allNotices = notices(current, focus, unreadable);
         boolean needsManualReview = current.hasUnmatched()
-                || shown.stream().anyMatch(Scored::isForAPerson)
+                || shown.stream().anyMatch(Scored::needsReview)
                 || !changed.isEmpty()
                 || !unreadable.isEmpty()
                 || !group.work().withAmbiguousTimes().isEmpty();

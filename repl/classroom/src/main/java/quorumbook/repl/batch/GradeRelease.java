@@ -246,7 +246,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
 
     private static Feedback.Grade grade(Score score) {
         return new Feedback.Grade(
-                score.isForAPerson() ? Optional.empty() : Optional.of(Score.plain(score.earned())),
+                score.needsReview() ? Optional.empty() : Optional.of(Score.plain(score.earned())),
                 Score.plain(score.max()));
     }
 }

@@ -119,7 +119,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
         BigDecimal byRubric =
                 points.beforeLateRule().stream().map(CheckPoints::earned).reduce(BigDecimal.ZERO, BigDecimal::add);
         return new Cell(
-                Score.of(scored).share(),
+                Score.of(scored).fractionText(),
                 Stream.concat(texts, unjudged).toList(),
                 scored.result().submitted(),
                 scored.result().attempt(),

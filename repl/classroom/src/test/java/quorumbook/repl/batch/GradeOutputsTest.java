@@ -306,7 +306,7 @@ class GradeOutputsTest {
                 List.of(),
                 Term.NONE,
                 roster,
-                Rubric.plain(Map.of()),
+                Rubric.defaults(Map.of()),
                 formats,
                 Optional.empty(),
                 Optional.empty(),

@@ -143,7 +143,7 @@ class MoodleSaysTest extends WeeklyClass {
 
         assertThat(last.scores().grades().entries())
                 .extracting(
-                        each -> Score.sum(List.copyOf(each.results().values())).share())
+                        each -> Score.sum(List.copyOf(each.results().values())).fractionText())
                 .containsExactlyInAnyOrder("10/20", "8/20");
         assertThat(exported("moodle/week-1-worksheet.csv"))
                 .contains("Participant 1,Anna Schmidt,10.00", "Participant 2,Anna Schmidt,0.00");

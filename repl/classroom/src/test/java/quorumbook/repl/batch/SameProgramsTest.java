@@ -65,7 +65,7 @@ class SameProgramsTest {
             PointsReview review = new PointsReview(
                     MULTI,
                     new StoredAttempts(store, BOOK),
-                    Rubric.plain(Map.of()),
+                    Rubric.defaults(Map.of()),
                     SamePrograms.of(BOOK, MULTI, List.of()));
 
             assertThat(review.unequal(texts))

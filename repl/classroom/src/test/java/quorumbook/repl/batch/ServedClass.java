@@ -70,7 +70,7 @@ final class ServedClass implements GradeOptions, AutoCloseable {
                 exercises,
                 Files.exists(term) ? Term.read(term, BOOK.exerciseIds()) : Term.NONE,
                 students.filter(any -> !isWorksheet),
-                Files.exists(rubric) ? CHECKS.rubric(rubric) : Rubric.plain(Map.of()),
+                Files.exists(rubric) ? CHECKS.rubric(rubric) : Rubric.defaults(Map.of()),
                 new GradeRequest.Formats(
                         formats.stream()
                                 .flatMap(name -> Formats.named(name).stream())

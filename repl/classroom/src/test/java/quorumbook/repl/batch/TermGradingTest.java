@@ -56,7 +56,7 @@ import quorumbook.repl.grading.term.Term;
 class TermGradingTest {
     private static final Instant DUE = Instant.parse("2097-03-04T22:59:00Z");
     private static final List<String> KNOWN = BOOK.exerciseIds();
-    private static final Rubric RUBRIC = Rubric.plain(Map.of());
+    private static final Rubric RUBRIC = Rubric.defaults(Map.of());
 
     @TempDir
     Path temp;
@@ -524,7 +524,7 @@ class TermGradingTest {
             }
         }
         return scores.grades().results().stream()
-                .map(each -> Score.of(each).shortly())
+                .map(each -> Score.of(each).shortText())
                 .toList();
     }
 

@@ -187,7 +187,7 @@ final class TermWithSlips {
                     .findFirst()
                     .orElseThrow();
             assertThat(Score.of(row.results().get("zookeeper/" + cell.exercise()))
-                            .shortly())
+                            .shortText())
                     .as("%s", cell)
                     .isEqualTo(Score.plain(BigDecimal.valueOf(ledger.points(cell), 2)));
         }

@@ -71,7 +71,7 @@ abstract class WeeklyClass {
     List<String> points(String exercise) {
         return last.scores().grades().entries().stream()
                 .flatMap(row -> row.of(List.of("zookeeper/" + exercise))
-                        .map(each -> row.name() + " " + Score.of(each).shortly()))
+                        .map(each -> row.name() + " " + Score.of(each).shortText()))
                 .toList();
     }
 

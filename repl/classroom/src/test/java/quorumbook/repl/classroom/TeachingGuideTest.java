@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
-import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
@@ -64,10 +64,10 @@ class TeachingGuideTest {
 
     @Test
     void theRubricGivesThePointsThatTheGuideStates() throws IOException {
-        Map<String, Declared> known = Checkout.BOOK.exercises().stream()
+        Map<String, DeclaredChecks> known = Checkout.BOOK.exercises().stream()
                 .collect(Collectors.toMap(
                         LessonId::toString,
-                        id -> Declared.of(Checkout.BOOK.lab(id).orElseThrow())));
+                        id -> DeclaredChecks.of(Checkout.BOOK.lab(id).orElseThrow())));
         Rubric rubric = Rubric.read(DOCS.resolve("plan/rubric.yaml"), known);
 
         assertThat(exercises(corePath()))

@@ -105,7 +105,7 @@ final class GradeSummary {
     /** Describes the results whose points are open. Drafts are skipped, because they have a notice of their own. */
     private static List<String> open(ClassScores scores) {
         List<AttemptResult> open = scores.shown().stream()
-                .filter(Scored::isForAPerson)
+                .filter(Scored::needsReview)
                 .map(Scored::result)
                 .filter(each -> !each.trouble().equals(Optional.of(Problem.DRAFT.reason())))
                 .toList();
@@ -159,7 +159,7 @@ final class GradeSummary {
                                 Stream.of(entry.name()),
                                 columns.stream()
                                         .map(column -> column.of(entry.results().values())
-                                                .share()))
+                                                .fractionText()))
                         .map(Span::plain)
                         .toList())
                 .toList();
@@ -176,7 +176,7 @@ final class GradeSummary {
                 .toList();
         List<BigDecimal> settled = rows.stream()
                 .map(Score::sum)
-                .filter(score -> !score.isForAPerson())
+                .filter(score -> !score.needsReview())
                 .map(Score::earned)
                 .toList();
         String mean = settled.isEmpty()

@@ -26,7 +26,7 @@ final class RubricOption {
 
     static Rubric read(Optional<Path> file, CourseContent content) {
         CourseChecks checks = CourseChecks.of(content);
-        return file.map(checks::rubric).orElseGet(() -> Rubric.plain(checks.exercises()));
+        return file.map(checks::rubric).orElseGet(() -> Rubric.defaults(checks.exercises()));
     }
 
     /** Returns a warning if {@code --rubric} overrides a different rubric of the term. */

@@ -23,7 +23,7 @@ import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.run.Replay;
 import quorumbook.repl.grading.store.Receipt;
@@ -65,7 +65,8 @@ class ReleasedDataTest {
 
     @Test
     void theRubricGivesThePointsThatItGave() throws IOException {
-        Declared checks = new Declared(TREE.checks().stream().map(Check::id).toList(), Set.of("root-was-kept"), false);
+        DeclaredChecks checks =
+                new DeclaredChecks(TREE.checks().stream().map(Check::id).toList(), Set.of("root-was-kept"), false);
         Rubric rubric = Rubric.read(RELEASED.resolve("rubric.yaml"), Map.of("zookeeper/tree", checks));
 
         try (Store store = grades()) {

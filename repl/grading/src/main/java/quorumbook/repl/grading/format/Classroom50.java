@@ -34,7 +34,7 @@ final class Classroom50 implements Format {
                 ResultOrder.byLearner(results).entrySet()) {
             Path own = folder.resolve(FileName.of(each.getKey()));
             List<Scored> open =
-                    each.getValue().stream().filter(Scored::isForAPerson).toList();
+                    each.getValue().stream().filter(Scored::needsReview).toList();
             files.add(
                     open.isEmpty()
                             ? AtomicFiles.write(own.resolve("result.json"), JsonText.write(result(each.getValue())))

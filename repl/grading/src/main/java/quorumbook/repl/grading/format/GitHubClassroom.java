@@ -63,7 +63,7 @@ final class GitHubClassroom implements Format {
         ObjectNode root = JsonText.object().put("version", 1);
         // "error" takes precedence over "fail", so that the reader of a failed run knows that it may not be the
         // learner's fault.
-        boolean open = results.stream().anyMatch(Scored::isForAPerson);
+        boolean open = results.stream().anyMatch(Scored::needsReview);
         root.put("status", open ? "error" : status(results));
         // If the maximum is zero, the reporter sends no points to Classroom, so the previous score stays in effect.
         root.put("max_score", open ? BigDecimal.ZERO : Score.sum(results).max());

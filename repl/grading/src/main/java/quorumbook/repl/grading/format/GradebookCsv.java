@@ -84,7 +84,7 @@ final class GradebookCsv implements Format {
             exercises.forEach(exercise -> cells.add(own.containsKey(exercise) ? points(own.get(exercise)) : ""));
             Score total = Score.sum(List.copyOf(own.values()));
             List<String> open = own.values().stream()
-                    .filter(Scored::isForAPerson)
+                    .filter(Scored::needsReview)
                     .map(each -> each.result().exercise())
                     .sorted()
                     .toList();
@@ -99,11 +99,11 @@ final class GradebookCsv implements Format {
     }
 
     private static List<String> cells(Score total) {
-        return List.of(total.isForAPerson() ? "" : plain(total.earned()), plain(total.max()));
+        return List.of(total.needsReview() ? "" : plain(total.earned()), plain(total.max()));
     }
 
     private static String points(Scored each) {
-        return each.isForAPerson() ? "" : plain(each.points().earned());
+        return each.needsReview() ? "" : plain(each.points().earned());
     }
 
     private static String attempts(List<Scored> results) {

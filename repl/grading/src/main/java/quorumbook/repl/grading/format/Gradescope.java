@@ -52,7 +52,7 @@ final class Gradescope implements Format {
         BigDecimal score = tests.valueStream()
                 .map(test -> test.path("score").decimalValue(BigDecimal.ZERO))
                 .reduce(BigDecimal.ZERO.setScale(2), BigDecimal::add);
-        boolean open = results.stream().anyMatch(Scored::isForAPerson);
+        boolean open = results.stream().anyMatch(Scored::needsReview);
         ObjectNode root = JsonText.object();
         root.put("score", score);
         root.put("execution_time", seconds(results));
@@ -138,7 +138,7 @@ final class Gradescope implements Format {
         }
         for (Scored each : results) {
             String exercise = each.result().exercise();
-            if (each.isForAPerson() || each.result().verdict() != Outcome.PASS) {
+            if (each.needsReview() || each.result().verdict() != Outcome.PASS) {
                 lines.add(exercise + ": "
                         + (each.result().nothingHandedIn()
                                 ? AttemptResult.NOTHING_HANDED_IN

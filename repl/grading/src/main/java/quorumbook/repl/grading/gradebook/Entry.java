@@ -60,7 +60,7 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
     Optional<BigDecimal> points(List<String> exercises) {
         List<Scored> own = of(exercises).toList();
         Score total = Score.sum(own);
-        return own.isEmpty() || total.isForAPerson() ? Optional.empty() : Optional.of(total.earned());
+        return own.isEmpty() || total.needsReview() ? Optional.empty() : Optional.of(total.earned());
     }
 
     /**

@@ -120,7 +120,7 @@ final class Spreadsheet implements GradebookFormat {
             notes.add("nothing was handed in");
         }
         entry.of(exercises)
-                .filter(each -> each.isForAPerson())
+                .filter(each -> each.needsReview())
                 .forEach(each -> notes.add(each.result().exercise() + " is open: " + each.whyOpen()));
         Scored.notes(entry.of(exercises).toList()).lines().forEach(notes::add);
         return String.join("; ", notes);

@@ -27,7 +27,7 @@ public final class HandIns {
     /** Undecided points count as earned, because such a version may be the best one, and only a person can decide that. */
     private static final Comparator<Scored> BY_POINTS = Comparator.comparing(
                     (Scored each) -> each.points().earned().add(each.points().open()))
-            .thenComparing(each -> !each.isForAPerson())
+            .thenComparing(each -> !each.needsReview())
             .thenComparing(each -> !each.is(Adjustment.Flag.LATE));
 
     /** By learner and exercise, the oldest first. */
@@ -151,7 +151,7 @@ public final class HandIns {
         List<String> others = all.stream()
                 .filter(each -> !each.result().nothingHandedIn()
                         && !each.result().submitted().equals(best.result().submitted()))
-                .map(each -> Score.of(each).share())
+                .map(each -> Score.of(each).fractionText())
                 .toList();
         return others.isEmpty()
                 ? best

@@ -85,7 +85,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
                         group.exercise(),
                         group.title(),
                         group.members().stream()
-                                .filter(each -> needsReview(each) && !each.isForAPerson() && !each.isMarked())
+                                .filter(each -> needsReview(each) && !each.needsReview() && !each.isMarked())
                                 .toList()))
                 .filter(group -> !group.members().isEmpty())
                 .toList();
@@ -101,7 +101,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
         boolean isUnread = scored.isMarked()
                 ? scored.is(Adjustment.Flag.CHANGED)
                 : !reasonsToReview(scored).isEmpty();
-        return isUnread || scored.isForAPerson();
+        return isUnread || scored.needsReview();
     }
 
     /** The labels of a cell. Those that ask for a review of the points are hidden once the teacher has given a mark. */
@@ -118,7 +118,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
     /** The CSS class that selects the colour of a cell. */
     public static String level(Scored scored) {
         Points points = scored.points();
-        if (scored.isForAPerson()) {
+        if (scored.needsReview()) {
             return "open";
         }
         if (points.earned().signum() == 0) {

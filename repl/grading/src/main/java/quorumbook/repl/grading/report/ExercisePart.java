@@ -78,7 +78,7 @@ public final class ExercisePart {
     }
 
     public boolean checksCostPoints() {
-        boolean checksDecide = !scored.isForAPerson() && !scored.is(Adjustment.Flag.OVERRIDDEN);
+        boolean checksDecide = !scored.needsReview() && !scored.is(Adjustment.Flag.OVERRIDDEN);
         return checksDecide && score().earned().compareTo(score().max()) < 0;
     }
 

@@ -124,7 +124,7 @@ public final class Gradebook {
     List<Scored> open() {
         return byLearner.values().stream()
                 .flatMap(own -> own.values().stream())
-                .filter(Scored::isForAPerson)
+                .filter(Scored::needsReview)
                 .toList();
     }
 

@@ -7,12 +7,12 @@ import java.util.Map;
 import quorumbook.repl.course.CourseContent;
 
 /** The checks of each exercise of a course, which a rubric may name. */
-public record CourseChecks(Map<String, Declared> exercises) {
+public record CourseChecks(Map<String, DeclaredChecks> exercises) {
     public static CourseChecks of(CourseContent content) {
-        Map<String, Declared> exercises = new LinkedHashMap<>();
+        Map<String, DeclaredChecks> exercises = new LinkedHashMap<>();
         content.exercises()
-                .forEach(id ->
-                        exercises.put(id.toString(), Declared.of(content.lab(id).orElseThrow())));
+                .forEach(id -> exercises.put(
+                        id.toString(), DeclaredChecks.of(content.lab(id).orElseThrow())));
         return new CourseChecks(exercises);
     }
 

@@ -14,24 +14,24 @@ import quorumbook.repl.grading.result.Outcome;
  * extended check gives no points, it is replaced by a note, so that it neither fails the exercise nor keeps its points open.
  */
 record ExtendedResult(AttemptResult result, Adjustment note) {
-    static ExtendedResult of(AttemptResult stored, Worth worth) {
-        if (!worth.hasExtended() || stored.checks().isEmpty()) {
+    static ExtendedResult of(AttemptResult stored, ExerciseRubric rubric) {
+        if (!rubric.hasExtended() || stored.checks().isEmpty()) {
             return new ExtendedResult(stored, Adjustment.NONE);
         }
         List<CheckResult> checks = new ArrayList<>(stored.checks());
         CheckResult extended = stored.check(ExtendedCheck.ID).orElseGet(() -> notRun(stored));
         checks.remove(extended);
         Adjustment note = Adjustment.NONE;
-        if (counts(worth)) {
+        if (counts(rubric)) {
             checks.add(extended);
-        } else if (worth.extended().isPresent() && extended.verdict() != Outcome.SKIPPED) {
+        } else if (rubric.extended().isPresent() && extended.verdict() != Outcome.SKIPPED) {
             note = note.with(sentence(extended.verdict()));
         }
         return new ExtendedResult(stored.withChecks(checks), note);
     }
 
-    static boolean counts(Worth worth) {
-        return worth.extended()
+    static boolean counts(ExerciseRubric rubric) {
+        return rubric.extended()
                 .filter(share -> share.safety() || share.shares().signum() > 0)
                 .isPresent();
     }

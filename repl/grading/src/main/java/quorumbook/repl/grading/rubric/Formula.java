@@ -15,43 +15,43 @@ import quorumbook.repl.grading.result.Outcome;
 
 /** Computes the points of one result. {@link Rubric} describes the formula. */
 final class Formula {
-    private static final BigDecimal NOTHING = new BigDecimal("0.00");
+    private static final BigDecimal ZERO = new BigDecimal("0.00");
 
-    private final Worth worth;
+    private final ExerciseRubric rubric;
     private final AttemptResult result;
     private final BigDecimal max;
 
-    Formula(Worth worth, AttemptResult result) {
-        this.worth = worth;
+    Formula(ExerciseRubric rubric, AttemptResult result) {
+        this.rubric = rubric;
         this.result = result;
-        max = worth.points().setScale(2, RoundingMode.HALF_UP);
+        max = rubric.points().setScale(2, RoundingMode.HALF_UP);
     }
 
     Points points() {
-        List<BigDecimal> worths = divided(max, shares());
+        List<BigDecimal> maxByCheck = distribute(max, shares());
         List<BigDecimal> earned = new ArrayList<>();
         for (int i = 0; i < result.checks().size(); i++) {
-            earned.add(earned(result.checks().get(i), worths.get(i)));
+            earned.add(earned(result.checks().get(i), maxByCheck.get(i)));
         }
         BigDecimal passed = sum(earned);
-        BigDecimal most = cap();
-        boolean capped = passed.compareTo(most) > 0;
-        List<BigDecimal> kept = capped ? divided(most, earned) : earned;
+        BigDecimal limit = cap();
+        boolean capped = passed.compareTo(limit) > 0;
+        List<BigDecimal> kept = capped ? distribute(limit, earned) : earned;
         List<CheckPoints> checks = new ArrayList<>();
         for (int i = 0; i < result.checks().size(); i++) {
             CheckResult check = result.checks().get(i);
-            boolean safety = worth.caps(check);
-            checks.add(new CheckPoints(check.id(), kept.get(i), worths.get(i), safety, isOpen(check)));
+            boolean safety = rubric.caps(check);
+            checks.add(new CheckPoints(check.id(), kept.get(i), maxByCheck.get(i), safety, isOpen(check)));
         }
-        BigDecimal rest = max.subtract(sum(worths.subList(0, result.checks().size())));
+        BigDecimal rest = max.subtract(sum(maxByCheck.subList(0, result.checks().size())));
         return new Points(
                 sum(kept),
                 max,
-                open(checks, rest, most),
+                open(checks, rest, limit),
                 checks,
                 checks,
                 rest,
-                capped ? Optional.of(why(most)) : Optional.empty());
+                capped ? Optional.of(capExplanation(limit)) : Optional.empty());
     }
 
     private static BigDecimal earned(CheckResult check, BigDecimal whole) {
@@ -61,40 +61,41 @@ final class Formula {
         return check.partial()
                 .map(share -> whole.multiply(BigDecimal.valueOf(share.right()))
                         .divide(BigDecimal.valueOf(share.of()), 2, RoundingMode.HALF_UP))
-                .orElse(NOTHING);
+                .orElse(ZERO);
     }
 
     /** The shares of each check in the result, followed by the total shares of the declared checks that are missing from it. */
     private List<BigDecimal> shares() {
         List<BigDecimal> shares = new ArrayList<>();
-        Set<String> unnamed = new HashSet<>(worth.checks().keySet());
+        Set<String> absentIds = new HashSet<>(rubric.checks().keySet());
         for (CheckResult check : result.checks()) {
-            shares.add(worth.sharesOf(check));
-            unnamed.remove(check.id());
+            shares.add(rubric.sharesOf(check));
+            absentIds.remove(check.id());
         }
-        shares.add(missing(unnamed));
+        shares.add(missing(absentIds));
         return shares;
     }
 
-    private BigDecimal missing(Set<String> unnamed) {
+    private BigDecimal missing(Set<String> absentIds) {
         int missing = result.declared() - result.checks().size();
         if (missing <= 0) {
             return BigDecimal.ZERO;
         }
-        BigDecimal named = unnamed.stream().map(id -> worth.of(id).shares()).reduce(BigDecimal.ZERO, BigDecimal::add);
-        return named.add(BigDecimal.valueOf(Math.max(0, missing - unnamed.size())));
+        BigDecimal named =
+                absentIds.stream().map(id -> rubric.of(id).shares()).reduce(BigDecimal.ZERO, BigDecimal::add);
+        return named.add(BigDecimal.valueOf(Math.max(0, missing - absentIds.size())));
     }
 
     /** Divides the amount in proportion to the parts. The pieces have two decimals, and add up to exactly the amount. */
-    static List<BigDecimal> divided(BigDecimal amount, List<BigDecimal> parts) {
+    static List<BigDecimal> distribute(BigDecimal amount, List<BigDecimal> parts) {
         BigDecimal whole = sum(parts);
         List<BigDecimal> divided = new ArrayList<>();
         BigDecimal seen = BigDecimal.ZERO;
-        BigDecimal given = NOTHING;
+        BigDecimal given = ZERO;
         for (BigDecimal part : parts) {
             seen = seen.add(part);
             BigDecimal upToHere =
-                    whole.signum() == 0 ? NOTHING : amount.multiply(seen).divide(whole, 2, RoundingMode.HALF_UP);
+                    whole.signum() == 0 ? ZERO : amount.multiply(seen).divide(whole, 2, RoundingMode.HALF_UP);
             divided.add(upToHere.subtract(given));
             given = upToHere;
         }
@@ -103,7 +104,7 @@ final class Formula {
 
     private BigDecimal cap() {
         return failedSafety()
-                .map(check -> max.multiply(worth.of(check.id()).cap()).setScale(2, RoundingMode.HALF_UP))
+                .map(check -> max.multiply(rubric.of(check.id()).cap()).setScale(2, RoundingMode.HALF_UP))
                 .orElse(max);
     }
 
@@ -111,32 +112,33 @@ final class Formula {
     private Optional<CheckResult> failedSafety() {
         return result.checks().stream()
                 .filter(check -> check.verdict() == Outcome.FAIL)
-                .filter(worth::caps)
-                .min((one, other) ->
-                        worth.of(one.id()).cap().compareTo(worth.of(other.id()).cap()));
+                .filter(rubric::caps)
+                .min((one, other) -> rubric.of(one.id())
+                        .cap()
+                        .compareTo(rubric.of(other.id()).cap()));
     }
 
-    private String why(BigDecimal most) {
+    private String capExplanation(BigDecimal limit) {
         CheckResult failed = failedSafety().orElseThrow();
         return Texts.of(
                 "This work earns at most {0} of {1} points, whichever checks have passed, because it breaks a rule that must always hold: \"{2}\" ({3}).",
-                most.toPlainString(), max.toPlainString(), Texts.of(failed.claim()), failed.id());
+                limit.toPlainString(), max.toPlainString(), Texts.of(failed.claim()), failed.id());
     }
 
-    private BigDecimal open(List<CheckPoints> checks, BigDecimal rest, BigDecimal most) {
+    private BigDecimal open(List<CheckPoints> checks, BigDecimal rest, BigDecimal limit) {
         BigDecimal open = checks.stream()
                 .filter(CheckPoints::open)
                 .map(each -> each.max().subtract(each.earned()))
-                .reduce(NOTHING, BigDecimal::add);
-        BigDecimal all = isCharged() ? open : open.add(rest);
+                .reduce(ZERO, BigDecimal::add);
+        BigDecimal all = isLearnerToBlame() ? open : open.add(rest);
         // Points above the cap cannot be earned, so they do not count as open.
-        BigDecimal earned = checks.stream().map(CheckPoints::earned).reduce(NOTHING, BigDecimal::add);
-        return all.min(most.subtract(earned));
+        BigDecimal earned = checks.stream().map(CheckPoints::earned).reduce(ZERO, BigDecimal::add);
+        return all.min(limit.subtract(earned));
     }
 
     /** Whether the check's real verdict is unknown. A check that was skipped because another check failed is not open. */
     private boolean isOpen(CheckResult check) {
-        if (isCharged()) {
+        if (isLearnerToBlame()) {
             return false;
         }
         return switch (check.verdict()) {
@@ -160,11 +162,11 @@ final class Formula {
     }
 
     /** Whether the run could not be completed and the learner is to blame. No points are open in that case. */
-    private boolean isCharged() {
+    private boolean isLearnerToBlame() {
         return result.trouble().isPresent() && result.blame() == Blame.LEARNER;
     }
 
     private static BigDecimal sum(List<BigDecimal> parts) {
-        return parts.stream().reduce(NOTHING, BigDecimal::add);
+        return parts.stream().reduce(ZERO, BigDecimal::add);
     }
 }

@@ -49,7 +49,7 @@ public record Points(
     public Points reducedBy(int percent) {
         BigDecimal share = BigDecimal.valueOf(100L - percent, 2);
         BigDecimal left = earned.multiply(share).setScale(2, RoundingMode.HALF_UP);
-        Iterator<BigDecimal> parts = Formula.divided(
+        Iterator<BigDecimal> parts = Formula.distribute(
                         left, checks.stream().map(CheckPoints::earned).toList())
                 .iterator();
         List<CheckPoints> reduced = new ArrayList<>();

@@ -28,15 +28,15 @@ import quorumbook.repl.grading.result.AttemptResult;
  */
 public final class Rubric {
     private final BigDecimal points;
-    private final Map<String, Worth> exercises;
+    private final Map<String, ExerciseRubric> exercises;
     private final Set<String> listed;
     private final Optional<Path> file;
 
-    Rubric(BigDecimal points, Map<String, Worth> exercises) {
+    Rubric(BigDecimal points, Map<String, ExerciseRubric> exercises) {
         this(points, exercises, Set.of(), Optional.empty());
     }
 
-    Rubric(BigDecimal points, Map<String, Worth> exercises, Set<String> listed, Optional<Path> file) {
+    Rubric(BigDecimal points, Map<String, ExerciseRubric> exercises, Set<String> listed, Optional<Path> file) {
         this.file = file;
         this.listed = Set.copyOf(listed);
         this.points = points;
@@ -44,14 +44,14 @@ public final class Rubric {
     }
 
     /** The default rubric: ten points for each exercise, divided among its ordinary checks. A failed safety check gives zero points. */
-    public static Rubric plain(Map<String, Declared> exercises) {
-        return new Rubric(Worth.DEFAULT, worths(Worth.DEFAULT, exercises));
+    public static Rubric defaults(Map<String, DeclaredChecks> exercises) {
+        return new Rubric(ExerciseRubric.DEFAULT_POINTS, defaultsByExercise(ExerciseRubric.DEFAULT_POINTS, exercises));
     }
 
-    static Map<String, Worth> worths(BigDecimal points, Map<String, Declared> exercises) {
-        Map<String, Worth> worths = new HashMap<>();
-        exercises.forEach((id, declared) -> worths.put(id, Worth.of(points, declared)));
-        return worths;
+    static Map<String, ExerciseRubric> defaultsByExercise(BigDecimal points, Map<String, DeclaredChecks> exercises) {
+        Map<String, ExerciseRubric> byExercise = new HashMap<>();
+        exercises.forEach((id, declared) -> byExercise.put(id, ExerciseRubric.of(points, declared)));
+        return byExercise;
     }
 
     /**
@@ -60,7 +60,7 @@ public final class Rubric {
      * @param known the checks of every exercise; any other name in the file is an error
      * @throws RubricException with file and line, if the rubric is invalid
      */
-    public static Rubric read(Path file, Map<String, Declared> known) throws IOException {
+    public static Rubric read(Path file, Map<String, DeclaredChecks> known) throws IOException {
         return RubricFile.read(file, known);
     }
 
@@ -80,25 +80,25 @@ public final class Rubric {
 
     /** The result with its points. It contains the extended check only if that check can change the points. */
     public Scored scored(AttemptResult result) {
-        Worth worth = worth(result.exercise());
-        ExtendedResult fitted = ExtendedResult.of(result, worth);
-        return new Scored(fitted.result(), new Formula(worth, fitted.result()).points(), fitted.note());
+        ExerciseRubric exerciseRubric = forExercise(result.exercise());
+        ExtendedResult adapted = ExtendedResult.of(result, exerciseRubric);
+        return new Scored(adapted.result(), new Formula(exerciseRubric, adapted.result()).points(), adapted.note());
     }
 
     public boolean asksForExtended(String exercise) {
-        return worth(exercise).extended().isPresent();
+        return forExercise(exercise).extended().isPresent();
     }
 
     /** Whether full points need the extended check. */
     public boolean countsExtended(String exercise) {
-        return ExtendedResult.counts(worth(exercise));
+        return ExtendedResult.counts(forExercise(exercise));
     }
 
     public BigDecimal max(String exercise) {
-        return worth(exercise).points();
+        return forExercise(exercise).points();
     }
 
-    Worth worth(String exercise) {
-        return exercises.getOrDefault(exercise, new Worth(points, Map.of()));
+    ExerciseRubric forExercise(String exercise) {
+        return exercises.getOrDefault(exercise, new ExerciseRubric(points, Map.of()));
     }
 }

@@ -26,33 +26,34 @@ import quorumbook.labs.ExtendedCheck;
  * </pre>
  */
 final class RubricFile {
-    private static final BigDecimal MOST_POINTS = BigDecimal.valueOf(1_000_000);
+    private static final BigDecimal MAX_POINTS = BigDecimal.valueOf(1_000_000);
 
-    private final Map<String, Declared> known;
+    private final Map<String, DeclaredChecks> known;
 
-    private RubricFile(Map<String, Declared> known) {
+    private RubricFile(Map<String, DeclaredChecks> known) {
         this.known = known;
     }
 
-    static Rubric read(Path file, Map<String, Declared> known) throws IOException {
+    static Rubric read(Path file, Map<String, DeclaredChecks> known) throws IOException {
         return new RubricFile(known)
-                .rubric(Place.read(file, "the rubric is empty; it begins with points: or exercises:"), file);
+                .rubric(YamlValue.read(file, "the rubric is empty; it begins with points: or exercises:"), file);
     }
 
-    private Rubric rubric(Place root, Path file) {
-        Map<String, Place> keys = root.keys("points", "exercises", "extended");
-        BigDecimal points = points(keys, Worth.DEFAULT);
-        Map<String, Worth> exercises = new LinkedHashMap<>();
+    private Rubric rubric(YamlValue root, Path file) {
+        Map<String, YamlValue> keys = root.keys("points", "exercises", "extended");
+        BigDecimal points = points(keys, ExerciseRubric.DEFAULT_POINTS);
+        Map<String, ExerciseRubric> exercises = new LinkedHashMap<>();
         boolean extended = asksForExtended(keys, false);
-        known.forEach((id, has) -> exercises.put(id, Worth.of(points, has, extendedShare(has, extended))));
+        known.forEach((id, declared) ->
+                exercises.put(id, ExerciseRubric.of(points, declared, extendedShare(declared, extended))));
         if (keys.containsKey("exercises")) {
-            keys.get("exercises").entries().forEach((id, place) -> {
-                Declared has = known.get(id);
-                if (has == null) {
-                    throw place.refused("there is no exercise '" + id + "'; there are "
+            keys.get("exercises").entries().forEach((id, value) -> {
+                DeclaredChecks declared = known.get(id);
+                if (declared == null) {
+                    throw value.error("there is no exercise '" + id + "'; there are "
                             + String.join(", ", new TreeSet<>(known.keySet())));
                 }
-                exercises.put(id, worth(id, has, place, points, extended));
+                exercises.put(id, exerciseRubric(id, declared, value, points, extended));
             });
         }
         return new Rubric(
@@ -62,66 +63,70 @@ final class RubricFile {
                 Optional.of(file));
     }
 
-    private static Worth worth(String exercise, Declared has, Place place, BigDecimal otherwise, boolean extended) {
-        if (place.isScalar()) {
-            return Worth.of(place.number(BigDecimal.ZERO, MOST_POINTS), has, extendedShare(has, extended));
+    private static ExerciseRubric exerciseRubric(
+            String exercise, DeclaredChecks declared, YamlValue value, BigDecimal otherwise, boolean extended) {
+        if (value.isScalar()) {
+            return ExerciseRubric.of(
+                    value.number(BigDecimal.ZERO, MAX_POINTS), declared, extendedShare(declared, extended));
         }
-        Map<String, Place> keys = place.keys("points", "checks", "extended");
-        Place asked = keys.get("extended");
-        if (asked != null && asked.truth() && !has.hasExtended()) {
-            throw asked.refused(exercise + " has no extended check; remove this line");
+        Map<String, YamlValue> keys = value.keys("points", "checks", "extended");
+        YamlValue asked = keys.get("extended");
+        if (asked != null && asked.booleanValue() && !declared.hasExtended()) {
+            throw asked.error(exercise + " has no extended check; remove this line");
         }
-        Map<String, Worth.Share> checks = new LinkedHashMap<>(extendedShare(has, asksForExtended(keys, extended)));
+        Map<String, ExerciseRubric.Share> checks =
+                new LinkedHashMap<>(extendedShare(declared, asksForExtended(keys, extended)));
         if (keys.containsKey("checks")) {
             keys.get("checks").entries().forEach((id, check) -> {
-                if (!has.withExtended().contains(id)) {
-                    throw check.refused(
-                            exercise + " has no check '" + id + "'; it has " + String.join(", ", has.withExtended()));
+                if (!declared.withExtended().contains(id)) {
+                    throw check.error(exercise + " has no check '" + id + "'; it has "
+                            + String.join(", ", declared.withExtended()));
                 }
-                if (!has.checks().contains(id) && !asksForExtended(keys, true)) {
-                    throw check.refused(exercise
+                if (!declared.checks().contains(id) && !asksForExtended(keys, true)) {
+                    throw check.error(exercise
                             + " says extended: false, so that check cannot have a share; remove one of the two");
                 }
-                checks.put(id, share(check, has.share(id)));
+                checks.put(id, share(check, declared.share(id)));
             });
-            if (has.withExtended().stream()
+            if (declared.withExtended().stream()
                     .allMatch(id ->
-                            checks.getOrDefault(id, has.share(id)).shares().signum() == 0)) {
-                throw place.refused("no check of " + exercise + " has a share of its points; give one of them 1");
+                            checks.getOrDefault(id, declared.share(id)).shares().signum() == 0)) {
+                throw value.error("no check of " + exercise + " has a share of its points; give one of them 1");
             }
         }
-        Worth worth = Worth.of(points(keys, otherwise), has, checks);
-        return keys.containsKey("checks") ? worth.settingShares() : worth;
+        ExerciseRubric exerciseRubric = ExerciseRubric.of(points(keys, otherwise), declared, checks);
+        return keys.containsKey("checks") ? exerciseRubric.settingShares() : exerciseRubric;
     }
 
-    private static boolean asksForExtended(Map<String, Place> keys, boolean otherwise) {
-        return keys.containsKey("extended") ? keys.get("extended").truth() : otherwise;
+    private static boolean asksForExtended(Map<String, YamlValue> keys, boolean otherwise) {
+        return keys.containsKey("extended") ? keys.get("extended").booleanValue() : otherwise;
     }
 
-    private static Map<String, Worth.Share> extendedShare(Declared has, boolean asked) {
-        return asked && has.hasExtended() ? Map.of(ExtendedCheck.ID, Worth.Share.NONE) : Map.of();
+    private static Map<String, ExerciseRubric.Share> extendedShare(DeclaredChecks declared, boolean asked) {
+        return asked && declared.hasExtended() ? Map.of(ExtendedCheck.ID, ExerciseRubric.Share.NONE) : Map.of();
     }
 
-    private static BigDecimal points(Map<String, Place> keys, BigDecimal otherwise) {
-        return keys.containsKey("points") ? keys.get("points").number(BigDecimal.ZERO, MOST_POINTS) : otherwise;
+    private static BigDecimal points(Map<String, YamlValue> keys, BigDecimal otherwise) {
+        return keys.containsKey("points") ? keys.get("points").number(BigDecimal.ZERO, MAX_POINTS) : otherwise;
     }
 
     /** Parses the entry of one check. {@code otherwise} has the exercise's defaults for the keys that are missing. */
-    private static Worth.Share share(Place place, Worth.Share otherwise) {
-        if (place.isScalar()) {
-            return new Worth.Share(place.number(BigDecimal.ZERO, MOST_POINTS), otherwise.safety(), otherwise.cap());
+    private static ExerciseRubric.Share share(YamlValue value, ExerciseRubric.Share otherwise) {
+        if (value.isScalar()) {
+            return new ExerciseRubric.Share(
+                    value.number(BigDecimal.ZERO, MAX_POINTS), otherwise.safety(), otherwise.cap());
         }
-        Map<String, Place> keys = place.keys("shares", "safety", "cap");
-        Place safety = keys.get("safety");
-        boolean caps = safety == null ? otherwise.safety() : safety.truth();
-        Place cap = keys.get("cap");
+        Map<String, YamlValue> keys = value.keys("shares", "safety", "cap");
+        YamlValue safety = keys.get("safety");
+        boolean caps = safety == null ? otherwise.safety() : safety.booleanValue();
+        YamlValue cap = keys.get("cap");
         if (cap != null && !caps) {
-            throw cap.refused("a cap is for a check about safety; write safety: true beside it");
+            throw cap.error("a cap is for a check about safety; write safety: true beside it");
         }
-        Place shares = keys.get("shares");
-        BigDecimal unsaid = caps ? otherwise.shares() : BigDecimal.ONE;
-        return new Worth.Share(
-                shares == null ? unsaid : shares.number(BigDecimal.ZERO, MOST_POINTS),
+        YamlValue shares = keys.get("shares");
+        BigDecimal defaultShares = caps ? otherwise.shares() : BigDecimal.ONE;
+        return new ExerciseRubric.Share(
+                shares == null ? defaultShares : shares.number(BigDecimal.ZERO, MAX_POINTS),
                 caps,
                 cap == null ? BigDecimal.ZERO : cap.number(BigDecimal.ZERO, BigDecimal.ONE));
     }

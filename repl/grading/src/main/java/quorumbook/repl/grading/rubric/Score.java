@@ -9,38 +9,38 @@ import quorumbook.labs.text.Texts;
  * The points of one result, or the total of several. While the teacher still has to review a part, no text shows a plain number, because a
  * reader would take it as final.
  */
-public record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean isForAPerson) {
-    private static final Score NOTHING =
+public record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean needsReview) {
+    private static final Score ZERO =
             new Score(BigDecimal.ZERO.setScale(2), BigDecimal.ZERO.setScale(2), BigDecimal.ZERO.setScale(2), false);
 
     public static Score of(Scored each) {
         return new Score(
-                each.points().earned(), each.points().max(), each.points().open(), each.isForAPerson());
+                each.points().earned(), each.points().max(), each.points().open(), each.needsReview());
     }
 
     public static Score sum(List<Scored> results) {
-        return results.stream().map(Score::of).reduce(NOTHING, Score::and);
+        return results.stream().map(Score::of).reduce(ZERO, Score::plus);
     }
 
-    private Score and(Score other) {
+    private Score plus(Score other) {
         return new Score(
-                earned.add(other.earned), max.add(other.max), open.add(other.open), isForAPerson || other.isForAPerson);
+                earned.add(other.earned), max.add(other.max), open.add(other.open), needsReview || other.needsReview);
     }
 
     /** Such as {@code 6.67}. */
-    public String shortly() {
-        return isForAPerson ? "open" : plain(earned);
+    public String shortText() {
+        return needsReview ? "open" : plain(earned);
     }
 
     /** Such as {@code 6.67/10}. */
-    public String share() {
-        return isForAPerson ? "open" : plain(earned) + "/" + plain(max);
+    public String fractionText() {
+        return needsReview ? "open" : plain(earned) + "/" + plain(max);
     }
 
     public String sentence() {
         String points = Texts.of("{0} of {1} points", earned.toPlainString(), max.toPlainString());
         String stillOpen = open.signum() > 0 ? Texts.of(", {0} open", open.toPlainString()) : "";
-        return isForAPerson ? Texts.of("{0} so far{1}: a person has to look", points, stillOpen) : points;
+        return needsReview ? Texts.of("{0} so far{1}: a person has to look", points, stillOpen) : points;
     }
 
     /** Converts points from one maximum to another. */

@@ -36,7 +36,7 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
      * Whether the teacher must review the points. Either something could not be judged, or all judged checks passed and the learner is to
      * blame that the others were not judged.
      */
-    public boolean isForAPerson() {
+    public boolean needsReview() {
         if (is(Adjustment.Flag.OVERRIDDEN)) {
             return false;
         }

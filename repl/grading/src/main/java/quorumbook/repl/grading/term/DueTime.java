@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import quorumbook.repl.grading.rubric.Place;
+import quorumbook.repl.grading.rubric.YamlValue;
 
 /** Parses a time such as {@code 2027-03-08 23:59 Europe/Berlin}. An error message names the part that is wrong. */
-record DueTime(Place place) {
+record DueTime(YamlValue place) {
     private static final Pattern PARTS = Pattern.compile(
             "(?<date>.*?)(?:(?:^|T|,? +)(?<time>\\d\\d?:[\\d:.]*(?: *[AaPp]\\.?[Mm]\\b\\.?)?) *(?<zone>.*))?",
             Pattern.DOTALL);
@@ -86,13 +86,13 @@ record DueTime(Place place) {
                             .sorted()
                             .findFirst())
                     .orElse("Europe/Berlin");
-            throw place.refused("the time zone '%s' is unknown; write a region with its city or an offset, such as %s"
+            throw place.error("the time zone '%s' is unknown; write a region with its city or an offset, such as %s"
                     .formatted(text, example));
         }
     }
 
     private IllegalArgumentException refused(String why) {
-        return place.refused(why + "; write it like 2027-03-08 23:59 Europe/Berlin");
+        return place.error(why + "; write it like 2027-03-08 23:59 Europe/Berlin");
     }
 
     private static DateTimeFormatter strict(String pattern) {

@@ -24,7 +24,7 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
                         .filter(text -> !text.isEmpty())
                         .toList(),
                 byGrader.points().max(),
-                byGrader.isForAPerson()
+                byGrader.needsReview()
                         ? Optional.empty()
                         : Optional.of(byGrader.points().earned()));
     }
@@ -88,7 +88,7 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
     private Sentence note(BigDecimal set) {
         String points = Score.plain(set);
         String earned = Score.plain(byGrader.points().earned());
-        if (byGrader.isForAPerson()) {
+        if (byGrader.needsReview()) {
             return Sentence.of("The teacher has set the points to {0}; they were open.", points);
         }
         return points.equals(earned)

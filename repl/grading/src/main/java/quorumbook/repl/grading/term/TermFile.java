@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.lessons.text.DecodedText;
-import quorumbook.repl.grading.rubric.Place;
+import quorumbook.repl.grading.rubric.YamlValue;
 import quorumbook.repl.grading.table.EncodingRemark;
 
 /** Reads the YAML file that docs/teaching/classroom.md describes. */
@@ -34,8 +34,8 @@ final class TermFile {
 
     Term read(Path file) {
         try {
-            Place root = Place.read(file, "the file is empty; it begins with assignments:");
-            Map<String, Place> keys = root.keys("assignments", "rubric");
+            YamlValue root = YamlValue.read(file, "the file is empty; it begins with assignments:");
+            Map<String, YamlValue> keys = root.keys("assignments", "rubric");
             return new Term(
                     root.required("assignments").items().stream()
                             .map(this::assignment)
@@ -48,24 +48,24 @@ final class TermFile {
         }
     }
 
-    private static Path rubric(Path termFile, Place place) {
+    private static Path rubric(Path termFile, YamlValue place) {
         try {
             Path file = termFile.resolveSibling(place.text().replace('\\', '/'));
             if (Files.isRegularFile(file)) {
                 return file;
             }
         } catch (InvalidPathException e) {
-            throw place.refused("this is not a file name; write one such as rubric.yaml");
+            throw place.error("this is not a file name; write one such as rubric.yaml");
         }
-        throw place.refused("there is no file '%s'; write the rubric's path, starting from the folder of this file"
+        throw place.error("there is no file '%s'; write the rubric's path, starting from the folder of this file"
                 .formatted(place.text()));
     }
 
-    private Assignment assignment(Place place) {
-        Map<String, Place> keys = place.keys("name", "exercises", "due", "late", "extensions");
-        Place name = place.required("name");
+    private Assignment assignment(YamlValue place) {
+        Map<String, YamlValue> keys = place.keys("name", "exercises", "due", "late", "extensions");
+        YamlValue name = place.required("name");
         if (!NAME.matcher(name.text()).matches() || !names.add(name.text().toLowerCase(Locale.ROOT))) {
-            throw name.refused(
+            throw name.error(
                     "give each assignment a name of its own, which begins with a letter or digit and has at most 60 characters");
         }
         List<String> exercises =
@@ -74,15 +74,15 @@ final class TermFile {
         List<Assignment.Extension> extensions = new ArrayList<>();
         Optional.ofNullable(keys.get("extensions"))
                 .filter(each -> !each.isScalar() || !each.text().isEmpty())
-                .map(Place::entries)
+                .map(YamlValue::entries)
                 .orElse(Map.of())
                 .forEach((student, until) -> {
                     ZonedDateTime extended = new DueTime(until).read(Optional.of(due.getZone()));
                     if (extended.isBefore(due)) {
-                        throw until.refused(
+                        throw until.error(
                                 "this extension ends before the assignment is due; write a later time, or delete it");
                     }
-                    extensions.add(new Assignment.Extension(student, extended, until.where()));
+                    extensions.add(new Assignment.Extension(student, extended, until.location()));
                 });
         return new Assignment(
                 name.text(),
@@ -92,18 +92,18 @@ final class TermFile {
                 extensions);
     }
 
-    private String exercise(Place place) {
-        String id = ExerciseName.resolve(place.text(), known, place.where());
+    private String exercise(YamlValue place) {
+        String id = ExerciseName.resolve(place.text(), known, place.location());
         if (!assigned.add(id)) {
-            throw place.refused(id + " is assigned twice; keep it in one assignment");
+            throw place.error(id + " is assigned twice; keep it in one assignment");
         }
         return id;
     }
 
-    private static Assignment.LateRule late(Place place) {
+    private static Assignment.LateRule late(YamlValue place) {
         Matcher rule = LATE.matcher(place.text());
         if (!rule.matches()) {
-            throw place.refused(
+            throw place.error(
                     "write what late work loses as a whole percentage, such as '10% per day', '50%' or '100%'");
         }
         return new Assignment.LateRule(Integer.parseInt(rule.group(1)), rule.group(2) != null);

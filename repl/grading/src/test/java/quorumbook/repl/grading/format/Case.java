@@ -13,7 +13,7 @@ import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 
@@ -90,8 +90,9 @@ public enum Case {
     private static final String MARKED = "<script>alert('x')</script> & &amp; ]]> <![CDATA[ <!-- -->\n"
             + "<failure message=\"none\"/></testcase> **bold** [link](http://x) \"quoted\", \\ backslash";
 
-    private static final Rubric RUBRIC = Rubric.plain(Map.of(
-            "zookeeper/tree", new Declared(List.of("root-was-kept", "app-is-there"), Set.of("root-was-kept"), false)));
+    private static final Rubric RUBRIC = Rubric.defaults(Map.of(
+            "zookeeper/tree",
+            new DeclaredChecks(List.of("root-was-kept", "app-is-there"), Set.of("root-was-kept"), false)));
 
     @SuppressWarnings("ImmutableEnumChecker") // made with List.of
     private final List<AttemptResult> results;

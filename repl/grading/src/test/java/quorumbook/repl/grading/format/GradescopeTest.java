@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import tools.jackson.databind.JsonNode;
 
@@ -123,7 +123,8 @@ class GradescopeTest {
                       topic-is-there: {shares: 1, safety: true, cap: 0.25}
                 """);
         Rubric capped = Rubric.read(
-                rubric, Map.of("kafka/acks", new Declared(List.of("topic-is-there", "nothing-lost"), Set.of(), false)));
+                rubric,
+                Map.of("kafka/acks", new DeclaredChecks(List.of("topic-is-there", "nothing-lost"), Set.of(), false)));
 
         Written written = Written.by(
                 "gradescope",

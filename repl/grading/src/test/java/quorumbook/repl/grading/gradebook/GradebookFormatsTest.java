@@ -130,7 +130,7 @@ class GradebookFormatsTest {
                         .done());
 
         assertThat(grades().entries().get(2).points(List.of(TREE))).isEmpty();
-        assertThat(grades().results()).anyMatch(Scored::isForAPerson);
+        assertThat(grades().results()).anyMatch(Scored::needsReview);
     }
 
     @Test
@@ -280,7 +280,7 @@ class GradebookFormatsTest {
         return new Entries(
                         results,
                         People.of(new Learners(learners, Map.of()), learners.keySet(), roster),
-                        Scoring.of(Rubric.plain(Map.of())))
+                        Scoring.of(Rubric.defaults(Map.of())))
                 .withoutMarks();
     }
 

@@ -53,7 +53,7 @@ public final class Handmade {
 
     /** With the points of a course that has no rubric, whose checks are all of progress. */
     static List<Scored> scored(AttemptResult... results) {
-        return Stream.of(results).map(Rubric.plain(Map.of())::scored).toList();
+        return Stream.of(results).map(Rubric.defaults(Map.of())::scored).toList();
     }
 
     Handmade titled(String words) {

@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 
 /** The formula is {@link Rubric}'s; here it is seen that the pages say what it says. */
 class PointsOnPagesTest {
     private static final String TREE = "zookeeper/tree";
     private static final String LOCK = "zookeeper/lock";
-    private static final Map<String, Declared> CHECKS = Map.of(
-            TREE, new Declared(List.of("root-was-kept", "one", "two"), Set.of("root-was-kept"), false),
-            LOCK, new Declared(List.of("one", "two", "three"), Set.of(), false));
+    private static final Map<String, DeclaredChecks> CHECKS = Map.of(
+            TREE, new DeclaredChecks(List.of("root-was-kept", "one", "two"), Set.of("root-was-kept"), false),
+            LOCK, new DeclaredChecks(List.of("one", "two", "three"), Set.of(), false));
     private static final String RUBRIC = """
             exercises:
               zookeeper/tree:
@@ -67,7 +67,7 @@ class PointsOnPagesTest {
 
     @Test
     void withoutARubricABrokenCheckOfSafetyLeavesNothing() throws Exception {
-        List<String> pages = pages(Rubric.plain(CHECKS), unsafeTree(), lockButForOne());
+        List<String> pages = pages(Rubric.defaults(CHECKS), unsafeTree(), lockButForOne());
 
         assertThat(pages.get(0)).contains("class=\"points\">0</span>", "title=\"6.67 of 20.00 points\">6.67</td>");
         assertThat(pages.get(1))
@@ -79,7 +79,7 @@ class PointsOnPagesTest {
     void whatCouldNotBeJudgedIsOpenAndNeverANumberThatSomebodyTakesForTheLast() throws Exception {
         AttemptResult halfJudged =
                 new Handmade("ada", TREE).pass("one").unknown("two", "gone").done();
-        List<String> pages = pages(Rubric.plain(CHECKS), halfJudged, lockButForOne());
+        List<String> pages = pages(Rubric.defaults(CHECKS), halfJudged, lockButForOne());
 
         assertThat(pages.get(0))
                 .contains("title=\"11.67 of 20.00 points so far, 5.00 open: a person has to look\">open</td>")

@@ -77,7 +77,7 @@ class ExtendedRubricTest {
 
     @Test
     void aCoursesOrdinaryCheckOfThatNameKeepsItsPoints() {
-        Rubric rubric = Rubric.plain(Map.of(LOCK, new Declared(List.of("held", "extended"), Set.of(), false)));
+        Rubric rubric = Rubric.defaults(Map.of(LOCK, new DeclaredChecks(List.of("held", "extended"), Set.of(), false)));
 
         assertPoints(rubric.scored(solvedWith(Outcome.FAIL)), "5", "0");
     }
@@ -96,14 +96,14 @@ class ExtendedRubricTest {
                 Files.writeString(folder.resolve("rubric.yaml"), text),
                 Map.of(
                         LOCK,
-                        new Declared(List.of("held"), Set.of(), true),
+                        new DeclaredChecks(List.of("held"), Set.of(), true),
                         "zookeeper/tree",
-                        new Declared(List.of("app"), Set.of(), false)));
+                        new DeclaredChecks(List.of("app"), Set.of(), false)));
     }
 
     @Test
     void theSharesOfAResultCountUnlessTheRubricSetsAny() throws IOException {
-        Map<String, Declared> known = Map.of(LOCK, new Declared(List.of("held", "freed"), Set.of(), true));
+        Map<String, DeclaredChecks> known = Map.of(LOCK, new DeclaredChecks(List.of("held", "freed"), Set.of(), true));
         AttemptResult weighted = Attempts.of(
                 check("held", Outcome.PASS).withShares(Optional.of(4)),
                 check("freed", Outcome.FAIL).withShares(Optional.of(1)));

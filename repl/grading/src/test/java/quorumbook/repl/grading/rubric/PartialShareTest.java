@@ -22,9 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 class PartialShareTest {
     private static final String EXERCISE = "zookeeper/tree";
-    private static final Map<String, Declared> COURSE =
-            Map.of(EXERCISE, new Declared(List.of("runs", "steps", "table"), Set.of("runs"), false));
-    private static final Rubric PLAIN = Rubric.plain(COURSE);
+    private static final Map<String, DeclaredChecks> COURSE =
+            Map.of(EXERCISE, new DeclaredChecks(List.of("runs", "steps", "table"), Set.of("runs"), false));
+    private static final Rubric PLAIN = Rubric.defaults(COURSE);
 
     @TempDir
     private Path folder;
@@ -34,7 +34,7 @@ class PartialShareTest {
         Scored scored = PLAIN.scored(ResultJson.read(ResultJson.write(withThreeQuarters(Outcome.FAIL, false))));
 
         assertThat(scored.points().earned()).isEqualByComparingTo("8");
-        assertThat(scored.isForAPerson()).isFalse();
+        assertThat(scored.needsReview()).isFalse();
         assertThat(scored.whyThesePoints("table").orElseThrow()).contains("a part of its work is right");
         assertThat(scored.whyThesePoints("steps")).isEmpty();
     }

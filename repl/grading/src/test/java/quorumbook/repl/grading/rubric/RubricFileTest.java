@@ -18,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RubricFileTest {
-    private static final Map<String, Declared> KNOWN = Map.of(
-            "zookeeper/tree", new Declared(List.of("app"), Set.of(), false),
-            "zookeeper/lock", new Declared(List.of("one-holder", "released"), Set.of(), false),
-            "kafka/acks", new Declared(List.of("kept", "sent"), Set.of("kept"), false));
+    private static final Map<String, DeclaredChecks> KNOWN = Map.of(
+            "zookeeper/tree", new DeclaredChecks(List.of("app"), Set.of(), false),
+            "zookeeper/lock", new DeclaredChecks(List.of("one-holder", "released"), Set.of(), false),
+            "kafka/acks", new DeclaredChecks(List.of("kept", "sent"), Set.of("kept"), false));
 
     @TempDir
     private Path folder = Path.of("");
@@ -39,16 +39,17 @@ class RubricFileTest {
                       one-holder: {shares: 3, safety: true, cap: 0.25}
                 """);
 
-        assertThat(rubric.worth("zookeeper/tree")).isEqualTo(new Worth(new BigDecimal("5"), Map.of()));
-        assertThat(rubric.worth("zookeeper/lock"))
-                .isEqualTo(new Worth(
+        assertThat(rubric.forExercise("zookeeper/tree")).isEqualTo(new ExerciseRubric(new BigDecimal("5"), Map.of()));
+        assertThat(rubric.forExercise("zookeeper/lock"))
+                .isEqualTo(new ExerciseRubric(
                         new BigDecimal("20.5"),
                         Map.of(
-                                "released", new Worth.Share(new BigDecimal("2"), false, BigDecimal.ZERO),
-                                "one-holder", new Worth.Share(new BigDecimal("3"), true, new BigDecimal("0.25")))));
-        Worth unnamed = rubric.worth("kafka/acks");
+                                "released", new ExerciseRubric.Share(new BigDecimal("2"), false, BigDecimal.ZERO),
+                                "one-holder",
+                                        new ExerciseRubric.Share(new BigDecimal("3"), true, new BigDecimal("0.25")))));
+        ExerciseRubric unnamed = rubric.forExercise("kafka/acks");
         assertThat(unnamed.points()).isEqualTo("4");
-        assertThat(unnamed.checks()).isEqualTo(Map.of("kept", Worth.Share.SAFETY));
+        assertThat(unnamed.checks()).isEqualTo(Map.of("kept", ExerciseRubric.Share.SAFETY));
         assertThat(unnamed.setsShares()).isFalse();
     }
 
@@ -64,8 +65,9 @@ class RubricFileTest {
             throws IOException {
         Rubric rubric = read("exercises:\n  kafka/acks:\n    checks:\n      kept: " + said);
 
-        assertThat(rubric.worth("kafka/acks").of("kept")).isEqualTo(new Worth.Share(shares, safety, cap));
-        assertThat(rubric.worth("kafka/acks").of("sent")).isEqualTo(Worth.Share.EQUAL);
+        assertThat(rubric.forExercise("kafka/acks").of("kept"))
+                .isEqualTo(new ExerciseRubric.Share(shares, safety, cap));
+        assertThat(rubric.forExercise("kafka/acks").of("sent")).isEqualTo(ExerciseRubric.Share.EQUAL);
     }
 
     @ParameterizedTest

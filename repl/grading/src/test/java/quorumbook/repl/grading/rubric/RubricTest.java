@@ -19,9 +19,9 @@ import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Outcome;
 
 class RubricTest {
-    private static final Rubric PLAIN = Rubric.plain(Map.of());
-    private static final Declared LOCK = new Declared(List.of("kept", "a", "b"), Set.of("kept"), false);
-    private static final Rubric WITH_SAFETY = Rubric.plain(Map.of("zookeeper/lock", LOCK));
+    private static final Rubric PLAIN = Rubric.defaults(Map.of());
+    private static final DeclaredChecks LOCK = new DeclaredChecks(List.of("kept", "a", "b"), Set.of("kept"), false);
+    private static final Rubric WITH_SAFETY = Rubric.defaults(Map.of("zookeeper/lock", LOCK));
 
     @Test
     void theUntouchedLabEarnsNothing() {
@@ -53,7 +53,7 @@ class RubricTest {
 
     @Test
     void anExerciseOfNothingButSafetyIsNone() {
-        assertThatThrownBy(() -> new Declared(List.of("kept"), Set.of("kept"), false))
+        assertThatThrownBy(() -> new DeclaredChecks(List.of("kept"), Set.of("kept"), false))
                 .hasMessageContaining("not all are about safety");
     }
 
@@ -186,7 +186,7 @@ class RubricTest {
 
     @Test
     void checksThatALaterFailureKeptFromRunningAreNotOpen() {
-        Scored scored = Rubric.plain(Map.of())
+        Scored scored = Rubric.defaults(Map.of())
                 .scored(Attempts.of(
                         check("a", Outcome.PASS),
                         waiting("b", "a"),
@@ -194,13 +194,13 @@ class RubricTest {
                         check("d", Outcome.SKIPPED),
                         check("e", Outcome.FAIL)));
 
-        assertThat(scored.isForAPerson()).isFalse();
+        assertThat(scored.needsReview()).isFalse();
         assertThat(scored.points().earned()).isEqualByComparingTo("2");
     }
 
     @Test
     void aSkippedCheckIsOpenUnlessOnlyAFailureCanExplainIt() {
-        Rubric rubric = Rubric.plain(Map.of());
+        Rubric rubric = Rubric.defaults(Map.of());
 
         assertThat(rubric.score(Attempts.of(check("a", Outcome.PASS), check("b", Outcome.SKIPPED)))
                         .open())
@@ -214,16 +214,18 @@ class RubricTest {
                 .isEqualByComparingTo("5");
     }
 
-    private static Rubric rubric(String points, Map<String, Worth.Share> checks) {
-        return new Rubric(Worth.DEFAULT, Map.of("zookeeper/lock", new Worth(new BigDecimal(points), checks)));
+    private static Rubric rubric(String points, Map<String, ExerciseRubric.Share> checks) {
+        return new Rubric(
+                ExerciseRubric.DEFAULT_POINTS,
+                Map.of("zookeeper/lock", new ExerciseRubric(new BigDecimal(points), checks)));
     }
 
-    private static Worth.Share share(String shares) {
-        return new Worth.Share(new BigDecimal(shares), false, BigDecimal.ZERO);
+    private static ExerciseRubric.Share share(String shares) {
+        return new ExerciseRubric.Share(new BigDecimal(shares), false, BigDecimal.ZERO);
     }
 
-    private static Worth.Share safety(String cap) {
-        return new Worth.Share(BigDecimal.ONE, true, new BigDecimal(cap));
+    private static ExerciseRubric.Share safety(String cap) {
+        return new ExerciseRubric.Share(BigDecimal.ONE, true, new BigDecimal(cap));
     }
 
     private static BigDecimal of(String number) {

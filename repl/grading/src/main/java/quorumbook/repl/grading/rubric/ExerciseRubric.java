@@ -8,28 +8,28 @@ import quorumbook.labs.ExtendedCheck;
 import quorumbook.repl.grading.result.CheckResult;
 
 /** The rubric's settings for one exercise: its points, and the shares of individual checks. */
-record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, boolean setsShares) {
-    static final BigDecimal DEFAULT = BigDecimal.TEN;
+record ExerciseRubric(BigDecimal points, Map<String, Share> checks, boolean hasExtended, boolean setsShares) {
+    static final BigDecimal DEFAULT_POINTS = BigDecimal.TEN;
 
-    Worth {
+    ExerciseRubric {
         checks = Map.copyOf(checks);
     }
 
-    Worth(BigDecimal points, Map<String, Share> checks) {
+    ExerciseRubric(BigDecimal points, Map<String, Share> checks) {
         this(points, checks, false, !checks.isEmpty());
     }
 
     /** The settings of an exercise for which the rubric gives only the points. */
-    static Worth of(BigDecimal points, Declared declared) {
+    static ExerciseRubric of(BigDecimal points, DeclaredChecks declared) {
         return of(points, declared, Map.of());
     }
 
-    /** The settings of an exercise, in which {@code said} overrides the default shares of individual checks. */
-    static Worth of(BigDecimal points, Declared declared, Map<String, Share> said) {
+    /** The settings of an exercise, in which {@code overrides} overrides the default shares of individual checks. */
+    static ExerciseRubric of(BigDecimal points, DeclaredChecks declared, Map<String, Share> overrides) {
         Map<String, Share> checks = new HashMap<>();
         declared.safety().forEach(check -> checks.put(check, Share.SAFETY));
-        checks.putAll(said);
-        return new Worth(points, checks, declared.hasExtended(), false);
+        checks.putAll(overrides);
+        return new ExerciseRubric(points, checks, declared.hasExtended(), false);
     }
 
     /** The extended check's share; empty unless the rubric asks for that check. */
@@ -38,8 +38,8 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, 
     }
 
     /** A copy in which the rubric sets the shares. Checks that the rubric does not list get one share, whatever the exercise declares. */
-    Worth settingShares() {
-        return new Worth(points, checks, hasExtended, true);
+    ExerciseRubric settingShares() {
+        return new ExerciseRubric(points, checks, hasExtended, true);
     }
 
     BigDecimal sharesOf(CheckResult check) {

@@ -15,8 +15,8 @@ import quorumbook.labs.LabChecks;
  * @param safety the ids of the safety checks, which pass even before the learner has done anything
  * @param hasExtended whether there is an extended check, which is not among {@code checks}
  */
-public record Declared(List<String> checks, Set<String> safety, boolean hasExtended) {
-    public Declared {
+public record DeclaredChecks(List<String> checks, Set<String> safety, boolean hasExtended) {
+    public DeclaredChecks {
         checks = List.copyOf(checks);
         safety = Set.copyOf(safety);
         if (checks.isEmpty() || safety.containsAll(checks) || !checks.containsAll(safety)) {
@@ -25,9 +25,9 @@ public record Declared(List<String> checks, Set<String> safety, boolean hasExten
         }
     }
 
-    public static Declared of(LabChecks lab) {
+    public static DeclaredChecks of(LabChecks lab) {
         List<Check> checks = lab.checks();
-        return new Declared(
+        return new DeclaredChecks(
                 checks.stream().map(Check::id).toList(),
                 checks.stream().filter(Check::isSafety).map(Check::id).collect(Collectors.toSet()),
                 lab.extendedCheck().isPresent());
@@ -40,10 +40,10 @@ public record Declared(List<String> checks, Set<String> safety, boolean hasExten
     }
 
     /** The default share of a check, which applies if the rubric does not mention the check. */
-    Worth.Share share(String check) {
+    ExerciseRubric.Share share(String check) {
         if (!checks.contains(check)) {
-            return Worth.Share.NONE;
+            return ExerciseRubric.Share.NONE;
         }
-        return safety.contains(check) ? Worth.Share.SAFETY : Worth.Share.EQUAL;
+        return safety.contains(check) ? ExerciseRubric.Share.SAFETY : ExerciseRubric.Share.EQUAL;
     }
 }

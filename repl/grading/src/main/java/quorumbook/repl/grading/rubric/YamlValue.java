@@ -20,9 +20,9 @@ import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.NotTextException;
 
 /** A value in a YAML file, together with its file and line for error messages. */
-public record Place(String file, int line, Node node) {
+public record YamlValue(String file, int line, Node node) {
     /** Reads the root value of a file. {@code ifEmpty} is the error message for an empty file. */
-    public static Place read(Path file, String ifEmpty) throws IOException {
+    public static YamlValue read(Path file, String ifEmpty) throws IOException {
         String name = file.toString();
         try {
             LoadSettings settings =
@@ -34,7 +34,7 @@ public record Place(String file, int line, Node node) {
             if (root.isEmpty()) {
                 throw new RubricException(name + ":1: " + ifEmpty);
             }
-            return new Place(name, lineOf(root.get()), root.get());
+            return new YamlValue(name, lineOf(root.get()), root.get());
         } catch (NotTextException e) {
             throw new RubricException(e.about(name));
         } catch (MarkedYamlEngineException e) {
@@ -54,85 +54,85 @@ public record Place(String file, int line, Node node) {
     }
 
     /** The entries of this mapping. Throws if it has a key that is not allowed. */
-    public Map<String, Place> keys(String... allowed) {
-        Map<String, Place> entries = entries();
-        entries.forEach((key, place) -> {
+    public Map<String, YamlValue> keys(String... allowed) {
+        Map<String, YamlValue> entries = entries();
+        entries.forEach((key, value) -> {
             if (!List.of(allowed).contains(key)) {
-                throw place.refused("'" + key + "' means nothing here; there are " + String.join(", ", allowed));
+                throw value.error("'" + key + "' means nothing here; there are " + String.join(", ", allowed));
             }
         });
         return entries;
     }
 
     /** The entries of this mapping, in the file's order. Throws if a key occurs twice. */
-    public Map<String, Place> entries() {
+    public Map<String, YamlValue> entries() {
         if (!(node instanceof MappingNode mapping)) {
-            throw refused("here should be lines of the form 'name: value'");
+            throw error("here should be lines of the form 'name: value'");
         }
-        Map<String, Place> entries = new LinkedHashMap<>();
+        Map<String, YamlValue> entries = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
             // The line of the key, even if its value begins on a later one.
             int at = lineOf(tuple.getKeyNode());
-            Place value = new Place(file, at, tuple.getValueNode());
+            YamlValue value = new YamlValue(file, at, tuple.getValueNode());
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                throw value.refused("here should be a name");
+                throw value.error("here should be a name");
             }
             if (entries.put(key.getValue(), value) != null) {
-                throw value.refused("'" + key.getValue() + "' is here for the second time");
+                throw value.error("'" + key.getValue() + "' is here for the second time");
             }
         }
         return entries;
     }
 
-    BigDecimal number(BigDecimal least, BigDecimal most) {
+    BigDecimal number(BigDecimal min, BigDecimal max) {
         String text = node instanceof ScalarNode scalar ? scalar.getValue() : "";
         if (!text.matches("-?[0-9]{1,9}(\\.[0-9]{1,2})?")) {
-            throw refused("here should be a number with at most two decimals, such as 2 or 2.5");
+            throw error("here should be a number with at most two decimals, such as 2 or 2.5");
         }
         BigDecimal number = new BigDecimal(text);
-        if (number.compareTo(least) < 0 || number.compareTo(most) > 0) {
-            throw refused(text + " is not from " + least.toPlainString() + " to " + most.toPlainString());
+        if (number.compareTo(min) < 0 || number.compareTo(max) > 0) {
+            throw error(text + " is not from " + min.toPlainString() + " to " + max.toPlainString());
         }
         return number;
     }
 
-    boolean truth() {
+    boolean booleanValue() {
         String text = node instanceof ScalarNode scalar ? scalar.getValue() : "";
         if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
-            throw refused("here should be true or false");
+            throw error("here should be true or false");
         }
         return Boolean.parseBoolean(text);
     }
 
-    public RubricException refused(String why) {
-        return new RubricException(where() + ": " + why);
+    public RubricException error(String why) {
+        return new RubricException(location() + ": " + why);
     }
 
-    public String where() {
+    public String location() {
         return file + ":" + line;
     }
 
-    public Place required(String key) {
+    public YamlValue required(String key) {
         return Optional.ofNullable(entries().get(key))
-                .orElseThrow(() -> refused("'" + key + ":' is missing here; add it"));
+                .orElseThrow(() -> error("'" + key + ":' is missing here; add it"));
     }
 
     /** The items of a list that is not empty. A single value counts as a list of one. */
-    public List<Place> items() {
+    public List<YamlValue> items() {
         if (!(node instanceof SequenceNode list)) {
             return List.of(this);
         }
         if (list.getValue().isEmpty()) {
-            throw refused("this list is empty; add an item");
+            throw error("this list is empty; add an item");
         }
         return list.getValue().stream()
-                .map(item -> new Place(file, lineOf(item), item))
+                .map(item -> new YamlValue(file, lineOf(item), item))
                 .toList();
     }
 
     public String text() {
         if (!(node instanceof ScalarNode scalar)) {
-            throw refused("here should be a single value");
+            throw error("here should be a single value");
         }
         return scalar.getValue().strip();
     }
