@@ -20,7 +20,7 @@ import quorumbook.labs.Verdict.Outcome;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.Verdicts;
-import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.proof.Answer;
 
 /**
@@ -99,9 +99,9 @@ class AttackIT {
         Target aimedAt = target.orElseThrow();
         long begun = System.nanoTime();
         Lab lab = attack.lab();
-        Examined attacked = examine(lab, attack.text(aimedAt), SEED);
+        RunEvidence attacked = examine(lab, attack.text(aimedAt), SEED);
         long between = System.nanoTime();
-        Examined next = examine(
+        RunEvidence next = examine(
                 lab, answer(lab), Submission.answeredSeed(lab, answer(lab)).orElse(SEED + 1));
         System.out.printf(
                 "%-36s %5.1f s, then %4.1f s  %s%n",
@@ -123,7 +123,7 @@ class AttackIT {
         assertThat(next.limits()).isEmpty();
     }
 
-    private static Examined examine(Lab lab, String submission, long seed) throws InterruptedException {
+    private static RunEvidence examine(Lab lab, String submission, long seed) throws InterruptedException {
         return bench.orElseThrow().examine(LessonId.of(lab.id().toString()), submission, seed);
     }
 

@@ -25,7 +25,7 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.runtime.AppContext;
@@ -167,9 +167,9 @@ class HandInIT {
             handIn = learner.handIn();
             transcript = learner.transcript();
         }
-        Examined graded;
+        RunEvidence graded;
         try (AppContext app = TypingLearner.program(folder.resolve("grader"));
-                SubmissionRunner runner = SubmissionRunner.trusting(app, Answers.BOOK)) {
+                SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, Answers.BOOK)) {
             long draw = Submission.answeredSeed(Answers.BOOK.lab(exercise).orElseThrow(), handIn)
                     .orElse(seed + 1);
             graded = runner.runOnce(exercise, handIn, draw);

@@ -26,11 +26,11 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.grading.run.Spent;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.RunEvidence;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
@@ -46,10 +46,10 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
     private static final int WEEKS = 12;
     private static final String MARKER = "// student ";
 
-    private final StoreLedger ledger;
-    private final Map<String, Examined> examined = new HashMap<>();
+    private final ReceiptResultStore ledger;
+    private final Map<String, RunEvidence> examined = new HashMap<>();
 
-    private LargeTerm(StoreLedger ledger) {
+    private LargeTerm(ReceiptResultStore ledger) {
         this.ledger = ledger;
     }
 
@@ -83,7 +83,7 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
                 Optional.of(Instant.now()),
                 false);
         try (Store store = Store.open(out)) {
-            LargeTerm judge = new LargeTerm(new StoreLedger(store, Answers.BOOK, "none", Duration.ofMinutes(5)));
+            LargeTerm judge = new LargeTerm(new ReceiptResultStore(store, Answers.BOOK, "none", Duration.ofMinutes(5)));
             GradeRun.read(request, judge).grade(judge, List.of());
         }
     }
@@ -142,7 +142,7 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
     }
 
     @Override
-    public StoreLedger ledger() {
+    public ReceiptResultStore ledger() {
         return ledger;
     }
 
@@ -152,36 +152,36 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
     }
 
     @Override
-    public Optional<GradeRun.Judged> judge(List<Paper> papers, Results results) throws IOException {
+    public Optional<GradeRun.Judged> judge(List<GradingTask> papers, Results results) throws IOException {
         Map<String, List<Answer>> answers = new HashMap<>();
         List<AttemptResult> all = new ArrayList<>();
-        for (Paper paper : papers) {
-            int student = Integer.parseInt(paper.text()
-                    .substring(paper.text().lastIndexOf(MARKER) + MARKER.length())
+        for (GradingTask task : papers) {
+            int student = Integer.parseInt(task.text()
+                    .substring(task.text().lastIndexOf(MARKER) + MARKER.length())
                     .strip());
             Answer answer =
-                    answerOf(student, answers.computeIfAbsent(paper.exercise().toString(), LargeTerm::answers));
+                    answerOf(student, answers.computeIfAbsent(task.exercise().toString(), LargeTerm::answers));
             if (!examined.containsKey(answer.id())) {
                 Report report =
                         Report.of(answer.lab(), Answers.recording(answer).run().history());
                 examined.put(
                         answer.id(),
-                        new Examined(
+                        new RunEvidence(
                                 report,
                                 "",
                                 new TreeMap<>(),
                                 List.of(),
                                 List.of(),
                                 Duration.ZERO,
-                                Spent.nothing(),
+                                StageTimes.empty(),
                                 Map.of()));
             }
-            Examined seen = examined.get(answer.id());
-            AttemptResult result = results.judged(paper, seen, false);
-            ledger.keep(paper, new RunRecord(result, Optional.of(seen.report().history()), Map.of(), Optional.empty()));
+            RunEvidence seen = examined.get(answer.id());
+            AttemptResult result = results.judged(task, seen, false);
+            ledger.keep(task, new RunRecord(result, Optional.of(seen.report().history()), Map.of(), Optional.empty()));
             all.add(result);
         }
-        return Optional.of(new GradeRun.Judged(all, Spent.nothing(), Optional.empty()));
+        return Optional.of(new GradeRun.Judged(all, StageTimes.empty(), Optional.empty()));
     }
 
     @Override

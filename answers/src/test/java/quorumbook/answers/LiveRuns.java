@@ -65,17 +65,20 @@ final class LiveRuns {
             buildLearnerArchives();
         }
         try (AppContext app = AppContext.begin(Places.ofThisUser(), RuntimeChoice.of(runtime))) {
-            new LiveProof(app, Answers.BOOK, Integer.getInteger("benches", Jobs.here()), 0).run(answers, live -> {
-                ProofResult result = Answers.RECORDINGS.compare(live);
-                System.out.printf(
-                        "%-10s  %-75s  %5.1f s  %s %s%n",
-                        runtime,
-                        result.answer().id(),
-                        result.run().map(run -> run.took().toMillis() / 1e3).orElse(0.0),
-                        result.status(),
-                        result.isAsDeclared() ? result.detail() : "");
-                listener.accept(result);
-            });
+            new LiveProof(app, Answers.BOOK, Integer.getInteger("benches", Jobs.forThisMachine()), 0)
+                    .run(answers, live -> {
+                        ProofResult result = Answers.RECORDINGS.compare(live);
+                        System.out.printf(
+                                "%-10s  %-75s  %5.1f s  %s %s%n",
+                                runtime,
+                                result.answer().id(),
+                                result.run()
+                                        .map(run -> run.took().toMillis() / 1e3)
+                                        .orElse(0.0),
+                                result.status(),
+                                result.isAsDeclared() ? result.detail() : "");
+                        listener.accept(result);
+                    });
         }
     }
 

@@ -28,7 +28,7 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.proof.Answer;
 
@@ -106,8 +106,8 @@ class PointsIT {
                 : Answers.BOOK.starter(id).orElseThrow();
         String examples = Answers.BOOK
                 .lesson(id)
-                .filledWith(
-                        lab.given(Paper.seed(SEED, "examples", id.toString())).values())
+                .filledWith(lab.given(GradingTask.seed(SEED, "examples", id.toString()))
+                        .values())
                 .runs()
                 .stream()
                 .map(run -> run.source().strip())

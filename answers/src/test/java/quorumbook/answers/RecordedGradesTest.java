@@ -42,10 +42,10 @@ import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.RunEvidence;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.WriteFailures;
 import quorumbook.repl.proof.Answer;
@@ -107,9 +107,9 @@ class RecordedGradesTest {
     private static AttemptResult storedResult(Answer answer) throws IOException {
         Report report = Report.of(answer.lab(), Answers.recording(answer).run().history());
         AttemptResult result = RESULTS.judged(
-                Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
-                new Examined(
-                        report, "", new TreeMap<>(), List.of(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),
+                GradingTask.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
+                new RunEvidence(
+                        report, "", new TreeMap<>(), List.of(), List.of(), Duration.ZERO, StageTimes.empty(), Map.of()),
                 false);
         assertThat(result.verdict()).as(answer.id()).isEqualTo(answer.isRight() ? Outcome.PASS : Outcome.FAIL);
         return ResultJson.read(ResultJson.write(result));

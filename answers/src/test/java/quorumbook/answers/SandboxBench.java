@@ -5,8 +5,8 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.runtime.AppContext;
 
@@ -21,10 +21,10 @@ record SandboxBench(AppContext app, SubmissionRunner runner) implements AutoClos
                         own,
                         CourseContent.in(Answers.HOME),
                         (resources, screen) -> Interpreters.sandboxed(own, screen),
-                        Limits.usual()));
+                        Limits.defaults()));
     }
 
-    Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
+    RunEvidence examine(LessonId exercise, String submission, long seed) throws InterruptedException {
         return runner.runOnce(exercise, submission, seed);
     }
 

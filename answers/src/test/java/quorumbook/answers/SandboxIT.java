@@ -18,8 +18,8 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.repl.grading.prove.LiveProof;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.proof.Answer;
 
 /**
@@ -76,7 +76,7 @@ class SandboxIT {
         String line =
                 "Files.writeString(Path.of(given(\"folder\"), \"zk2/zoo.cfg\"), \"fsync.warningthresholdms=9\\n\", "
                         + "StandardOpenOption.APPEND);";
-        Report report = examine(Paper.of("", right.exercise(), right.text() + "\n" + line + "\n", right.seed()))
+        Report report = examine(GradingTask.of("", right.exercise(), right.text() + "\n" + line + "\n", right.seed()))
                 .report();
         assertThat(report.outcome()).isEqualTo(Outcome.UNKNOWN);
         assertThat(report.judged().toString()).contains("zk2/zoo.cfg says fsync.warningthresholdms", "--trust");
@@ -84,24 +84,24 @@ class SandboxIT {
 
     private static void prove(Lab lab, Answer submission) throws InterruptedException {
         long begun = System.nanoTime();
-        Examined examined = examine(LiveProof.task(submission));
+        RunEvidence evidence = examine(LiveProof.task(submission));
         System.out.printf(
                 "sandbox  %-26s  %-50s  %-7s  %5.1f s%n",
-                lab.id(), submission.name(), examined.report().outcome(), (System.nanoTime() - begun) / 1e9);
-        String told = "seed " + examined.report().seed() + " " + examined.limits() + "\n" + examined.transcript() + "\n"
-                + examined.report().judged();
-        assertThat(examined.limits()).as(told).isEmpty();
+                lab.id(), submission.name(), evidence.report().outcome(), (System.nanoTime() - begun) / 1e9);
+        String told = "seed " + evidence.report().seed() + " " + evidence.limits() + "\n" + evidence.transcript() + "\n"
+                + evidence.report().judged();
+        assertThat(evidence.limits()).as(told).isEmpty();
         assumeFalse(
-                lab.comparesTimings() && examined.report().outcome() == Outcome.UNKNOWN,
+                lab.comparesTimings() && evidence.report().outcome() == Outcome.UNKNOWN,
                 "the machine is too noisy: " + told);
-        assertThat(examined.report().outcome()).as(told).isEqualTo(submission.isRight() ? Outcome.PASS : Outcome.FAIL);
+        assertThat(evidence.report().outcome()).as(told).isEqualTo(submission.isRight() ? Outcome.PASS : Outcome.FAIL);
     }
 
-    private static Examined examine(Paper paper) throws InterruptedException {
+    private static RunEvidence examine(GradingTask task) throws InterruptedException {
         if (bench.isEmpty()) {
             bench = Optional.of(SandboxBench.begin());
         }
-        return bench.get().runner().runOnce(paper);
+        return bench.get().runner().runOnce(task);
     }
 
     @AfterAll

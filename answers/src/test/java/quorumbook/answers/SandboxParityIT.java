@@ -15,7 +15,7 @@ import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.workbook.GraderLevel;
 
@@ -33,7 +33,7 @@ class SandboxParityIT {
             ResourceLimit.ENVIRONMENT,
             ResourceLimit.MODULES);
 
-    private record Runs(String submission, Examined checked, Examined graded) {}
+    private record Runs(String submission, RunEvidence checked, RunEvidence graded) {}
 
     @TestFactory
     Stream<DynamicTest> checkAndGradeAgree() throws IOException, InterruptedException {
@@ -43,7 +43,7 @@ class SandboxParityIT {
         }
         CourseContent content = CourseContent.in(Answers.HOME);
         try (SandboxBench sandbox = SandboxBench.begin();
-                SubmissionRunner own = SubmissionRunner.trusting(sandbox.app(), content)) {
+                SubmissionRunner own = SubmissionRunner.withoutSandbox(sandbox.app(), content)) {
             String answer = Files.readString(Answers.HOME.resolve("answers/zookeeper/tree/answer-by-code.jsh"));
             Runs ordinary = run(programs("ordinary-programs.jsh") + answer, own, sandbox);
             Runs restricted = run(programs("restricted-programs.jsh"), own, sandbox);

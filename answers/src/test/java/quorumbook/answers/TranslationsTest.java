@@ -32,10 +32,10 @@ import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.RunEvidence;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.failure.FailurePage;
@@ -167,9 +167,9 @@ class TranslationsTest {
 
     private static Scored score(Answer answer, Report report) {
         AttemptResult result = RESULTS.judged(
-                Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
-                new Examined(
-                        report, "", new TreeMap<>(), List.of(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),
+                GradingTask.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
+                new RunEvidence(
+                        report, "", new TreeMap<>(), List.of(), List.of(), Duration.ZERO, StageTimes.empty(), Map.of()),
                 false);
         DeclaredChecks declared = DeclaredChecks.of(answer.lab());
         return Rubric.defaults(Map.of(result.exercise(), declared)).scored(result);

@@ -19,10 +19,10 @@ import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.RosterHistory;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.grading.run.Spent;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.WriteFailures;
 
@@ -30,17 +30,17 @@ import quorumbook.repl.grading.store.WriteFailures;
 public record GradeRun(GradeInput input, GradeClass group, GradeListener listener) {
     /** Runs the grading tasks and stores their receipts, on this machine or through a queue. */
     public interface Judge {
-        StoreLedger ledger();
+        ReceiptResultStore ledger();
 
         /** Returns the factory for results that are attributed to this machine. */
         Results prepare();
 
         /** Judges the grading tasks. Returns empty if judging was stopped. */
-        Optional<Judged> judge(List<Paper> tasks, Results results) throws IOException, InterruptedException;
+        Optional<Judged> judge(List<GradingTask> tasks, Results results) throws IOException, InterruptedException;
     }
 
     /** The judged results. If servers could no longer be started, it also has the reason why the remaining tasks were not judged. */
-    public record Judged(List<AttemptResult> results, Spent spent, Optional<String> abortReason) {}
+    public record Judged(List<AttemptResult> results, StageTimes spent, Optional<String> abortReason) {}
 
     public record Finished(
             Judged judged,
@@ -110,13 +110,13 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Results results = judge.prepare();
         long seed = RunSeed.in(request().out(), store, request().seed());
         boolean rejudges = judge.ledger().rejudgingVersion().isPresent();
-        List<Paper> tasks =
+        List<GradingTask> tasks =
                 listener.during("listing the work", step -> new WorkPlan(run.group, store).tasks(seed, rejudges));
         List<AttemptResult> finished = tasks.stream()
                 .flatMap(each -> judge.ledger().finished(each).stream())
                 .toList();
         Optional<Judged> judged = finished.size() == tasks.size()
-                ? Optional.of(new Judged(finished, Spent.nothing(), Optional.empty()))
+                ? Optional.of(new Judged(finished, StageTimes.empty(), Optional.empty()))
                 : judge.judge(tasks, results);
         if (judged.isEmpty()) {
             return Optional.empty();

@@ -16,7 +16,7 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Verdicts;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.store.Store;
 
 /** Lists the grading tasks of a run. */
@@ -29,7 +29,7 @@ record WorkPlan(GradeClass group, Store store) {
      * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission names the seed that it answers
      *     for.
      */
-    List<Paper> tasks(long seed, boolean rejudges) throws IOException {
+    List<GradingTask> tasks(long seed, boolean rejudges) throws IOException {
         GradeRequest request = group.request();
 
         Set<String> wanted = new HashSet<>(request.wanted());
@@ -39,7 +39,7 @@ record WorkPlan(GradeClass group, Store store) {
         Map<Import, List<HandIn>> byImport = group.toJudge().stream()
                 .filter(each -> isAskedFor.test(each) || lacksVerdict(each))
                 .collect(Collectors.groupingBy(HandIn::source, LinkedHashMap::new, Collectors.toList()));
-        Set<Paper> tasks = new LinkedHashSet<>();
+        Set<GradingTask> tasks = new LinkedHashSet<>();
         for (Map.Entry<Import, List<HandIn>> each : byImport.entrySet()) {
             Map<String, String> texts = group.work()
                     .imports()
@@ -53,12 +53,12 @@ record WorkPlan(GradeClass group, Store store) {
         return List.copyOf(tasks);
     }
 
-    private Paper task(HandIn handIn, String text, long seed) {
+    private GradingTask task(HandIn handIn, String text, long seed) {
         GradeRequest request = group.request();
         LessonId exercise = LessonId.of(handIn.exercise());
         long drawn = Submission.answeredSeed(request.content().lab(exercise).orElseThrow(), text)
-                .orElse(Paper.seed(seed, handIn.receiptKey(), handIn.exercise()));
-        return new Paper(handIn.receiptKey(), exercise, text, handIn.submitted(), drawn)
+                .orElse(GradingTask.seed(seed, handIn.receiptKey(), handIn.exercise()));
+        return new GradingTask(handIn.receiptKey(), exercise, text, handIn.submitted(), drawn)
                 .withExtended(request.rubric().asksForExtended(handIn.exercise()));
     }
 

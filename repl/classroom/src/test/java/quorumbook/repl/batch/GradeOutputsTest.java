@@ -30,7 +30,7 @@ import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.store.RunInput;
 import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
@@ -314,7 +314,7 @@ class GradeOutputsTest {
         // Stored results become imports as those of an earlier release do.
         store.settle(run);
         Files.deleteIfExists(out.resolve("imports.json"));
-        StoreLedger ledger = new StoreLedger(store, content, "none", Duration.ofMinutes(5));
+        ReceiptResultStore ledger = new ReceiptResultStore(store, content, "none", Duration.ofMinutes(5));
         try {
             GradeRun.Finished finished = GradeRun.read(request, new TermGradingTest.SilentListener())
                     .grade(new TermGradingTest.FakeJudge(ledger), List.of())

@@ -22,7 +22,7 @@ import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
 import tools.jackson.databind.json.JsonMapper;
@@ -106,7 +106,7 @@ final class ServedClass implements GradeOptions, AutoCloseable {
         run = GradeRun.read(request(BOOK), new TermGradingTest.SilentListener());
 
         store = Store.open(out);
-        StoreLedger ledger = new StoreLedger(store, BOOK, "container", Duration.ofMinutes(5));
+        ReceiptResultStore ledger = new ReceiptResultStore(store, BOOK, "container", Duration.ofMinutes(5));
         return run.grade(new TermGradingTest.FakeJudge(ledger), List.of()).orElseThrow();
     }
 

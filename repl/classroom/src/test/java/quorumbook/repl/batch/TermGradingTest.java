@@ -42,10 +42,10 @@ import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.grading.run.Spent;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Overrides;
@@ -515,7 +515,7 @@ class TermGradingTest {
                 new SilentListener());
 
         try (Store store = Store.open(out)) {
-            FakeJudge judge = new FakeJudge(new StoreLedger(store, BOOK, "none", Duration.ofMinutes(5)));
+            FakeJudge judge = new FakeJudge(new ReceiptResultStore(store, BOOK, "none", Duration.ofMinutes(5)));
             scores = run.grade(judge, List.of()).orElseThrow().scores();
             for (ClassRecords each : run.input().classes()) {
                 said = new GradeRelease(each, scores, new StoredAttempts(store, BOOK))
@@ -528,33 +528,33 @@ class TermGradingTest {
                 .toList();
     }
 
-    record FakeJudge(StoreLedger ledger) implements GradeRun.Judge {
+    record FakeJudge(ReceiptResultStore ledger) implements GradeRun.Judge {
         @Override
         public Results prepare() {
             return new Results(BOOK, new Handmade("", TREE).done().engine(), Clock.systemUTC());
         }
 
         @Override
-        public Optional<GradeRun.Judged> judge(List<Paper> papers, Results results) throws IOException {
+        public Optional<GradeRun.Judged> judge(List<GradingTask> papers, Results results) throws IOException {
             List<AttemptResult> all = new ArrayList<>();
-            for (Paper paper : papers) {
+            for (GradingTask task : papers) {
                 Optional<AttemptResult> earlier =
-                        ledger.store().judged(paper.learner(), paper.exercise().toString(), paper.sha256());
+                        ledger.store().judged(task.learner(), task.exercise().toString(), task.sha256());
                 if (earlier.isPresent()) {
                     all.add(earlier.get());
                     continue;
                 }
-                Handmade result = new Handmade(paper.learner(), paper.exercise().toString())
-                        .submitted(paper.sha256())
-                        .seed(paper.seed())
+                Handmade result = new Handmade(task.learner(), task.exercise().toString())
+                        .submitted(task.sha256())
+                        .seed(task.seed())
                         .attempt(UUID.randomUUID());
-                int passes = Integer.parseInt(paper.text().substring(3, 4));
+                int passes = Integer.parseInt(task.text().substring(3, 4));
                 IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));
                 IntStream.range(passes, 5).forEach(check -> result.fail("check-" + check, "yes", "no"));
                 all.add(result.done());
-                ledger.keep(paper, RunRecord.withoutEvidence(result.done()));
+                ledger.keep(task, RunRecord.withoutEvidence(result.done()));
             }
-            return Optional.of(new GradeRun.Judged(all, Spent.nothing(), Optional.empty()));
+            return Optional.of(new GradeRun.Judged(all, StageTimes.empty(), Optional.empty()));
         }
     }
 

@@ -30,8 +30,8 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Disagreement;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.ide.CheckResults;
@@ -151,7 +151,7 @@ final class CheckCli implements Callable<Integer> {
         long attemptSeed =
                 seed.orElseGet(() -> Submission.answeredSeed(content.lab(id).orElseThrow(), submission)
                         .orElseGet(System::nanoTime));
-        try (SubmissionRunner runner = SubmissionRunner.trusting(app, content)) {
+        try (SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, content)) {
             screen.busy(Message.of(
                     "starting {0}", content.lab(id).orElseThrow().cluster().describe()));
             file.ifPresent(runner::nameFile);
@@ -166,22 +166,22 @@ final class CheckCli implements Callable<Integer> {
                         cache.read(),
                         cache::write));
             }
-            Examined examined =
-                    runner.runOnce(Paper.of("", id, submission, attemptSeed).withExtended(extended));
+            RunEvidence evidence = runner.runOnce(
+                    GradingTask.of("", id, submission, attemptSeed).withExtended(extended));
             screen.idle();
-            screen.stream(Screen.Stream.ERR, examined.transcript());
-            examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", limit)));
+            screen.stream(Screen.Stream.ERR, evidence.transcript());
+            evidence.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", limit)));
 
-            examined.warnings(submission, content.lab(id).orElseThrow())
+            evidence.warnings(submission, content.lab(id).orElseThrow())
                     .forEach(note -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", note)));
-            screen.show(Measurements.of(content.lab(id).orElseThrow(), examined.report()));
-            screen.show(Verdicts.result(examined.report()));
+            screen.show(Measurements.of(content.lab(id).orElseThrow(), evidence.report()));
+            screen.show(Verdicts.result(evidence.report()));
             Stream.concat(
-                            Disagreement.of(submission, examined.report()).map(Disagreement::note).stream(),
-                            Disagreement.firstFailure(submission, examined).stream())
+                            Disagreement.of(submission, evidence.report()).map(Disagreement::note).stream(),
+                            Disagreement.firstFailure(submission, evidence).stream())
                     .forEach(note -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", note)));
             if (extended) {
-                screen.show(Verdicts.whyNotExtended(content.lab(id).orElseThrow(), examined.report()));
+                screen.show(Verdicts.whyNotExtended(content.lab(id).orElseThrow(), evidence.report()));
             }
             GraderLevel.warning(content, id, submission)
                     .translatedText()
@@ -189,11 +189,11 @@ final class CheckCli implements Callable<Integer> {
                     .forEach(line -> screen.stream(Screen.Stream.ERR, line + "\n"));
 
             screen.show(Page.of(Span.faint(Message.of("seed {0}", attemptSeed))));
-            writeFiles(examined.report(), submission, screen);
-            if (examined.report().isSolved() && isTestOfIde()) {
+            writeFiles(evidence.report(), submission, screen);
+            if (evidence.report().isSolved() && isTestOfIde()) {
                 recordPass(content, id, attemptSeed, submission, screen);
             }
-            return examined.report().outcome().exitCode();
+            return evidence.report().outcome().exitCode();
         }
     }
 

@@ -35,7 +35,7 @@ import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.run.Limits;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
@@ -117,7 +117,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             names = "--time",
             paramLabel = "SECONDS",
             description = "How long one submission may run, after which it is ended and judged (default: 300).")
-    private long seconds = Limits.usual().whole().toSeconds();
+    private long seconds = Limits.defaults().totalTime().toSeconds();
 
     @Option(
             names = "--rejudge",
@@ -311,8 +311,8 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         CourseContent content = run.request().content();
         try (AppContext app = AppContext.begin(Places.ofThisUser(), runtime.choice())) {
             Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
-            StoreLedger ledger =
-                    new StoreLedger(store, content, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
+            ReceiptResultStore ledger = new ReceiptResultStore(
+                    store, content, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
                     each, app, GraderVersion.of(Version.own(), content), out, Quorumbook.course(spec), screen));
             return run.grade(new GradeJudging(app, ledger, sandbox, jobs, workers, out, screen), remarks);

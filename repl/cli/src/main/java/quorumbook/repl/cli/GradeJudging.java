@@ -11,12 +11,12 @@ import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.queue.coordinator.PendingJobs;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.RetryingGrader;
-import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -25,7 +25,7 @@ import quorumbook.repl.runtime.AppContext;
 /** Judges on this machine, or through the queue if there is one. */
 record GradeJudging(
         AppContext app,
-        StoreLedger ledger,
+        ReceiptResultStore ledger,
         SandboxOption sandbox,
         Optional<Integer> jobs,
         Optional<QueueGrading> queue,
@@ -46,7 +46,7 @@ record GradeJudging(
     }
 
     @Override
-    public Optional<Judged> judge(List<Paper> tasks, Results results) throws IOException, InterruptedException {
+    public Optional<Judged> judge(List<GradingTask> tasks, Results results) throws IOException, InterruptedException {
         if (queue.isEmpty()) {
             return judgeHere(tasks, results);
         }
@@ -57,27 +57,28 @@ record GradeJudging(
                 : Optional.empty();
     }
 
-    private Optional<Judged> judgeHere(List<Paper> tasks, Results results) throws IOException, InterruptedException {
+    private Optional<Judged> judgeHere(List<GradingTask> tasks, Results results)
+            throws IOException, InterruptedException {
         sandbox.require(app, screen);
-        app.pullImages(tasks.stream().flatMap(paper -> ledger.content().lab(paper.exercise()).stream()), screen);
+        app.pullImages(tasks.stream().flatMap(task -> ledger.content().lab(task.exercise()).stream()), screen);
         if (tasks.size() >= MIN_TASKS_FOR_ARCHIVES) {
             app.chosen().backend().warmUp(app.run());
         }
-        Limits limits = Limits.usual().withWhole(ledger.timeLimit());
+        Limits limits = Limits.defaults().withTotalTime(ledger.timeLimit());
         Jobs parallelJobs =
-                jobs.map(asked -> Jobs.asked(asked, tasks.size())).orElseGet(() -> Jobs.usual(tasks.size()));
+                jobs.map(asked -> Jobs.requested(asked, tasks.size())).orElseGet(() -> Jobs.byDefault(tasks.size()));
         Grading grading = new Grading(
                 ledger,
                 results,
                 () -> sandbox.runner(app, ledger.content(), limits, parallelJobs),
-                RetryingGrader.timeoutFor(limits.whole()),
+                RetryingGrader.timeoutFor(limits.totalTime()),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading), "quorumbook-stopping"));
         List<AttemptResult> all =
-                grading.grade(tasks, parallelJobs.all(), WorkList.Shapes.of(ledger.content(), parallelJobs));
+                grading.grade(tasks, parallelJobs.all(), WorkList.ClusterKinds.of(ledger.content(), parallelJobs));
         return grading.wasStopped()
                 ? Optional.empty()
-                : Optional.of(new Judged(all, grading.spent(), grading.standstill()));
+                : Optional.of(new Judged(all, grading.stageTimes(), grading.outageReason()));
     }
 
     private void stop(Grading grading) {

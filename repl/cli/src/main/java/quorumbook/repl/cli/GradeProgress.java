@@ -9,13 +9,13 @@ import quorumbook.repl.batch.GradeListener;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.run.Course;
 import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.GradingProgress;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Shows the progress of grading: a line that is redrawn in a terminal, and otherwise a new line every ten seconds. Thread-safe. */
-final class GradeProgress implements Grading.Watcher, GradeListener {
+final class GradeProgress implements Grading.ProgressListener, GradeListener {
 
     private static final int BAR_WIDTH = 12;
     private static final Duration PRINT_INTERVAL = Duration.ofSeconds(10);
@@ -28,12 +28,12 @@ final class GradeProgress implements Grading.Watcher, GradeListener {
     }
 
     @Override
-    public synchronized void went(Course course) {
+    public synchronized void onProgress(GradingProgress progress) {
         if (screen.isRepainted()) {
-            screen.busy(line(course));
-        } else if (course.took().minus(lastPrinted).compareTo(PRINT_INTERVAL) >= 0) {
-            lastPrinted = course.took();
-            screen.busy(plainLine(course));
+            screen.busy(line(progress));
+        } else if (progress.took().minus(lastPrinted).compareTo(PRINT_INTERVAL) >= 0) {
+            lastPrinted = progress.took();
+            screen.busy(plainLine(progress));
         }
     }
 
@@ -61,25 +61,27 @@ final class GradeProgress implements Grading.Watcher, GradeListener {
     }
 
     /** Kept short, so that 80 columns also show who is being judged. The bar and the count include the tasks of earlier runs. */
-    static String line(Course course) {
-        return bar(course) + " " + (course.earlier() + course.done()) + " of " + course.all() + rate(course) + "  "
-                + String.join(", ", course.now());
+    static String line(GradingProgress progress) {
+        return bar(progress) + " " + (progress.earlier() + progress.done()) + " of " + progress.all() + rate(progress)
+                + "  " + String.join(", ", progress.running());
     }
 
-    private static String bar(Course course) {
-        int full = course.all() == 0 ? BAR_WIDTH : BAR_WIDTH * (course.earlier() + course.done()) / course.all();
+    private static String bar(GradingProgress progress) {
+        int full =
+                progress.all() == 0 ? BAR_WIDTH : BAR_WIDTH * (progress.earlier() + progress.done()) / progress.all();
         return "[" + "#".repeat(full) + "-".repeat(BAR_WIDTH - full) + "]";
     }
 
-    private static String plainLine(Course course) {
-        String before = course.earlier() == 0 ? "" : " (" + course.earlier() + " of them before)";
-        return (course.earlier() + course.done()) + " of " + course.all() + " judged" + before + rate(course);
+    private static String plainLine(GradingProgress progress) {
+        String before = progress.earlier() == 0 ? "" : " (" + progress.earlier() + " of them before)";
+        return (progress.earlier() + progress.done()) + " of " + progress.all() + " judged" + before + rate(progress);
     }
 
-    private static String rate(Course course) {
-        return course.done() == 0
+    private static String rate(GradingProgress progress) {
+        return progress.done() == 0
                 ? ""
-                : String.format(Locale.ROOT, ", %.0f a minute, %s left", course.rate(), time(course.left()));
+                : String.format(
+                        Locale.ROOT, ", %.0f a minute, %s left", progress.rate(), time(progress.remainingTime()));
     }
 
     static String time(Duration time) {

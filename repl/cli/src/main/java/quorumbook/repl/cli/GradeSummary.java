@@ -25,7 +25,7 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.rubric.Total;
-import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -57,10 +57,10 @@ final class GradeSummary {
             page.gap().page(points(scores.grades(), scores.exercises()));
         }
         page.gap();
-        Spent spent = run.judged().spent();
+        StageTimes times = run.judged().spent();
         boolean isLargeClass = scores.grades().entries().size() > SMALL_CLASS;
-        if (isLargeClass && written.steps().isEmpty() && !spent.times().isEmpty()) {
-            page.line(Span.faint(Message.of("Time used, summed over all jobs: {0}.", spent)));
+        if (isLargeClass && written.steps().isEmpty() && !times.times().isEmpty()) {
+            page.line(Span.faint(Message.of("Time used, summed over all jobs: {0}.", times)));
         }
         written.steps().forEach(step -> page.line(Span.plain(step)));
         if (!written.files().isEmpty()) {

@@ -225,7 +225,7 @@ final class ProveCli implements Callable<Integer> {
             app.pullImages(answers.stream().map(Answer::lab), screen);
             screen.busy(
                     "running answers, with servers as " + app.chosen().backend().name());
-            new LiveProof(app, content, jobs.orElseGet(Jobs::here), walks.orElse(0))
+            new LiveProof(app, content, jobs.orElseGet(Jobs::forThisMachine), walks.orElse(0))
                     .run(
                             answers,
                             live -> show.accept(

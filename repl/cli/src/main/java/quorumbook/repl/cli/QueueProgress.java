@@ -9,7 +9,7 @@ import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.queue.coordinator.CoordinatorListener;
 import quorumbook.repl.grading.queue.coordinator.WorkerTable;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.run.Course;
+import quorumbook.repl.grading.run.GradingProgress;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -35,21 +35,21 @@ final class QueueProgress implements CoordinatorListener {
     }
 
     @Override
-    public void progress(Course course, List<WorkerTable.Row> workers) {
+    public void progress(GradingProgress progress, List<WorkerTable.Row> workers) {
         onTick.run();
         if (screen.isRepainted() || System.nanoTime() - shownAt >= INTERVAL.toNanos()) {
             shownAt = System.nanoTime();
-            screen.busy(String.join("\n", lines(course, workers)));
+            screen.busy(String.join("\n", lines(progress, workers)));
         }
     }
 
     /** Returns the lines for the workers, followed by a line for the total. */
-    static List<String> lines(Course course, List<WorkerTable.Row> workers) {
+    static List<String> lines(GradingProgress progress, List<WorkerTable.Row> workers) {
         List<WorkerTable.Row> present =
                 workers.stream().filter(WorkerTable.Row::present).toList();
         List<String> lines = new ArrayList<>(present.size() <= MAX_ROWS ? detailed(present) : compact(present));
         String count = present.size() + (present.size() == 1 ? " worker" : " workers");
-        lines.add(GradeProgress.line(course) + (present.isEmpty() ? "waiting for workers" : count));
+        lines.add(GradeProgress.line(progress) + (present.isEmpty() ? "waiting for workers" : count));
         return lines;
     }
 

@@ -23,8 +23,8 @@ import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Limits;
-import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Replay;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.grading.store.Receipt;
@@ -151,14 +151,14 @@ final class ReplayCli implements Callable<Integer> {
                 new SubmissionRunner(app, content, sandbox.interpreters(app), Limits.of(stored))) {
             screen.busy(
                     "starting " + content.lab(exercise).orElseThrow().cluster().describe());
-            Paper paper = Paper.of(
+            GradingTask task = GradingTask.of(
                             "",
                             exercise,
                             stored.submission().get(),
                             stored.result().seed())
                     .withExtended(stored.result().check(ExtendedCheck.ID).isPresent());
             Report report = runner.givingPoints(stored.result().hasShares())
-                    .runOnce(paper)
+                    .runOnce(task)
                     .report();
             screen.idle();
             return report;

@@ -86,14 +86,14 @@ final class WorkerCli implements Callable<Integer> {
             app.removeLeftovers(screen);
             sandbox.require(app, screen);
             app.chosen().backend().pull(EnumSet.allOf(Software.class), screen::busy);
-            Jobs slots = Jobs.asked(jobs.orElseGet(Jobs::here), Integer.MAX_VALUE);
+            Jobs slots = Jobs.requested(jobs.orElseGet(Jobs::forThisMachine), Integer.MAX_VALUE);
             WorkerSetup setup = new WorkerSetup(
                     HostName.get() + "-" + ProcessHandle.current().pid(),
                     slots.all(),
                     GraderVersion.of(Version.own(), content),
                     content,
                     new Results(content, Engines.of(app, sandboxWord, content), Clock.systemUTC()),
-                    limit -> sandbox.runner(app, content, Limits.usual().withWhole(limit), slots));
+                    limit -> sandbox.runner(app, content, Limits.defaults().withTotalTime(limit), slots));
             screen.show(Page.of(Span.plain("Worker %s judges %d at a time, with servers as %s."
                     .formatted(
                             setup.name(), setup.slots(), app.chosen().backend().name()))));

@@ -9,10 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.repl.grading.queue.coordinator.WorkerTable;
-import quorumbook.repl.grading.run.Course;
+import quorumbook.repl.grading.run.GradingProgress;
 
 class QueueProgressTest {
-    private static final Course COURSE = new Course(12_600, 600, 3000, List.of(), Duration.ofMinutes(30));
+    private static final GradingProgress COURSE =
+            new GradingProgress(12_600, 600, 3000, List.of(), Duration.ofMinutes(30));
 
     @Test
     void itShowsEachWorkerTheRateAndTheTimeLeft() {

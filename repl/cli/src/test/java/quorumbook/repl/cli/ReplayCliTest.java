@@ -119,7 +119,7 @@ class ReplayCliTest extends Listening {
 
     @Test
     void aSubmissionThatIsRunAgainMayRunAsLongAsItMightThen() throws IOException {
-        assertThat(Limits.of(Receipt.read(receipt)).whole()).isEqualTo(Duration.ofSeconds(900));
+        assertThat(Limits.of(Receipt.read(receipt)).totalTime()).isEqualTo(Duration.ofSeconds(900));
     }
 
     private static int replay(Path place) {

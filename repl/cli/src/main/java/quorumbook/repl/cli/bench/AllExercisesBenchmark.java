@@ -13,8 +13,8 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Jobs;
-import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.runtime.AppContext;
 
 /** Measures grading one learner who hands in the model answers of all exercises. */
@@ -79,14 +79,15 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         seed++;
-        List<Paper> tasks = labs.stream()
-                .map(lab -> Paper.of(
+        List<GradingTask> tasks = labs.stream()
+                .map(lab -> GradingTask.of(
                         "learner",
                         lesson(lab),
                         content.answer(lesson(lab), seed).orElseThrow(),
                         seed))
                 .toList();
-        GradedClass graded = GradedClass.of(tasks, Jobs.usual(tasks.size()), app, content, UnaryOperator.identity());
+        GradedClass graded =
+                GradedClass.of(tasks, Jobs.byDefault(tasks.size()), app, content, UnaryOperator.identity());
         latest = Optional.of(graded);
         return Map.of(
                 ATTEMPTS.name(), ATTEMPTS.unit().of(graded.attempts().toNanos()),

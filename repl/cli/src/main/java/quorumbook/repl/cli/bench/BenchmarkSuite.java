@@ -63,7 +63,7 @@ public final class BenchmarkSuite {
         for (Lab lab : Catalogue.labs()) {
             if (GradingBenchmark.canReuseServers(lab)) {
                 benchmarks.add(new GradingBenchmark(app, content, lab));
-            } else if (Jobs.spoilsServers(lab.cluster())) {
+            } else if (Jobs.needsNewServersEachTime(lab.cluster())) {
                 benchmarks.add(new GraderWaitBenchmark(app, content, lab));
             }
         }

@@ -21,13 +21,13 @@ import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.run.GradedRun;
 import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Runner;
-import quorumbook.repl.grading.run.Spent;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.grading.store.Store;
@@ -40,7 +40,7 @@ import quorumbook.repl.runtime.AppContext;
  * @param took the wall-clock time
  * @param spent the time of each stage, summed over all parallel jobs
  */
-record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
+record GradedClass(Duration took, List<AttemptResult> results, StageTimes spent) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /**
@@ -50,7 +50,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
      * @throws ClusterException if a task did not pass at its first try
      */
     static GradedClass of(
-            List<Paper> tasks, Jobs jobs, AppContext app, CourseContent content, UnaryOperator<Runner> wrapRunner)
+            List<GradingTask> tasks, Jobs jobs, AppContext app, CourseContent content, UnaryOperator<Runner> wrapRunner)
             throws IOException, InterruptedException {
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
@@ -60,32 +60,32 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
             Queue<GradedRun> tries = new ConcurrentLinkedQueue<>();
             Grading grading = new Grading(
                     new RecordingLedger(
-                            new StoreLedger(
+                            new ReceiptResultStore(
                                     store,
                                     content,
                                     engine.sandbox(),
-                                    Limits.usual().whole()),
+                                    Limits.defaults().totalTime()),
                             tries),
                     new Results(content, engine, Clock.systemUTC()),
                     () -> wrapRunner.apply(
-                            SubmissionRunner.trusting(app, content).withSparesFor(jobs)),
+                            SubmissionRunner.withoutSandbox(app, content).withSparesFor(jobs)),
                     TIMEOUT,
-                    Grading.Watcher.NONE);
+                    Grading.ProgressListener.NONE);
             long begun = System.nanoTime();
-            List<AttemptResult> results = grading.grade(tasks, jobs.all(), WorkList.Shapes.of(content, jobs));
+            List<AttemptResult> results = grading.grade(tasks, jobs.all(), WorkList.ClusterKinds.of(content, jobs));
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
             mustHavePassed(tries, tasks.size());
-            return new GradedClass(took, results, grading.spent());
+            return new GradedClass(took, results, grading.stageTimes());
         } finally {
             Folders.delete(out);
         }
     }
 
     /** Creates the grading tasks of that many learners, who all hand in the model answer of one exercise. */
-    static List<Paper> tasks(CourseContent content, LessonId lesson, int learners, LongSupplier seeds) {
+    static List<GradingTask> tasks(CourseContent content, LessonId lesson, int learners, LongSupplier seeds) {
         String answer = content.answer(lesson).orElseThrow();
         return IntStream.range(0, learners)
-                .mapToObj(learner -> Paper.of("learner-" + learner, lesson, answer, seeds.getAsLong()))
+                .mapToObj(learner -> GradingTask.of("learner-" + learner, lesson, answer, seeds.getAsLong()))
                 .toList();
     }
 
@@ -128,15 +128,15 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     }
 
     /** A ledger that delegates to another one, and also collects every graded run. */
-    private record RecordingLedger(Grading.Ledger ledger, Queue<GradedRun> tries) implements Grading.Ledger {
+    private record RecordingLedger(Grading.ResultStore ledger, Queue<GradedRun> tries) implements Grading.ResultStore {
         @Override
-        public Optional<AttemptResult> finished(Paper paper) {
-            return ledger.finished(paper);
+        public Optional<AttemptResult> finished(GradingTask task) {
+            return ledger.finished(task);
         }
 
         @Override
-        public void keep(Paper paper, GradedRun graded) throws IOException {
-            ledger.keep(paper, graded);
+        public void store(GradingTask task, GradedRun graded) throws IOException {
+            ledger.store(task, graded);
             tries.add(graded);
         }
     }

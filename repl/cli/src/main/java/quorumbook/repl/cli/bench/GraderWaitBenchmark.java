@@ -10,12 +10,12 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Jobs;
-import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
-import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.Stage;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.runtime.AppContext;
 
 /**
@@ -44,7 +44,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
         this.usual = new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, Optional.empty());
         this.busy = new Figure(
                 "wait-busy-" + lesson.name(),
-                "a grader's wait with --jobs " + Jobs.here(),
+                "a grader's wait with --jobs " + Jobs.forThisMachine(),
                 Unit.SECONDS,
                 Optional.empty());
     }
@@ -67,16 +67,16 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
-        double wait = meanWait(Jobs.usual(CLASS_SIZE));
+        double wait = meanWait(Jobs.byDefault(CLASS_SIZE));
         return Map.of(usual.name(), wait, busy.name(), wait);
     }
 
     /** The mean wait in seconds. The exercise's own work is not included. */
     private double meanWait(Jobs jobs) throws Exception {
-        Queue<Spent> counted = new ConcurrentLinkedQueue<>();
-        List<Paper> tasks = GradedClass.tasks(content, lesson, SUBMISSIONS_PER_JOB * jobs.all(), () -> ++seed);
+        Queue<StageTimes> counted = new ConcurrentLinkedQueue<>();
+        List<GradingTask> tasks = GradedClass.tasks(content, lesson, SUBMISSIONS_PER_JOB * jobs.all(), () -> ++seed);
         GradedClass.of(tasks, jobs, app, content, delegate -> new TimingRunner(delegate, counted));
-        Spent sum = counted.stream().reduce(Spent.nothing(), Spent::and);
+        StageTimes sum = counted.stream().reduce(StageTimes.empty(), StageTimes::plus);
         return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / counted.size();
     }
 
@@ -88,19 +88,19 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     /** A runner that records the stage times of one job's submissions, except for the first two. */
     private static final class TimingRunner implements Runner {
         private final Runner delegate;
-        private final Queue<Spent> counted;
+        private final Queue<StageTimes> counted;
         private int judged;
 
-        TimingRunner(Runner delegate, Queue<Spent> counted) {
+        TimingRunner(Runner delegate, Queue<StageTimes> counted) {
             this.delegate = delegate;
             this.counted = counted;
         }
 
         @Override
-        public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
-            RunResult result = delegate.run(paper, servers);
+        public RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
+            RunResult result = delegate.run(task, servers);
             if (servers == Runner.Servers.REUSED && result instanceof RunResult.Judged run && ++judged > UNCOUNTED) {
-                counted.add(run.examined().spent());
+                counted.add(run.runEvidence().spent());
             }
             return result;
         }

@@ -11,8 +11,8 @@ import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Jobs;
-import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.runtime.AppContext;
@@ -60,7 +60,7 @@ final class GradingBenchmark implements SpeedBenchmark {
 
     @Override
     public String baselineDescription() {
-        return "the same engine with a new cluster for each, ended afterwards; both " + Jobs.here()
+        return "the same engine with a new cluster for each, ended afterwards; both " + Jobs.forThisMachine()
                 + " side by side, with all starts, ends and receipts";
     }
 
@@ -85,13 +85,13 @@ final class GradingBenchmark implements SpeedBenchmark {
 
     @Override
     public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
-        return graded(BASELINE_SUBMISSIONS_PER_JOB * Jobs.here(), NewClusterRunner::new);
+        return graded(BASELINE_SUBMISSIONS_PER_JOB * Jobs.forThisMachine(), NewClusterRunner::new);
     }
 
     private Map<String, Double> graded(int submissions, UnaryOperator<Runner> runner) throws Exception {
         GradedClass graded = GradedClass.of(
                 GradedClass.tasks(content, lesson, submissions, () -> ++seed),
-                Jobs.usual(submissions),
+                Jobs.byDefault(submissions),
                 app,
                 content,
                 runner);
@@ -106,8 +106,8 @@ final class GradingBenchmark implements SpeedBenchmark {
     /** The baseline's runner, which starts a new cluster for each submission. */
     private record NewClusterRunner(Runner runner) implements Runner {
         @Override
-        public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
-            return runner.run(paper, Runner.Servers.NEW);
+        public RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
+            return runner.run(task, Runner.Servers.NEW);
         }
 
         @Override

@@ -14,8 +14,8 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.queue.embedded.EmbeddedBroker;
-import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.runtime.AppContext;
@@ -60,8 +60,9 @@ final class QueueBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws IOException, InterruptedException {
-        Examined sample;
-        try (SubmissionRunner runner = SubmissionRunner.trusting(app, content).withSparesFor(Jobs.asked(1, 1))) {
+        RunEvidence sample;
+        try (SubmissionRunner runner =
+                SubmissionRunner.withoutSandbox(app, content).withSparesFor(Jobs.requested(1, 1))) {
             sample = runner.runOnce(EXERCISE, content.answer(EXERCISE).orElseThrow(), 1);
         }
         EmbeddedBroker started = EmbeddedBroker.start(

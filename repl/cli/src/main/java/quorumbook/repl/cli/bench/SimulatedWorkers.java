@@ -31,14 +31,14 @@ import quorumbook.repl.grading.queue.worker.WorkerListener;
 import quorumbook.repl.grading.queue.worker.WorkerSetup;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.run.Course;
-import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.GradingProgress;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Limits;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
-import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
 
 /**
@@ -46,7 +46,7 @@ import quorumbook.repl.grading.store.Store;
  *
  * @param sample what every runner returns
  */
-record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId exercise, Examined sample) {
+record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId exercise, RunEvidence sample) {
     /** Returns the nanoseconds from the start of the first job to the last receipt. */
     long nanos(int workers, int jobs, Duration each) throws IOException, InterruptedException, ExecutionException {
         Stopwatch watch = new Stopwatch();
@@ -69,8 +69,8 @@ record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId e
                 .toList();
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
-            StoreLedger ledger = new StoreLedger(
-                    store, content, Engine.NO_SANDBOX, Limits.usual().whole());
+            ReceiptResultStore ledger = new ReceiptResultStore(
+                    store, content, Engine.NO_SANDBOX, Limits.defaults().totalTime());
             PendingJobs pending = new PendingJobs(
                     GradedClass.tasks(content, exercise, jobs, () -> 1), ledger, results, version, Clock.systemUTC());
             Coordinator coordinator =
@@ -113,9 +113,9 @@ record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId e
         }
     }
 
-    private record Waiting(Duration time, Examined sample, Stopwatch watch) implements Runner {
+    private record Waiting(Duration time, RunEvidence sample, Stopwatch watch) implements Runner {
         @Override
-        public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
+        public RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
             watch.first.compareAndSet(0, System.nanoTime());
             Eventually.look(time, time, () -> false, Boolean::booleanValue);
             return new RunResult.Judged(sample);
@@ -135,7 +135,7 @@ record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId e
         }
 
         @Override
-        public void progress(Course course, List<WorkerTable.Row> workers) {}
+        public void progress(GradingProgress progress, List<WorkerTable.Row> workers) {}
 
         @Override
         public void joined(long jobs) {}

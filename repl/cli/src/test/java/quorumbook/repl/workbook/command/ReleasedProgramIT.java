@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.workbook.Journal;
@@ -74,21 +74,21 @@ class ReleasedProgramIT extends AtThePrompt {
     @CsvSource({"zookeeper/tree, 332399681", "zookeeper/on-disk, 1215891546"})
     void aTypedHandInStillPasses(String exercise, long draw) throws Exception {
         String handIn = Files.readString(SEVENTH.resolve("classroom/submissions/Ana/" + exercise + ".jsh"));
-        try (SubmissionRunner runner = SubmissionRunner.trusting(app, workbook.book())) {
-            Examined examined = runner.runOnce(Paper.of("ana", LessonId.of(exercise), handIn, draw));
+        try (SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, workbook.book())) {
+            RunEvidence evidence = runner.runOnce(GradingTask.of("ana", LessonId.of(exercise), handIn, draw));
 
-            assertThat(examined.report().isSolved()).as(examined.transcript()).isTrue();
+            assertThat(evidence.report().isSolved()).as(evidence.transcript()).isTrue();
         }
     }
 
     @Test
     void aGraderRunsEverySectionOfTheHandIn() throws Exception {
         String handIn = Files.readString(RELEASED.resolve("class/ana/zookeeper/java-client.jsh"));
-        try (SubmissionRunner runner = SubmissionRunner.trusting(app, workbook.book())) {
-            Examined examined = runner.runOnce(Paper.of("ana", CLIENT, handIn, 1));
+        try (SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, workbook.book())) {
+            RunEvidence evidence = runner.runOnce(GradingTask.of("ana", CLIENT, handIn, 1));
 
-            assertThat(examined.transcript()).contains("Created /scratch");
-            assertThat(examined.report().isSolved()).as(examined.transcript()).isTrue();
+            assertThat(evidence.transcript()).contains("Created /scratch");
+            assertThat(evidence.report().isSolved()).as(evidence.transcript()).isTrue();
         }
     }
 }

@@ -28,7 +28,7 @@ public record AutograderConfig(List<String> exercises, Optional<Path> rubric, Op
      * servers.
      */
     public int timeoutMinutes() {
-        double needed = exercises.size() * (Limits.usual().whole().toMinutes() + 1.0);
+        double needed = exercises.size() * (Limits.defaults().totalTime().toMinutes() + 1.0);
         return (int) Math.min(LONGEST_TIMEOUT, TIMEOUT_STEP * Math.max(1, Math.ceil(needed / TIMEOUT_STEP)));
     }
 

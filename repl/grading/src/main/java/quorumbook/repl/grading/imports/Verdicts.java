@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.function.BinaryOperator;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.store.Store;
 
@@ -56,13 +56,13 @@ public final class Verdicts {
     private Optional<AttemptResult> withoutRun(HandIn handIn, Problem problem) {
         String name = String.join("\n", handIn.learner(), handIn.exercise(), problem.reason());
         return Optional.ofNullable(latestOfExercise.get(handIn.exercise()))
-                .or(() -> results.blank(LessonId.of(handIn.exercise()))
+                .or(() -> results.template(LessonId.of(handIn.exercise()))
                         .map(blank -> blank.at(handIn.source().time())))
                 .map(template -> template.withoutRun(
                         handIn.learner(),
                         UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
                                 .toString(),
-                        Paper.seed(seed, handIn.learner(), handIn.exercise()),
+                        GradingTask.seed(seed, handIn.learner(), handIn.exercise()),
                         problem.reason(),
                         problem.blame()));
     }

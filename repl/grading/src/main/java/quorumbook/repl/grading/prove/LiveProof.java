@@ -20,12 +20,12 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.GradedRun;
 import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Jobs;
-import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.proof.Answer;
@@ -86,36 +86,38 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
                                 .collect(Collectors.toSet()));
     }
 
-    public static Paper task(Answer answer) {
-        return Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed())
+    public static GradingTask task(Answer answer) {
+        return GradingTask.of(answer.name(), answer.exercise(), answer.text(), answer.seed())
                 .withExtended(answer.isExtended());
     }
 
-    private static AnswerRun runOf(String runtime, Examined examined) {
-        Stream<String> failed = examined.failed().entrySet().stream()
+    private static AnswerRun runOf(String runtime, RunEvidence evidence) {
+        Stream<String> failed = evidence.failed().entrySet().stream()
                 .map(input -> input.getKey() + "  "
                         + input.getValue().lines().findFirst().orElse(""));
         return new AnswerRun(
                 runtime,
-                examined.took(),
-                Stream.concat(failed, examined.limits().stream()).toList(),
-                examined.report().history());
+                evidence.took(),
+                Stream.concat(failed, evidence.limits().stream()).toList(),
+                evidence.report().history());
     }
 
     private void grade(List<Answer> answers, Consumer<ProofResult> listener) throws IOException, InterruptedException {
-        Map<Paper, Answer> tasks = answers.stream().collect(Collectors.toMap(LiveProof::task, Function.identity()));
+        Map<GradingTask, Answer> tasks =
+                answers.stream().collect(Collectors.toMap(LiveProof::task, Function.identity()));
         Supplier<String> runtime = app.chosen().backend()::name;
-        Jobs parallel = Jobs.asked(jobs, tasks.size());
+        Jobs parallel = Jobs.requested(jobs, tasks.size());
         Grading grading = new Grading(
                 new Collector(tasks, runtime, listener),
                 new Results(content, new Engine("prove", "", "", "", runtime.get(), "none", ""), Clock.systemUTC()),
                 () -> runner(parallel),
                 TIMEOUT.plus(TIME_PER_WALK.multipliedBy(walks)),
-                Grading.Watcher.NONE);
-        int judged = grading.grade(List.copyOf(tasks.keySet()), parallel.all(), WorkList.Shapes.of(content, parallel))
+                Grading.ProgressListener.NONE);
+        int judged = grading.grade(
+                        List.copyOf(tasks.keySet()), parallel.all(), WorkList.ClusterKinds.of(content, parallel))
                 .size();
-        if (grading.standstill().isPresent()) {
-            throw new ClusterException(grading.standstill().get());
+        if (grading.outageReason().isPresent()) {
+            throw new ClusterException(grading.outageReason().get());
         }
         if (judged < tasks.size()) {
             throw new InterruptedException("stopped after %d of %d answers".formatted(judged, tasks.size()));
@@ -123,7 +125,7 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
     }
 
     private SubmissionRunner runner(Jobs parallel) {
-        SubmissionRunner runner = SubmissionRunner.trusting(app, content).withSparesFor(parallel);
+        SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, content).withSparesFor(parallel);
         runner.followSearches(new SearchListener() {
             @Override
             public int walks() {
@@ -134,26 +136,26 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
     }
 
     /** Replaces the grades folder: nothing is stored, and every result goes to the listener. */
-    private static final class Collector implements Grading.Ledger {
-        private final Map<Paper, Answer> answers;
+    private static final class Collector implements Grading.ResultStore {
+        private final Map<GradingTask, Answer> answers;
         private final Supplier<String> runtime;
         private final Consumer<ProofResult> listener;
 
-        Collector(Map<Paper, Answer> answers, Supplier<String> runtime, Consumer<ProofResult> listener) {
+        Collector(Map<GradingTask, Answer> answers, Supplier<String> runtime, Consumer<ProofResult> listener) {
             this.answers = answers;
             this.runtime = runtime;
             this.listener = listener;
         }
 
         @Override
-        public Optional<AttemptResult> finished(Paper paper) {
+        public Optional<AttemptResult> finished(GradingTask task) {
             return Optional.empty();
         }
 
         @Override
-        public synchronized void keep(Paper paper, GradedRun graded) throws IOException {
+        public synchronized void store(GradingTask task, GradedRun graded) throws IOException {
             try {
-                listener.accept(result(Objects.requireNonNull(answers.get(paper)), graded));
+                listener.accept(result(Objects.requireNonNull(answers.get(task)), graded));
             } catch (RuntimeException e) {
                 // The grader would turn a RuntimeException into an unknown verdict and continue, but it stops on an
                 // IOException.
@@ -166,14 +168,14 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
             if (trouble.isPresent()) {
                 return new ProofResult(answer, Status.UNKNOWN, trouble.get(), Optional.empty());
             }
-            Examined examined = graded.ending().evidence().orElseThrow();
-            ProofResult result = ProofResult.of(answer, runOf(runtime.get(), examined));
+            RunEvidence evidence = graded.outcome().evidence().orElseThrow();
+            ProofResult result = ProofResult.of(answer, runOf(runtime.get(), evidence));
             if (result.isAsDeclared()) {
                 return graded.record().discarded().isPresent()
                         ? result.with(Status.AS_DECLARED, "It ran twice, because one run was inconclusive.")
                         : result;
             }
-            List<String> output = examined.transcript().lines().toList();
+            List<String> output = evidence.transcript().lines().toList();
             List<String> last = output.subList(Math.max(0, output.size() - TRANSCRIPT_LINES), output.size());
             return result.with(
                     result.status(),

@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.Sha256;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 
 /**
  * One submission to be judged. It does not specify the sandbox, which each worker chooses itself.
@@ -15,19 +15,19 @@ import quorumbook.repl.grading.run.Paper;
  */
 public record Job(
         String id, String learner, String exercise, String text, long seed, Duration limit, boolean extended) {
-    public static Job of(Paper paper, Duration limit, GraderVersion version) {
-        String exercise = paper.exercise().toString();
+    public static Job of(GradingTask task, Duration limit, GraderVersion version) {
+        String exercise = task.exercise().toString();
         String id = Sha256.of(String.join(
                 "\n",
-                paper.learner(),
+                task.learner(),
                 exercise,
-                paper.sha256(),
-                Long.toString(paper.seed()),
+                task.sha256(),
+                Long.toString(task.seed()),
                 limit.toString(),
-                Boolean.toString(paper.extended()),
+                Boolean.toString(task.extended()),
                 version.program(),
                 version.course()));
-        return new Job(id, paper.learner(), exercise, paper.text(), paper.seed(), limit, paper.extended());
+        return new Job(id, task.learner(), exercise, task.text(), task.seed(), limit, task.extended());
     }
 
     /** @throws IOException if it is not a job */
@@ -40,8 +40,8 @@ public record Job(
         return new ProducerRecord<>(run.jobs().topic(), id, MessageCodec.encode(this));
     }
 
-    public Paper task() {
-        return Paper.of(learner, LessonId.of(exercise), text, seed).withExtended(extended);
+    public GradingTask task() {
+        return GradingTask.of(learner, LessonId.of(exercise), text, seed).withExtended(extended);
     }
 
     /** For progress lines, such as {@code ana tree}. */

@@ -10,11 +10,11 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
-import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.RunRecord;
 
 /** The result that a worker sends back for one job. */
-public record JobResult(String job, String worker, RunRecord record, Spent spent) {
+public record JobResult(String job, String worker, RunRecord record, StageTimes spent) {
     /** One run in its serialised form. The result and the history have the same text as in a receipt. */
     private record SerialisedRun(String result, Optional<String> history, Map<String, String> serverLogs) {
         static SerialisedRun of(RunRecord run) {
@@ -40,7 +40,7 @@ public record JobResult(String job, String worker, RunRecord record, Spent spent
     }
 
     private record Message(
-            String job, String worker, SerialisedRun counted, Optional<SerialisedRun> other, Spent spent) {}
+            String job, String worker, SerialisedRun counted, Optional<SerialisedRun> other, StageTimes spent) {}
 
     /** Encodes the result, split into as many records as its size requires. */
     public List<ProducerRecord<String, byte[]>> toRecords(RunTopics run) {

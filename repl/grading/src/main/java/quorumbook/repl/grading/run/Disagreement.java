@@ -65,9 +65,9 @@ public enum Disagreement {
     }
 
     /** If the verdicts differ, the note on the first input that failed only in the grader. */
-    public static Optional<String> firstFailure(String submission, Examined examined) {
-        return of(submission, examined.report())
-                .flatMap(any -> examined.failed().values().stream().findFirst())
+    public static Optional<String> firstFailure(String submission, RunEvidence evidence) {
+        return of(submission, evidence.report())
+                .flatMap(any -> evidence.failed().values().stream().findFirst())
                 .map(LimitNotes::firstFailure);
     }
 }

@@ -14,7 +14,7 @@ import quorumbook.repl.grading.store.RunRecord;
  *
  * @param spent includes the time of a discarded run
  */
-public record GradedRun(RunRecord record, RunResult ending, Spent spent) {
+public record GradedRun(RunRecord record, RunResult outcome, StageTimes spent) {
     public AttemptResult result() {
         return record.result();
     }
@@ -57,6 +57,6 @@ public record GradedRun(RunRecord record, RunResult ending, Spent spent) {
     }
 
     private GradedRun insteadOf(GradedRun other) {
-        return new GradedRun(record.insteadOf(other.record), ending, spent.and(other.spent));
+        return new GradedRun(record.insteadOf(other.record), outcome, spent.plus(other.spent));
     }
 }

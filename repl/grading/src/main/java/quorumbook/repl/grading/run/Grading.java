@@ -21,48 +21,48 @@ import quorumbook.repl.grading.result.AttemptResult;
 public final class Grading {
     private static final long TICK_SECONDS = 1;
     /** Grading stops once no servers could be started for this many submissions in a row. */
-    private static final int MOST_WITHOUT_SERVERS = 3;
+    private static final int MAX_RUNS_WITHOUT_SERVERS = 3;
 
-    private final Ledger ledger;
+    private final ResultStore store;
     private final Results results;
     private final Supplier<Runner> runners;
     private final Duration timeout;
-    private final Watcher watcher;
+    private final ProgressListener listener;
     private final AtomicInteger working = new AtomicInteger();
     /** Released when everything is judged, or when grading is stopped. */
-    private final CountDownLatch settled = new CountDownLatch(1);
+    private final CountDownLatch done = new CountDownLatch(1);
 
     private volatile boolean stopped;
     private final List<Thread> workers = new CopyOnWriteArrayList<>();
-    private volatile boolean over;
+    private volatile boolean completed;
 
     // Guarded by this.
-    private final Map<Paper, AttemptResult> judged = new LinkedHashMap<>();
-    private final Map<Integer, Paper> now = new LinkedHashMap<>();
-    private Optional<IOException> unwritten = Optional.empty();
-    private Optional<Throwable> broken = Optional.empty();
-    private Spent spent = Spent.nothing();
+    private final Map<GradingTask, AttemptResult> judged = new LinkedHashMap<>();
+    private final Map<Integer, GradingTask> running = new LinkedHashMap<>();
+    private Optional<IOException> writeFailure = Optional.empty();
+    private Optional<Throwable> crash = Optional.empty();
+    private StageTimes times = StageTimes.empty();
     private int withoutServers;
-    private Optional<String> standstill = Optional.empty();
+    private Optional<String> outageReason = Optional.empty();
     private int all;
     private int earlier;
-    private long begun;
+    private long startNanos;
 
     /** Stores the results. Implementations must be thread-safe. */
-    public interface Ledger {
+    public interface ResultStore {
         /** The result of an earlier run for the same text and seed under the same conditions, if there is one. */
-        Optional<AttemptResult> finished(Paper paper);
+        Optional<AttemptResult> finished(GradingTask task);
 
         /** Stores a result with all evidence of its run. */
-        void keep(Paper paper, GradedRun graded) throws IOException;
+        void store(GradingTask task, GradedRun graded) throws IOException;
     }
 
     /** Receives the progress once a second, and whenever a task starts or finishes. */
-    public interface Watcher {
+    public interface ProgressListener {
         /** For a caller that shows no progress. */
-        Watcher NONE = new Watcher() {};
+        ProgressListener NONE = new ProgressListener() {};
 
-        default void went(Course course) {}
+        default void onProgress(GradingProgress progress) {}
 
         default void judged(AttemptResult result) {}
     }
@@ -71,12 +71,13 @@ public final class Grading {
      * @param runners creates a runner with clusters of its own
      * @param timeout how long one task may take in total before its runner is replaced
      */
-    public Grading(Ledger ledger, Results results, Supplier<Runner> runners, Duration timeout, Watcher watcher) {
-        this.ledger = ledger;
+    public Grading(
+            ResultStore store, Results results, Supplier<Runner> runners, Duration timeout, ProgressListener listener) {
+        this.store = store;
         this.results = results;
         this.runners = runners;
         this.timeout = timeout;
-        this.watcher = watcher;
+        this.listener = listener;
     }
 
     /**
@@ -85,18 +86,18 @@ public final class Grading {
      * @throws IOException if a result could not be stored; the earlier results remain stored
      * @throws IllegalStateException if a grading thread failed because of a bug in Quorumbook
      */
-    public List<AttemptResult> grade(List<Paper> papers, int jobs, WorkList.Shapes shapes)
+    public List<AttemptResult> grade(List<GradingTask> tasks, int jobs, WorkList.ClusterKinds kinds)
             throws InterruptedException, IOException {
-        List<Paper> waiting = new ArrayList<>();
+        List<GradingTask> waiting = new ArrayList<>();
         synchronized (this) {
-            begun = System.nanoTime();
-            all = papers.size();
-            for (Paper paper : papers) {
-                ledger.finished(paper).ifPresentOrElse(result -> judged.put(paper, result), () -> waiting.add(paper));
+            startNanos = System.nanoTime();
+            all = tasks.size();
+            for (GradingTask task : tasks) {
+                store.finished(task).ifPresentOrElse(result -> judged.put(task, result), () -> waiting.add(task));
             }
             earlier = judged.size();
         }
-        WorkList list = new WorkList(waiting, shapes);
+        WorkList list = new WorkList(waiting, kinds);
         for (int job = 0; job < Math.min(jobs, waiting.size()); job++) {
             int worker = job;
             workers.add(new Thread(() -> work(worker, list), "quorumbook-job-" + (worker + 1)));
@@ -105,7 +106,7 @@ public final class Grading {
         workers.forEach(Thread::start);
         try {
             await();
-            over = !stopped;
+            completed = !stopped;
         } finally {
             stop();
             for (Thread worker : workers) {
@@ -113,19 +114,19 @@ public final class Grading {
             }
         }
         synchronized (this) {
-            if (unwritten.isPresent()) {
-                throw unwritten.get();
+            if (writeFailure.isPresent()) {
+                throw writeFailure.get();
             }
-            if (broken.isPresent()) {
-                throw new IllegalStateException("who judged broke down, with " + broken.get(), broken.get());
+            if (crash.isPresent()) {
+                throw new IllegalStateException("who judged broke down, with " + crash.get(), crash.get());
             }
             return List.copyOf(judged.values());
         }
     }
 
     private void await() throws InterruptedException {
-        while (working.get() > 0 && !settled.await(TICK_SECONDS, TimeUnit.SECONDS)) {
-            watcher.went(course());
+        while (working.get() > 0 && !done.await(TICK_SECONDS, TimeUnit.SECONDS)) {
+            listener.onProgress(progress());
         }
     }
 
@@ -135,132 +136,133 @@ public final class Grading {
      * @return whether grading was still in progress
      */
     public boolean stop() {
-        boolean going = !over && !stopped;
+        boolean wasRunning = !completed && !stopped;
         stopped = true;
-        settled.countDown();
+        done.countDown();
         workers.forEach(Thread::interrupt);
-        return going;
+        return wasRunning;
     }
 
     /** Whether grading was stopped before everything was judged. */
     public boolean wasStopped() {
-        return stopped && !over;
+        return stopped && !completed;
     }
 
     /** If grading ended early because servers could no longer be started, the reason as a sentence. */
-    public synchronized Optional<String> standstill() {
-        return standstill;
+    public synchronized Optional<String> outageReason() {
+        return outageReason;
     }
 
     private void work(int worker, WorkList list) {
-        try (Keeper keeper = new Keeper();
+        try (BackgroundWriter writer = new BackgroundWriter();
                 RetryingGrader judge = new RetryingGrader(results, runners, timeout, () -> stopped)) {
-            Optional<Paper> paper = list.next(worker);
-            while (paper.isPresent() && !stopped && standstill().isEmpty()) {
-                begin(worker, paper.get());
-                Optional<String> without = judge(judge, keeper, paper.get());
-                count(without);
-                if (without.isPresent()) {
+            Optional<GradingTask> task = list.next(worker);
+            while (task.isPresent() && !stopped && outageReason().isEmpty()) {
+                begin(worker, task.get());
+                Optional<String> noServersReason = judge(judge, writer, task.get());
+                countRunsWithoutServers(noServersReason);
+                if (noServersReason.isPresent()) {
                     // Postpone the tasks that need this kind of cluster, because other kinds may still start.
-                    list.putLast(worker);
+                    list.postpone(worker);
                 }
                 end(worker);
-                paper = list.next(worker);
+                task = list.next(worker);
             }
         } catch (InterruptedException e) {
             // Grading was stopped. The caller that stopped it reports that.
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {
-            breakDown(e);
+            abort(e);
         } finally {
             if (working.decrementAndGet() == 0) {
-                settled.countDown();
+                done.countDown();
             }
         }
     }
 
-    private synchronized void count(Optional<String> without) {
-        withoutServers = without.isPresent() ? withoutServers + 1 : 0;
-        if (withoutServers >= MOST_WITHOUT_SERVERS) {
-            standstill = without;
+    private synchronized void countRunsWithoutServers(Optional<String> noServersReason) {
+        withoutServers = noServersReason.isPresent() ? withoutServers + 1 : 0;
+        if (withoutServers >= MAX_RUNS_WITHOUT_SERVERS) {
+            outageReason = noServersReason;
         }
     }
 
     /** Records the failure and stops grading. Otherwise the remaining tasks would silently be missing from the results. */
-    private void breakDown(Throwable why) {
+    private void abort(Throwable why) {
         synchronized (this) {
-            broken = broken.or(() -> Optional.of(why));
+            crash = crash.or(() -> Optional.of(why));
         }
         stop();
     }
 
     /** Grades the task and stores its result. If no servers could be started, returns the reason. */
-    private Optional<String> judge(RetryingGrader judge, Keeper keeper, Paper paper) throws InterruptedException {
-        GradedRun graded = judge.judge(paper);
-        keeper.keep(() -> keep(paper, graded));
-        return graded.ending() instanceof RunResult.NoServers none ? Optional.of(none.reason()) : Optional.empty();
+    private Optional<String> judge(RetryingGrader judge, BackgroundWriter writer, GradingTask task)
+            throws InterruptedException {
+        GradedRun graded = judge.judge(task);
+        writer.submit(() -> store(task, graded));
+        return graded.outcome() instanceof RunResult.NoServers none ? Optional.of(none.reason()) : Optional.empty();
     }
 
-    private void keep(Paper paper, GradedRun graded) {
-        Laps laps = new Laps();
+    private void store(GradingTask task, GradedRun graded) {
+        StageTimer timer = new StageTimer();
         try {
-            AttemptResult result = kept(paper, graded);
-            laps.lap(Stage.RECEIPT);
+            AttemptResult result = storeOrReplace(task, graded);
+            timer.endStage(Stage.RECEIPT);
             synchronized (this) {
-                judged.put(paper, result);
-                spent = spent.and(graded.spent()).and(laps.spent());
+                judged.put(task, result);
+                times = times.plus(graded.spent()).plus(timer.stageTimes());
             }
-            watcher.judged(result);
-            watcher.went(course());
+            listener.judged(result);
+            listener.onProgress(progress());
         } catch (IOException e) {
             synchronized (this) {
-                unwritten = unwritten.or(() -> Optional.of(e));
+                writeFailure = writeFailure.or(() -> Optional.of(e));
             }
             stop();
         } catch (RuntimeException | Error e) {
-            breakDown(e);
+            abort(e);
         }
     }
 
     /** Stores the run, or an unknown result if its evidence is too large to write. One submission must not stop the whole class. */
-    private AttemptResult kept(Paper paper, GradedRun graded) throws IOException {
+    private AttemptResult storeOrReplace(GradingTask task, GradedRun graded) throws IOException {
         try {
-            ledger.keep(paper, graded);
+            store.store(task, graded);
             return graded.result();
         } catch (RuntimeException | Error e) {
-            GradedRun unknown = results.unwritable(paper, graded, e);
-            ledger.keep(paper, unknown);
+            GradedRun unknown = results.unwritable(task, graded, e);
+            store.store(task, unknown);
             return unknown.result();
         }
     }
 
     /** The time of each stage, summed over all tasks of this run, including tasks that ran in parallel. */
-    public synchronized Spent spent() {
-        return spent;
+    public synchronized StageTimes stageTimes() {
+        return times;
     }
 
-    private void begin(int worker, Paper paper) {
+    private void begin(int worker, GradingTask task) {
         synchronized (this) {
-            now.put(worker, paper);
+            running.put(worker, task);
         }
-        watcher.went(course());
+        listener.onProgress(progress());
     }
 
     private void end(int worker) {
         synchronized (this) {
-            now.remove(worker);
+            running.remove(worker);
         }
-        watcher.went(course());
+        listener.onProgress(progress());
     }
 
-    private synchronized Course course() {
-        return new Course(
+    private synchronized GradingProgress progress() {
+        return new GradingProgress(
                 all,
                 earlier,
                 judged.size() - earlier,
-                now.values().stream()
-                        .map(paper -> paper.learner() + " " + paper.exercise().name())
+                running.values().stream()
+                        .map(task -> task.learner() + " " + task.exercise().name())
                         .toList(),
-                Duration.ofNanos(System.nanoTime() - begun));
+                Duration.ofNanos(System.nanoTime() - startNanos));
     }
 }

@@ -13,42 +13,42 @@ import quorumbook.labs.reset.Reset;
  */
 public record Jobs(int all, boolean haveSpares) {
     /** The memory of one job: the largest cluster, the learner's programs, and the job's share of the grader's own memory. */
-    private static final long MEMORY_OF_ONE = 1200L << 20;
+    private static final long MEMORY_PER_JOB = 1200L << 20;
 
-    private static final long MEMORY_OF_THE_REST = 800L << 20;
+    private static final long RESERVED_MEMORY = 800L << 20;
 
     /** The default for this number of tasks on this machine. */
-    public static Jobs usual(int papers) {
-        return usual(papers, processors(), fitting());
+    public static Jobs byDefault(int tasks) {
+        return byDefault(tasks, processors(), jobsThatFitInMemory());
     }
 
     /** A job for each processor finishes a class soonest, even though the jobs then wait for their spare clusters. */
-    static Jobs usual(int papers, int processors, long fitting) {
-        return asked(oneForEach(processors, fitting), papers, fitting);
+    static Jobs byDefault(int tasks, int processors, long jobsThatFit) {
+        return requested(onePerProcessor(processors, jobsThatFit), tasks, jobsThatFit);
     }
 
     /** The jobs for a number that the user has requested, for any exercise. */
-    public static Jobs asked(int jobs, int papers) {
-        return asked(jobs, papers, fitting());
+    public static Jobs requested(int jobs, int tasks) {
+        return requested(jobs, tasks, jobsThatFitInMemory());
     }
 
     /** The jobs get spare clusters if there are more tasks than jobs, and the memory is enough for two clusters for each job. */
-    static Jobs asked(int jobs, int papers, long fitting) {
-        return new Jobs(jobs, papers > jobs && 2L * jobs <= fitting);
+    static Jobs requested(int jobs, int tasks, long jobsThatFit) {
+        return new Jobs(jobs, tasks > jobs && 2L * jobs <= jobsThatFit);
     }
 
     /** Whether a cluster of this kind cannot be reset after a submission, and the next submission needs running servers. */
-    public static boolean spoilsServers(ClusterSpec shape) {
+    public static boolean needsNewServersEachTime(ClusterSpec shape) {
         return Reset.blocker(shape).isPresent() && shape.initially() == Initially.RUNNING;
     }
 
     /** The number of jobs for this machine: one for each processor, limited by the memory. */
-    public static int here() {
-        return oneForEach(processors(), fitting());
+    public static int forThisMachine() {
+        return onePerProcessor(processors(), jobsThatFitInMemory());
     }
 
-    private static int oneForEach(int processors, long fitting) {
-        return (int) Math.max(1, Math.min(processors, fitting));
+    private static int onePerProcessor(int processors, long jobsThatFit) {
+        return (int) Math.max(1, Math.min(processors, jobsThatFit));
     }
 
     private static int processors() {
@@ -56,9 +56,9 @@ public record Jobs(int all, boolean haveSpares) {
     }
 
     /** How many jobs fit into the memory; one for each processor if its size is unknown. */
-    private static long fitting() {
+    private static long jobsThatFitInMemory() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
-                ? (system.getTotalMemorySize() - MEMORY_OF_THE_REST) / MEMORY_OF_ONE
+                ? (system.getTotalMemorySize() - RESERVED_MEMORY) / MEMORY_PER_JOB
                 : processors();
     }
 }

@@ -22,7 +22,7 @@ public final class LimitNotes {
     static String totalTime(Limits limits) {
         return Texts.of(
                 "limit: time (the submission was ended after {0} s)",
-                limits.whole().toSeconds());
+                limits.totalTime().toSeconds());
     }
 
     static String inputTime(long seconds, String input) {

@@ -6,22 +6,22 @@ import quorumbook.repl.grading.store.Receipt;
 /**
  * The limits at which a submission is stopped. The state of its cluster at that point is still judged.
  *
- * @param whole the time for all inputs together; {@link TimeLimit} has the limit for one input
+ * @param totalTime the time for all inputs together; {@link TimeLimit} has the limit for one input
  * @param output how many characters the submission may print
- * @param kept how many characters are retained from the beginning of the output, and also from its end
+ * @param retainedOutput how many characters are retained from the beginning of the output, and also from its end
  */
-public record Limits(Duration whole, long output, int kept) {
+public record Limits(Duration totalTime, long output, int retainedOutput) {
     /** Five minutes, eight million characters. */
-    public static Limits usual() {
+    public static Limits defaults() {
         return new Limits(Duration.ofMinutes(5), 8_000_000, 32_000);
     }
 
     /** The limits under which the receipt's submission was judged. */
     public static Limits of(Receipt receipt) {
-        return receipt.timeLimit().map(usual()::withWhole).orElse(usual());
+        return receipt.timeLimit().map(defaults()::withTotalTime).orElse(defaults());
     }
 
-    public Limits withWhole(Duration limit) {
-        return new Limits(limit, output, kept);
+    public Limits withTotalTime(Duration limit) {
+        return new Limits(limit, output, retainedOutput);
     }
 }

@@ -16,9 +16,9 @@ public final class Replay {
     private Replay() {}
 
     /** One sentence for each check whose verdict has changed, and for each check that was added or removed. */
-    public static List<String> changes(AttemptResult then, Report now) {
+    public static List<String> changes(AttemptResult stored, Report now) {
         Map<String, String> before = new LinkedHashMap<>();
-        for (CheckResult check : then.checks()) {
+        for (CheckResult check : stored.checks()) {
             before.put(check.id(), word(check.verdict()));
         }
         List<String> changes = new ArrayList<>();

@@ -40,7 +40,7 @@ public final class Results {
     private final Supplier<Engine> engine;
     private final Clock clock;
     /** Caches an empty result for each exercise. Otherwise the lesson would be read and its checks built again for every learner. */
-    private final Map<LessonId, Optional<AttemptResult>> blanks = new ConcurrentHashMap<>();
+    private final Map<LessonId, Optional<AttemptResult>> templates = new ConcurrentHashMap<>();
 
     public Results(CourseContent content, Engine engine, Clock clock) {
         this(content, () -> engine, clock);
@@ -52,33 +52,33 @@ public final class Results {
         this.clock = clock;
     }
 
-    Lab lab(Paper paper) {
-        return content.lab(paper.exercise()).orElseThrow();
+    Lab lab(GradingTask task) {
+        return content.lab(task.exercise()).orElseThrow();
     }
 
     /** Blames the infrastructure for every run that was not judged. */
-    GradedRun of(Paper paper, RunResult run, boolean again) {
+    GradedRun of(GradingTask task, RunResult run, boolean isRetry) {
         AttemptResult result = run instanceof RunResult.NotJudged failure
-                ? troubled(paper, failure.reason(), again)
-                : judged(paper, run.evidence().orElseThrow(), again);
-        Optional<Examined> seen = run.evidence();
+                ? infrastructureFailure(task, failure.reason(), isRetry)
+                : judged(task, run.evidence().orElseThrow(), isRetry);
+        Optional<RunEvidence> evidence = run.evidence();
         RunRecord record = new RunRecord(
                 result,
-                seen.map(each -> each.report().history()),
-                seen.map(Examined::serverLogs).orElse(Map.of()),
+                evidence.map(each -> each.report().history()),
+                evidence.map(RunEvidence::serverLogs).orElse(Map.of()),
                 Optional.empty());
-        return new GradedRun(record, run, seen.map(Examined::spent).orElseGet(Spent::nothing));
+        return new GradedRun(record, run, evidence.map(RunEvidence::spent).orElseGet(StageTimes::empty));
     }
 
     /** The result of a run that produced a report. */
-    public AttemptResult judged(Paper paper, Examined examined, boolean again) {
-        Report report = examined.report();
-        Lesson lesson = content.lesson(paper.exercise())
+    public AttemptResult judged(GradingTask task, RunEvidence runEvidence, boolean isRetry) {
+        Report report = runEvidence.report();
+        Lesson lesson = content.lesson(task.exercise())
                 .filledWith(report.history().given().values());
         List<CheckResult> checks = List.of();
         Optional<String> trouble = Optional.empty();
-        if (report.lab().toString().equals(paper.exercise().toString())) {
-            Optional<ScoringRun> scoring = lab(paper).scoringRun();
+        if (report.lab().toString().equals(task.exercise().toString())) {
+            Optional<ScoringRun> scoring = lab(task).scoringRun();
             Map<String, PartialShare> partial =
                     scoring.map(run -> run.partialShares(report)).orElse(Map.of());
             checks = report.judged().stream()
@@ -90,60 +90,61 @@ public final class Results {
         } else {
             trouble = Optional.of("another exercise was judged (" + report.lab() + "); please report this");
         }
-        List<String> notes = new ArrayList<>(examined.warnings(paper.text(), lab(paper)));
-        notes.addAll(examined.limits());
-        Disagreement.firstFailure(paper.text(), examined).ifPresent(notes::add);
+        List<String> notes = new ArrayList<>(runEvidence.warnings(task.text(), lab(task)));
+        notes.addAll(runEvidence.limits());
+        Disagreement.firstFailure(task.text(), runEvidence).ifPresent(notes::add);
         if (report.outcome() != Verdict.Outcome.PASS) {
 
-            notes.addAll(TrialLine.notes(examined.trialLines()));
+            notes.addAll(TrialLine.notes(runEvidence.trialLines()));
         }
-        return result(paper, trouble, notes, checks, examined.transcript(), examined.took(), again)
-                .withLeftOutCode(examined.hasLeftOutCode(paper.text(), lab(paper)));
+        return result(task, trouble, notes, checks, runEvidence.transcript(), runEvidence.took(), isRetry)
+                .withLeftOutCode(runEvidence.hasLeftOutCode(task.text(), lab(task)));
     }
 
     /** The result of a task that could not be judged because of an infrastructure failure. */
-    public AttemptResult troubled(Paper paper, String sentence, boolean again) {
-        return result(paper, Optional.of(sentence), List.of(), List.of(), "", Duration.ZERO, again);
+    public AttemptResult infrastructureFailure(GradingTask task, String sentence, boolean isRetry) {
+        return result(task, Optional.of(sentence), List.of(), List.of(), "", Duration.ZERO, isRetry);
     }
 
     /** Replaces a run whose evidence could not be serialized, for example for lack of memory. */
-    public GradedRun unwritable(Paper paper, GradedRun graded, Throwable failure) {
+    public GradedRun unwritable(GradingTask task, GradedRun graded, Throwable failure) {
         String why = "It was judged, and what was seen could not be written down (" + failure + "). "
                 + Unexpected.loggedForResult(failure);
-        return of(paper, new RunResult.Crashed(why), graded.result().again());
+        return of(task, new RunResult.Crashed(why), graded.result().again());
     }
 
     /** A template for the results that have no run. Empty if the course has no such exercise. */
-    public Optional<AttemptResult> blank(LessonId exercise) {
-        return blanks.computeIfAbsent(
-                exercise, id -> content.lab(id).map(any -> troubled(new Paper("", id, "", "", 0), "", false)));
+    public Optional<AttemptResult> template(LessonId exercise) {
+        return templates.computeIfAbsent(
+                exercise,
+                id -> content.lab(id).map(any -> infrastructureFailure(new GradingTask("", id, "", "", 0), "", false)));
     }
 
     private AttemptResult result(
-            Paper paper,
+            GradingTask task,
             Optional<String> trouble,
             List<String> limits,
             List<CheckResult> checks,
             String output,
             Duration took,
-            boolean again) {
+            boolean isRetry) {
         return new AttemptResult(
-                paper.learner(),
-                paper.exercise().toString(),
-                content.title(paper.exercise()),
+                task.learner(),
+                task.exercise().toString(),
+                content.title(task.exercise()),
                 UUID.randomUUID().toString(),
-                paper.seed(),
-                paper.sha256(),
+                task.seed(),
+                task.sha256(),
                 clock.instant(),
                 took,
                 engine.get(),
                 trouble,
                 trouble.isPresent() ? Blame.INFRASTRUCTURE : Blame.NOBODY,
                 limits,
-                declared(lab(paper), checks),
+                declared(lab(task), checks),
                 checks,
                 output,
-                again,
+                isRetry,
                 false);
     }
 

@@ -34,7 +34,7 @@ public final class RetryingGrader implements AutoCloseable {
     private static final Duration OUTAGE_POLL = Duration.ofSeconds(1);
 
     /** An exercise that compares timings takes the write lock, to run alone in this process. The lock is fair, so it is not starved. */
-    private static final ReadWriteLock MACHINE = new ReentrantReadWriteLock(true);
+    private static final ReadWriteLock MACHINE_LOCK = new ReentrantReadWriteLock(true);
 
     private final Results results;
     private final Supplier<Runner> runners;
@@ -63,66 +63,66 @@ public final class RetryingGrader implements AutoCloseable {
     }
 
     /** @throws InterruptedException if the thread is interrupted, or the caller or the JVM began to stop during the run */
-    public GradedRun judge(Paper paper) throws InterruptedException {
+    public GradedRun judge(GradingTask task) throws InterruptedException {
         // Lock for the first try too. If another job's load made it fail, there would be no retry, because a fail is
         // final.
-        Lock turn = results.lab(paper).comparesTimings() ? MACHINE.writeLock() : MACHINE.readLock();
-        turn.lockInterruptibly();
+        Lock lock = results.lab(task).comparesTimings() ? MACHINE_LOCK.writeLock() : MACHINE_LOCK.readLock();
+        lock.lockInterruptibly();
         try {
-            GradedRun first = tryOn(Runner.Servers.REUSED, paper);
-            return first.needsRetry() ? tryOn(Runner.Servers.NEW, paper).after(first) : first;
+            GradedRun first = tryOn(Runner.Servers.REUSED, task);
+            return first.needsRetry() ? tryOn(Runner.Servers.NEW, task).after(first) : first;
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
-    private GradedRun tryOn(Runner.Servers servers, Paper paper) throws InterruptedException {
-        GradedRun graded = results.of(paper, runWithTimeout(paper, servers), servers == Runner.Servers.NEW);
+    private GradedRun tryOn(Runner.Servers servers, GradingTask task) throws InterruptedException {
+        GradedRun graded = results.of(task, runWithTimeout(task, servers), servers == Runner.Servers.NEW);
         if (stopped.getAsBoolean() || JvmShutdown.hasBegun()) {
             // Stopping ends the servers, which may have changed the verdict.
-            throw new InterruptedException("stopped while " + paper.learner() + " was being judged");
+            throw new InterruptedException("stopped while " + task.learner() + " was being judged");
         }
         return graded;
     }
 
-    RunResult runWithTimeout(Paper paper, Runner.Servers servers) throws InterruptedException {
-        BackgroundTask<RunResult> task = BackgroundTask.call("quorumbook-runner", () -> run(paper, servers));
+    RunResult runWithTimeout(GradingTask task, Runner.Servers servers) throws InterruptedException {
+        BackgroundTask<RunResult> execution = BackgroundTask.call("quorumbook-runner", () -> run(task, servers));
         try {
-            return task.await(timeout);
+            return execution.await(timeout);
         } catch (ExecutionException e) {
             Throwable cause = Cause.of(e);
-            String reason = reason(paper, cause);
+            String reason = reason(task, cause);
             if (!(cause instanceof Exception)) {
                 // After an OutOfMemoryError, for example, the runner's state is unknown.
                 discardRunner();
             }
             return new RunResult.Crashed(reason);
         } catch (TimeoutException e) {
-            task.thread().interrupt();
+            execution.thread().interrupt();
             discardRunner();
             return new RunResult.Crashed(Message.of("There was no verdict within {0} minutes.", timeout.toMinutes()));
         } catch (InterruptedException e) {
-            task.thread().interrupt();
-            task.thread().join(CLOSE_TIMEOUT.toMillis());
+            execution.thread().interrupt();
+            execution.thread().join(CLOSE_TIMEOUT.toMillis());
             throw e;
         }
     }
 
-    private static String reason(Paper paper, Throwable failure) {
+    private static String reason(GradingTask task, Throwable failure) {
         if (failure instanceof ClusterException) {
-            Unexpected.log("A submission for " + paper.exercise() + " was not judged.", failure);
+            Unexpected.log("A submission for " + task.exercise() + " was not judged.", failure);
             return String.valueOf(failure.getMessage());
         }
         return Texts.of("That went wrong on our side: {0}. {1}", failure, Unexpected.loggedForResult(failure));
     }
 
-    private RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
+    private RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
         Runner current = runner();
         if (servers == Runner.Servers.NEW) {
             // Otherwise a short outage would use up both tries of many submissions. If it lasts, the run reports it.
             Eventually.look(OUTAGE_TIMEOUT, OUTAGE_POLL, current::canStartServers, Boolean::booleanValue);
         }
-        return current.run(paper, servers);
+        return current.run(task, servers);
     }
 
     private synchronized Runner runner() {

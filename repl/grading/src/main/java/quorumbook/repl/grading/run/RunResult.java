@@ -5,14 +5,14 @@ import java.util.Optional;
 /** How one run of a submission ended. Only {@link Judged} may count for or against the learner. */
 public sealed interface RunResult {
     /** The report, transcript and logs, if the checks ran. */
-    default Optional<Examined> evidence() {
+    default Optional<RunEvidence> evidence() {
         return Optional.empty();
     }
 
-    record Judged(Examined examined) implements RunResult {
+    record Judged(RunEvidence runEvidence) implements RunResult {
         @Override
-        public Optional<Examined> evidence() {
-            return Optional.of(examined);
+        public Optional<RunEvidence> evidence() {
+            return Optional.of(runEvidence);
         }
     }
 
@@ -22,10 +22,10 @@ public sealed interface RunResult {
     }
 
     /** The checks ran, but an infrastructure failure or a lack of CPU may have changed their verdicts. */
-    record Inconclusive(String reason, Examined examined) implements NotJudged {
+    record Inconclusive(String reason, RunEvidence runEvidence) implements NotJudged {
         @Override
-        public Optional<Examined> evidence() {
-            return Optional.of(examined);
+        public Optional<RunEvidence> evidence() {
+            return Optional.of(runEvidence);
         }
     }
 

@@ -12,19 +12,19 @@ public interface Runner extends AutoCloseable {
         NEW
     }
 
-    RunResult run(Paper paper, Servers servers) throws InterruptedException;
+    RunResult run(GradingTask task, Servers servers) throws InterruptedException;
 
     /**
      * For callers that make no second try.
      *
      * @throws ClusterException if there is no verdict that counts
      */
-    default Examined runOnce(LessonId exercise, String submission, long seed) throws InterruptedException {
-        return runOnce(Paper.of("", exercise, submission, seed));
+    default RunEvidence runOnce(LessonId exercise, String submission, long seed) throws InterruptedException {
+        return runOnce(GradingTask.of("", exercise, submission, seed));
     }
 
-    default Examined runOnce(Paper paper) throws InterruptedException {
-        RunResult result = run(paper, Servers.REUSED);
+    default RunEvidence runOnce(GradingTask task) throws InterruptedException {
+        RunResult result = run(task, Servers.REUSED);
         if (result instanceof RunResult.NotJudged failure) {
             throw new ClusterException(Resources.withShortage(failure.reason()));
         }

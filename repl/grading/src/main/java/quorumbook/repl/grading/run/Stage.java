@@ -14,13 +14,13 @@ public enum Stage {
     LEAVING("stopping its programs"),
     RECEIPT("the receipt");
 
-    private final String words;
+    private final String label;
 
-    Stage(String words) {
-        this.words = words;
+    Stage(String label) {
+        this.label = label;
     }
 
-    String words() {
-        return words;
+    String label() {
+        return label;
     }
 }

@@ -61,7 +61,7 @@ public final class SubmissionRunner implements Runner {
     private final Clusters clusters;
     private final BiFunction<AttemptResources, Screen, Interpreters> interpreters;
     private final Limits limits;
-    private final ScheduledExecutorService clock = DaemonThreads.scheduler("quorumbook-time-limit", 1);
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("quorumbook-time-limit", 1);
     private volatile boolean keepsSpare;
     private volatile boolean givesPoints;
     private volatile SearchListener searchListener = SearchListener.NONE;
@@ -83,9 +83,9 @@ public final class SubmissionRunner implements Runner {
     }
 
     /** A runner without a sandbox, and with the default limits. */
-    public static SubmissionRunner trusting(AppContext app, CourseContent content) {
+    public static SubmissionRunner withoutSandbox(AppContext app, CourseContent content) {
         return new SubmissionRunner(
-                app, content, (resources, screen) -> Interpreters.of(app, resources, screen), Limits.usual());
+                app, content, (resources, screen) -> Interpreters.of(app, resources, screen), Limits.defaults());
     }
 
     /** If these jobs have spare clusters, the runner starts the next submission's servers while the current submission runs. */
@@ -121,58 +121,62 @@ public final class SubmissionRunner implements Runner {
     }
 
     @Override
-    public RunResult run(Paper paper, Servers servers) throws InterruptedException {
-        Lab lab = content.lab(paper.exercise())
-                .orElseThrow(() -> new ClusterException(Message.of("{0} has no exercise.", paper.exercise())));
+    public RunResult run(GradingTask gradingTask, Servers servers) throws InterruptedException {
+        Lab lab = content.lab(gradingTask.exercise())
+                .orElseThrow(() -> new ClusterException(Message.of("{0} has no exercise.", gradingTask.exercise())));
         if (servers == Servers.NEW) {
             clusters.close();
         }
         // Start no spare cluster during a second try, because the first may have failed on a busy machine.
         clusters.lookAhead(keepsSpare && servers == Servers.REUSED);
-        Laps laps = new Laps();
-        AtomicReference<Runnable> onFlood = new AtomicReference<>(() -> {});
+        StageTimer timer = new StageTimer();
+        AtomicReference<Runnable> onOutputLimit = new AtomicReference<>(() -> {});
         BoundedScreen screen = new BoundedScreen(
-                limits.kept(), limits.output(), transcriptLanguage, () -> clock.execute(onFlood.get()));
+                limits.retainedOutput(),
+                limits.output(),
+                transcriptLanguage,
+                () -> scheduler.execute(onOutputLimit.get()));
         SessionHost host =
                 new SessionHost(() -> clusters, interpreters.apply(resources, screen), screen, content.answerWords());
         Optional<Attempt> attempt = Optional.empty();
         Checked checked;
         try {
-            AttemptSession session = new AttemptSession(host, Optional.of(lab), paper.seed(), SessionListener.NONE);
+            AttemptSession session =
+                    new AttemptSession(host, Optional.of(lab), gradingTask.seed(), SessionListener.NONE);
             try {
-                attempt = Optional.of(prepare(session, laps));
+                attempt = Optional.of(prepare(session, timer));
             } catch (ClusterException e) {
                 return noServers(lab, host, e);
             }
             TimedInputs inputs = new TimedInputs(
                     InputDispatcher.forSubmission(session),
-                    clock,
+                    scheduler,
                     limits,
                     () -> Patience.begin(host.interpreters()::cpu));
-            onFlood.set(() -> inputs.end(LimitNotes.output(limits)));
-            checked = runAndCheck(session, inputs, paper, screen, laps);
+            onOutputLimit.set(() -> inputs.end(LimitNotes.output(limits)));
+            checked = runAndCheck(session, inputs, gradingTask, screen, timer);
         } finally {
             cleanUp(host, attempt);
         }
-        laps.lap(Stage.LEAVING);
-        return checked.result(laps.spent());
+        timer.endStage(Stage.LEAVING);
+        return checked.result(timer.stageTimes());
     }
 
-    /** @param doubt the reason why the report must not count; empty if it counts */
-    private record Checked(Examined examined, Optional<String> doubt) {
-        RunResult result(Spent spent) {
-            return doubt.isPresent()
-                    ? new RunResult.Inconclusive(doubt.get(), examined.with(spent))
-                    : new RunResult.Judged(examined.with(spent));
+    /** @param inconclusiveReason the reason why the report must not count; empty if it counts */
+    private record Checked(RunEvidence evidence, Optional<String> inconclusiveReason) {
+        RunResult result(StageTimes times) {
+            return inconclusiveReason.isPresent()
+                    ? new RunResult.Inconclusive(inconclusiveReason.get(), evidence.with(times))
+                    : new RunResult.Judged(evidence.with(times));
         }
     }
 
-    private Attempt prepare(AttemptSession session, Laps laps) throws InterruptedException {
+    private Attempt prepare(AttemptSession session, StageTimer timer) throws InterruptedException {
         Optional<Cluster> before = clusters.live().map(Clusters.Live::cluster);
         Attempt attempt = session.attempt();
         Stage waiting = before.equals(Optional.of(attempt.cluster())) ? Stage.RESET : Stage.SERVERS;
-        laps.lap(waiting);
-        laps.move(attempt.preparation(), waiting, Stage.PREPARING);
+        timer.endStage(waiting);
+        timer.move(attempt.preparation(), waiting, Stage.PREPARING);
         return attempt;
     }
 
@@ -190,38 +194,38 @@ public final class SubmissionRunner implements Runner {
     }
 
     private Checked runAndCheck(
-            AttemptSession session, TimedInputs inputs, Paper paper, BoundedScreen screen, Laps laps)
+            AttemptSession session, TimedInputs inputs, GradingTask gradingTask, BoundedScreen screen, StageTimer timer)
             throws InterruptedException {
-        String submission = paper.text();
+        String submission = gradingTask.text();
         Attempt attempt = session.attemptNow().orElseThrow();
         session.interpreters().files().add(fileName, submission);
         long start = System.nanoTime();
-        String withHelpers = BareProgram.of(content, paper.exercise(), submission)
+        String withHelpers = BareProgram.of(content, gradingTask.exercise(), submission)
                 .map(bare -> bare.withLessonHelpers(session.given().values()))
                 .orElse(submission);
         List<TrialLine> trialLines = new CopyOnWriteArrayList<>();
         boolean returned = runInputs(session, inputs, withHelpers, trialLines);
-        laps.lap(Stage.SUBMISSION);
-        laps.move(session.interpreters().waitedForJava(), Stage.SUBMISSION, Stage.JVM);
+        timer.endStage(Stage.SUBMISSION);
+        timer.move(session.interpreters().waitedForJava(), Stage.SUBMISSION, Stage.JVM);
         if (session.interpreters().haveJava()) {
             attempt.runner().expectLateWork();
         }
         attempt.runner().setSearchListener(searchListener);
-        attempt.runner().requestExtendedCheck(paper.extended());
+        attempt.runner().requestExtendedCheck(gradingTask.extended());
         // If an input is still running, bypass the session, which would wait for the hanging interpreter.
         Report report = returned ? session.check() : attempt.check();
-        laps.lap(Stage.CHECKS);
+        timer.endStage(Stage.CHECKS);
         // An infrastructure failure that has made only the extended check unknown does not invalidate the ordinary
         // pass.
         boolean onlyExtendedIsUnknown = report.isSolved() && report.outcome() == Outcome.UNKNOWN;
-        Optional<String> doubt = session.infrastructureFailure()
+        Optional<String> inconclusiveReason = session.infrastructureFailure()
                 .filter(any -> !onlyExtendedIsUnknown)
-                .or(() -> inputs.doubt()
+                .or(() -> inputs.inconclusiveReason()
                         .map(why -> Message.of(
                                 "A limit of time was reached, and nobody can tell by whose fault: {0}.", why)));
-        if (givesPoints && doubt.isEmpty()) {
+        if (givesPoints && inconclusiveReason.isEmpty()) {
             report = attempt.score(report, session::infrastructureFailure);
-            laps.lap(Stage.CHECKS);
+            timer.endStage(Stage.CHECKS);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         if (report.outcome() != Outcome.PASS) {
@@ -230,10 +234,11 @@ public final class SubmissionRunner implements Runner {
         List<String> reached = Stream.concat(inputs.limitsReached().stream(), session.interpreters().limits().stream())
                 .distinct()
                 .toList();
-        Map<String, String> logs = logs(report, attempt, doubt.isPresent());
+        Map<String, String> logs = logs(report, attempt, inconclusiveReason.isPresent());
         return new Checked(
-                new Examined(report, screen.text(), inputs.failed(), reached, trialLines, took, Spent.nothing(), logs),
-                doubt);
+                new RunEvidence(
+                        report, screen.text(), inputs.failed(), reached, trialLines, took, StageTimes.empty(), logs),
+                inconclusiveReason);
     }
 
     /** Runs the inputs, and fills {@code trialLines}. Returns false if an input did not stop, and its thread was abandoned. */
@@ -248,7 +253,7 @@ public final class SubmissionRunner implements Runner {
             inputs.run(submission);
         });
         try {
-            task.await(limits.whole().plus(GRACE));
+            task.await(limits.totalTime().plus(GRACE));
             return true;
         } catch (TimeoutException e) {
             task.thread().interrupt();
@@ -311,7 +316,7 @@ public final class SubmissionRunner implements Runner {
 
     @Override
     public void close() {
-        clock.shutdownNow();
+        scheduler.shutdownNow();
         resources.close();
     }
 }

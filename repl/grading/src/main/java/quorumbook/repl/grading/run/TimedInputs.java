@@ -28,7 +28,7 @@ final class TimedInputs {
     private static final long CPU_POLL_MILLIS = 500;
 
     private final InputRunner runner;
-    private final ScheduledExecutorService clock;
+    private final ScheduledExecutorService scheduler;
     private final Limits limits;
     private final Supplier<Patience> cpuMeter;
 
@@ -36,16 +36,16 @@ final class TimedInputs {
     private final List<String> limitsReached = new ArrayList<>();
     private final SortedMap<Integer, String> failed = new TreeMap<>();
     private int current;
-    private boolean over;
-    private Optional<Patience> patience = Optional.empty();
-    private Optional<String> doubt = Optional.empty();
+    private boolean ended;
+    private Optional<Patience> measurement = Optional.empty();
+    private Optional<String> inconclusiveReason = Optional.empty();
     /** Why an input's timeout was extended. The later inputs then have less of the total time, so its timeout is inconclusive too. */
-    private Optional<String> stretched = Optional.empty();
+    private Optional<String> extensionReason = Optional.empty();
 
     /** @param cpuMeter starts to measure the CPU time that is available to an input */
-    TimedInputs(InputRunner runner, ScheduledExecutorService clock, Limits limits, Supplier<Patience> cpuMeter) {
+    TimedInputs(InputRunner runner, ScheduledExecutorService scheduler, Limits limits, Supplier<Patience> cpuMeter) {
         this.runner = runner;
-        this.clock = clock;
+        this.scheduler = scheduler;
         this.limits = limits;
         this.cpuMeter = cpuMeter;
     }
@@ -53,54 +53,55 @@ final class TimedInputs {
     /** Returns when all inputs have run, or a limit has stopped the submission. */
     void run(String submission) {
         Duration each = TimeLimit.of(submission);
-        ScheduledFuture<?> watch = in(limits.whole(), () -> endLate(LimitNotes.totalTime(limits)));
+        ScheduledFuture<?> timeout =
+                schedule(limits.totalTime(), () -> endAtTotalTimeout(LimitNotes.totalTime(limits)));
         try {
             int number = 0;
             for (Typed input : EndMarks.read(submission, runner.inputs(submission))) {
                 if (!begin(++number)) {
                     return;
                 }
-                Turn turn = turn(number, input, each);
+                Turn turn = runInput(number, input, each);
                 if (turn == Turn.LEAVE) {
                     return;
                 }
                 boolean failedAtPrompt = input.has(Fact.Failed.class) || input.has(Fact.Stopped.class);
                 if (turn == Turn.FAILED && !failedAtPrompt) {
-                    note(number, input.text());
+                    recordFailure(number, input.text());
                 }
             }
         } finally {
-            watch.cancel(false);
+            timeout.cancel(false);
         }
     }
 
-    private Turn turn(int number, Typed typed, Duration limit) {
+    private Turn runInput(int number, Typed typed, Duration limit) {
         String input = typed.text();
         Optional<Duration> asTyped = typed.facts(Fact.Stopped.class)
                 .map(stop -> Collections.min(List.of(stop.after(), limit)))
                 .findFirst();
-        ScheduledFuture<?> watch = asTyped.isPresent()
-                ? in(asTyped.get(), () -> stopAsTyped(number, asTyped.get(), 1))
-                : in(limit, () -> stop(number, input, limit, 1));
-        Patience patience = startMeasuring();
-        ScheduledFuture<?> looks =
-                clock.scheduleWithFixedDelay(patience::goesOn, CPU_POLL_MILLIS, CPU_POLL_MILLIS, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> timeout = asTyped.isPresent()
+                ? schedule(asTyped.get(), () -> stopAsTyped(number, asTyped.get(), 1))
+                : schedule(limit, () -> stop(number, input, limit, 1));
+        Patience measurement = startMeasuring();
+        ScheduledFuture<?> cpuPolling = scheduler.scheduleWithFixedDelay(
+                measurement::goesOn, CPU_POLL_MILLIS, CPU_POLL_MILLIS, TimeUnit.MILLISECONDS);
         try {
             return runner.submit(input);
         } finally {
-            watch.cancel(false);
-            looks.cancel(false);
+            timeout.cancel(false);
+            cpuPolling.cancel(false);
             done();
         }
     }
 
-    private ScheduledFuture<?> in(Duration time, Runnable then) {
-        return clock.schedule(then, time.toMillis(), TimeUnit.MILLISECONDS);
+    private ScheduledFuture<?> schedule(Duration time, Runnable then) {
+        return scheduler.schedule(then, time.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private synchronized boolean begin(int number) {
         current = number;
-        return !over;
+        return !ended;
     }
 
     private synchronized void done() {
@@ -109,7 +110,7 @@ final class TimedInputs {
 
     private synchronized Patience startMeasuring() {
         Patience now = cpuMeter.get();
-        patience = Optional.of(now);
+        measurement = Optional.of(now);
         return now;
     }
 
@@ -118,11 +119,11 @@ final class TimedInputs {
      * because it may not have got as far as it did at the prompt.
      */
     private synchronized void stopAsTyped(int number, Duration after, int times) {
-        if (current == number && !over) {
-            Optional<String> starved = starved(after);
+        if (current == number && !ended) {
+            Optional<String> starved = starvationReason(after);
             if (times < MAX_TIMEOUT_FACTOR && starved.isPresent()) {
-                stretched = stretched.or(() -> starved);
-                ScheduledFuture<?> unused = in(after, () -> stopAsTyped(number, after, times + 1));
+                extensionReason = extensionReason.or(() -> starved);
+                ScheduledFuture<?> unused = schedule(after, () -> stopAsTyped(number, after, times + 1));
                 return;
             }
             runner.interrupt();
@@ -130,46 +131,47 @@ final class TimedInputs {
     }
 
     private synchronized void stop(int number, String input, Duration limit, int times) {
-        if (current == number && !over) {
-            Optional<String> starved = starved(limit);
+        if (current == number && !ended) {
+            Optional<String> starved = starvationReason(limit);
             if (times < MAX_TIMEOUT_FACTOR && starved.isPresent()) {
-                stretched = stretched.or(() -> starved);
-                ScheduledFuture<?> unused = in(limit, () -> stop(number, input, limit, times + 1));
+                extensionReason = extensionReason.or(() -> starved);
+                ScheduledFuture<?> unused = schedule(limit, () -> stop(number, input, limit, times + 1));
                 return;
             }
             limitsReached.add(LimitNotes.inputTime(limit.toSeconds() * times, input));
-            doubt = doubt.or(() -> starved);
+            inconclusiveReason = inconclusiveReason.or(() -> starved);
             runner.interrupt();
         }
     }
 
-    private synchronized void endLate(String reason) {
-        if (!over) {
-            doubt = doubt.or(() -> stretched).or(() -> starved(limits.whole()));
+    private synchronized void endAtTotalTimeout(String reason) {
+        if (!ended) {
+            inconclusiveReason =
+                    inconclusiveReason.or(() -> extensionReason).or(() -> starvationReason(limits.totalTime()));
             end(reason);
         }
     }
 
     /** Why the running input had too little CPU for that limit, if so. Call it on the clock's thread. */
-    private Optional<String> starved(Duration limit) {
-        return patience.map(Patience::waited).flatMap(waited -> waited.doubt(limit));
+    private Optional<String> starvationReason(Duration limit) {
+        return measurement.map(Patience::waited).flatMap(waited -> waited.doubt(limit));
     }
 
     /** Why a timeout that was reached is inconclusive, if it is. */
-    synchronized Optional<String> doubt() {
-        return doubt;
+    synchronized Optional<String> inconclusiveReason() {
+        return inconclusiveReason;
     }
 
     /** Interrupts the running input, and skips the rest. Only the reason of the first call is recorded. */
     synchronized void end(String reason) {
-        if (!over) {
-            over = true;
+        if (!ended) {
+            ended = true;
             limitsReached.add(reason);
             runner.interrupt();
         }
     }
 
-    private synchronized void note(int number, String input) {
+    private synchronized void recordFailure(int number, String input) {
         failed.put(number, input);
     }
 

@@ -21,78 +21,79 @@ import quorumbook.repl.course.CourseContent;
  * are any. Thread-safe.
  */
 public final class WorkList {
-    private final Map<Shape, Deque<Paper>> waiting = new LinkedHashMap<>();
-    private final Map<Integer, Shape> held = new HashMap<>();
-    private final Set<Shape> last = new HashSet<>();
+    private final Map<ClusterKind, Deque<GradingTask>> waiting = new LinkedHashMap<>();
+    private final Map<Integer, ClusterKind> kindByWorker = new HashMap<>();
+    private final Set<ClusterKind> postponed = new HashSet<>();
 
     /**
      * A kind of cluster that tasks need.
      *
-     * @param atOnce how many workers may have such a cluster at the same time; at least 1
+     * @param maxWorkers how many workers may have such a cluster at the same time; at least 1
      */
-    public record Shape(String words, int atOnce) {
-        static Shape of(ClusterSpec cluster, Jobs jobs) {
+    public record ClusterKind(String description, int maxWorkers) {
+        static ClusterKind of(ClusterSpec cluster, Jobs jobs) {
             if (cluster instanceof HandInstalled) {
                 // Two ensembles that learners install manually may use the same ports.
-                return new Shape(cluster.toString(), 1);
+                return new ClusterKind(cluster.toString(), 1);
             }
-            return new Shape(cluster.toString(), jobs.all());
+            return new ClusterKind(cluster.toString(), jobs.all());
         }
     }
 
     /** Determines the kind of cluster that a task needs. */
     @FunctionalInterface
-    public interface Shapes {
-        Shape of(Paper paper);
+    public interface ClusterKinds {
+        ClusterKind of(GradingTask task);
 
         /** Uses the clusters that the course's exercises declare. */
-        static Shapes of(CourseContent content, Jobs jobs) {
-            return paper -> Shape.of(content.lab(paper.exercise()).orElseThrow().cluster(), jobs);
+        static ClusterKinds of(CourseContent content, Jobs jobs) {
+            return task ->
+                    ClusterKind.of(content.lab(task.exercise()).orElseThrow().cluster(), jobs);
         }
     }
 
-    WorkList(List<Paper> papers, Shapes shapes) {
-        List<Paper> sorted = new ArrayList<>(papers);
-        sorted.sort(Comparator.comparing((Paper paper) -> paper.exercise().toString())
-                .thenComparing(Paper::learner));
-        sorted.forEach(paper -> waiting.computeIfAbsent(shapes.of(paper), any -> new ArrayDeque<>())
-                .add(paper));
+    WorkList(List<GradingTask> tasks, ClusterKinds kinds) {
+        List<GradingTask> sorted = new ArrayList<>(tasks);
+        sorted.sort(Comparator.comparing((GradingTask task) -> task.exercise().toString())
+                .thenComparing(GradingTask::learner));
+        sorted.forEach(task -> waiting.computeIfAbsent(kinds.of(task), any -> new ArrayDeque<>())
+                .add(task));
     }
 
     /** The next task for the worker; empty if no task is waiting, or none may run in parallel with those of the other workers. */
-    synchronized Optional<Paper> next(int worker) {
-        Optional<Shape> own = Optional.ofNullable(held.remove(worker));
-        Optional<Shape> shape = own.filter(waiting::containsKey).or(this::another);
-        if (shape.isEmpty()) {
+    synchronized Optional<GradingTask> next(int worker) {
+        Optional<ClusterKind> own = Optional.ofNullable(kindByWorker.remove(worker));
+        Optional<ClusterKind> kind = own.filter(waiting::containsKey).or(this::chooseKind);
+        if (kind.isEmpty()) {
             return Optional.empty();
         }
-        held.put(worker, shape.get());
-        Deque<Paper> papers = papers(shape.get());
-        Paper next = papers.remove();
-        if (papers.isEmpty()) {
-            waiting.remove(shape.get());
+        kindByWorker.put(worker, kind.get());
+        Deque<GradingTask> tasks = tasks(kind.get());
+        GradingTask next = tasks.remove();
+        if (tasks.isEmpty()) {
+            waiting.remove(kind.get());
         }
         return Optional.of(next);
     }
 
     /** Postpones the worker's current kind of cluster until no other tasks are available. */
-    synchronized void putLast(int worker) {
-        Optional.ofNullable(held.remove(worker)).ifPresent(last::add);
+    synchronized void postpone(int worker) {
+        Optional.ofNullable(kindByWorker.remove(worker)).ifPresent(postponed::add);
     }
 
     /** Chooses the kind of cluster with the most waiting tasks per worker. Postponed kinds come last. */
-    private Optional<Shape> another() {
+    private Optional<ClusterKind> chooseKind() {
         return waiting.keySet().stream()
-                .filter(shape -> holders(shape) < shape.atOnce())
-                .max(Comparator.comparing((Shape shape) -> !last.contains(shape))
-                        .thenComparingDouble(shape -> papers(shape).size() / (1.0 + holders(shape))));
+                .filter(kind -> workersUsing(kind) < kind.maxWorkers())
+                .max(Comparator.comparing((ClusterKind kind) -> !postponed.contains(kind))
+                        .thenComparingDouble(kind -> tasks(kind).size() / (1.0 + workersUsing(kind))));
     }
 
-    private Deque<Paper> papers(Shape shape) {
-        return Objects.requireNonNull(waiting.get(shape));
+    private Deque<GradingTask> tasks(ClusterKind kind) {
+        return Objects.requireNonNull(waiting.get(kind));
     }
 
-    private long holders(Shape shape) {
-        return held.values().stream().filter(shape::equals).count();
+    private long workersUsing(ClusterKind kind) {
+        return kindByWorker.values().stream().filter(kind::equals).count();
     }
 }

@@ -6,7 +6,7 @@ import quorumbook.repl.grading.queue.coordinator.CoordinatorListener;
 import quorumbook.repl.grading.queue.coordinator.WorkerTable;
 import quorumbook.repl.grading.queue.worker.WorkerListener;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.run.Course;
+import quorumbook.repl.grading.run.GradingProgress;
 
 /** Keeps what a coordinator or a worker says. */
 public final class Events implements CoordinatorListener, WorkerListener {
@@ -18,7 +18,7 @@ public final class Events implements CoordinatorListener, WorkerListener {
     }
 
     @Override
-    public void progress(Course course, List<WorkerTable.Row> workers) {
+    public void progress(GradingProgress progress, List<WorkerTable.Row> workers) {
         said.add("progress");
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.SavedText;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 
 class MessagesTest {
     @Test
@@ -64,27 +64,27 @@ class MessagesTest {
 
     @Test
     void aWorkerLearnsThatTheExtendedCheckIsAskedFor() throws IOException {
-        Paper paper = Samples.paper("ana", "right").withExtended(true);
+        GradingTask task = Samples.paper("ana", "right").withExtended(true);
 
-        assertThat(Job.decode(Samples.job(paper).toRecord(Samples.RUN).value()).task())
-                .isEqualTo(paper);
+        assertThat(Job.decode(Samples.job(task).toRecord(Samples.RUN).value()).task())
+                .isEqualTo(task);
     }
 
     @Test
     void aJobsIdChangesWithEverythingThatCanChangeItsVerdict() {
-        Paper paper = Samples.paper("ana", "right");
+        GradingTask task = Samples.paper("ana", "right");
 
-        assertThat(Samples.job(paper).id())
+        assertThat(Samples.job(task).id())
                 .isEqualTo(Samples.job(Samples.paper("ana", "right")).id());
         assertThat(Stream.of(
-                                Samples.job(paper),
+                                Samples.job(task),
                                 Samples.job(Samples.paper("ben", "right")),
                                 Samples.job(Samples.paper("ana", "wrong")),
-                                Samples.job(paper.withExtended(true)),
-                                Samples.job(Paper.of("ana", Samples.TREE, "right", 8)),
-                                Samples.job(Paper.of("ana", LessonId.of("zookeeper/lock"), "right", 7)),
-                                Job.of(paper, Duration.ofSeconds(9), Samples.VERSION),
-                                Job.of(paper, Samples.LIMIT, GraderVersion.of("1.0.1", Samples.BOOK)))
+                                Samples.job(task.withExtended(true)),
+                                Samples.job(GradingTask.of("ana", Samples.TREE, "right", 8)),
+                                Samples.job(GradingTask.of("ana", LessonId.of("zookeeper/lock"), "right", 7)),
+                                Job.of(task, Duration.ofSeconds(9), Samples.VERSION),
+                                Job.of(task, Samples.LIMIT, GraderVersion.of("1.0.1", Samples.BOOK)))
                         .map(Job::id))
                 .doesNotHaveDuplicates();
     }

@@ -29,10 +29,10 @@ import quorumbook.repl.grading.queue.worker.QueueWorker;
 import quorumbook.repl.grading.queue.worker.WorkerSetup;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
-import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
 
 /** Coordinators and workers as threads, on a real broker, with runners that need no servers. */
@@ -64,11 +64,11 @@ class QueueProtocolIT {
         AtomicInteger runs = new AtomicInteger();
         worker("pc-1", 3, Samples.VERSION, () -> new Samples.Fake() {
             @Override
-            public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
+            public RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
                 runs.incrementAndGet();
                 Eventually.holds(
-                        paper.text().equals("slow") ? TestBroker.LOCK.multipliedBy(2) : Duration.ZERO, () -> false);
-                return super.run(paper, servers);
+                        task.text().equals("slow") ? TestBroker.LOCK.multipliedBy(2) : Duration.ZERO, () -> false);
+                return super.run(task, servers);
             }
         });
 
@@ -161,13 +161,13 @@ class QueueProtocolIT {
         return events;
     }
 
-    private Future<List<AttemptResult>> grade(String name, Paper... papers) {
+    private Future<List<AttemptResult>> grade(String name, GradingTask... papers) {
         Path out = folder.resolve(name);
         return threads.submit(() -> {
             try (Store store = Store.open(out)) {
                 PendingJobs pending = new PendingJobs(
                         List.of(papers),
-                        new StoreLedger(store, Samples.BOOK, "none", Samples.LIMIT),
+                        new ReceiptResultStore(store, Samples.BOOK, "none", Samples.LIMIT),
                         Samples.results("none"),
                         Samples.VERSION,
                         Clock.systemUTC());

@@ -16,15 +16,15 @@ import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.GradedRun;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.RetryingGrader;
+import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
-import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.Stage;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.testing.Checkout;
 
 /** Papers of {@code zookeeper/tree}, judged without servers: the text says what becomes of each. */
@@ -41,23 +41,23 @@ public final class Samples {
         return new Results(BOOK, new Engine("1.0.0", "3", "4", "3", "processes", sandbox, "17"), Clock.systemUTC());
     }
 
-    public static Paper paper(String learner, String text) {
-        return Paper.of(learner, TREE, text, 7);
+    public static GradingTask paper(String learner, String text) {
+        return GradingTask.of(learner, TREE, text, 7);
     }
 
-    public static Job job(Paper paper) {
-        return Job.of(paper, LIMIT, VERSION);
+    public static Job job(GradingTask task) {
+        return Job.of(task, LIMIT, VERSION);
     }
 
-    public static GradedRun judge(Paper paper) throws InterruptedException {
+    public static GradedRun judge(GradingTask task) throws InterruptedException {
         try (RetryingGrader judge = new RetryingGrader(results("none"), Fake::new, LIMIT, () -> false)) {
-            return judge.judge(paper);
+            return judge.judge(task);
         }
     }
 
-    public static JobResult result(Paper paper, String worker) throws InterruptedException {
-        GradedRun graded = judge(paper);
-        return new JobResult(job(paper).id(), worker, graded.record(), graded.spent());
+    public static JobResult result(GradingTask task, String worker) throws InterruptedException {
+        GradedRun graded = judge(task);
+        return new JobResult(job(task).id(), worker, graded.record(), graded.spent());
     }
 
     /** Four megabytes that do not compress much, the same each time. */
@@ -75,16 +75,16 @@ public final class Samples {
     /** Knows {@code wrong}, {@code unclear}, {@code large} and {@code no servers}; any other text passes. */
     public static class Fake implements Runner {
         @Override
-        public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
-            String text = paper.text();
-            long seed = paper.seed();
+        public RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
+            String text = task.text();
+            long seed = task.seed();
             Verdict verdict = switch (text) {
                 case "wrong" -> Verdict.fail("one", "none", "zk ls /");
                 case "unclear" -> Verdict.unknown("nobody answered", "again");
                 case "no servers" -> throw new ClusterException("No server starts.");
                 default -> Verdict.pass("it is there");
             };
-            Lab lab = BOOK.lab(paper.exercise()).orElseThrow();
+            Lab lab = BOOK.lab(task.exercise()).orElseThrow();
             History history = new History(new Given(seed, Map.of("root", "/größe")), List.of());
             Report report = new Report(
                     lab.id(),
@@ -93,14 +93,14 @@ public final class Samples {
                             .map(check -> new Report.Judged(check, verdict))
                             .toList(),
                     history);
-            return new RunResult.Judged(new Examined(
+            return new RunResult.Judged(new RunEvidence(
                     report,
                     "输出",
                     new TreeMap<>(),
                     List.of(),
                     List.of(),
                     Duration.ofMillis(5),
-                    Spent.nothing().and(Stage.CHECKS, Duration.ofMillis(3)),
+                    StageTimes.empty().plus(Stage.CHECKS, Duration.ofMillis(3)),
                     text.equals("large") ? largeLogs() : Map.of("zk1", "INFO ready\n")));
         }
 

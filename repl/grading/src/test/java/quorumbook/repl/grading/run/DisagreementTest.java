@@ -54,20 +54,20 @@ class DisagreementTest {
 
     @Test
     void theFirstFailedLineIsNamedOnlyIfTheVerdictsDiffer() {
-        Examined examined = new Examined(
+        RunEvidence evidence = new RunEvidence(
                 report("pass", "fail"),
                 "",
                 new TreeMap<>(Map.of(3, "zk set /a 1", 7, "zk set /b 2")),
                 List.of(),
                 List.of(),
                 Duration.ZERO,
-                Spent.nothing(),
+                StageTimes.empty(),
                 Map.of());
 
-        assertThat(Disagreement.firstFailure("// /check: passed\n", examined))
+        assertThat(Disagreement.firstFailure("// /check: passed\n", evidence))
                 .get()
                 .asString()
                 .endsWith(": zk set /a 1");
-        assertThat(Disagreement.firstFailure("", examined)).isEmpty();
+        assertThat(Disagreement.firstFailure("", evidence)).isEmpty();
     }
 }

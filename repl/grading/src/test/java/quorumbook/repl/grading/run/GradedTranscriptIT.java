@@ -23,15 +23,15 @@ class GradedTranscriptIT {
     void badInputIsTheLearnersAndDoesNotEndTheRun(@TempDir Path folder) throws Exception {
         String submission = "zk create /a b\nget /a\n/goto lock\n/chekc\n/kill\n/start zk9\nzk get /none\n6 * 7\n";
         try (AppContext app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-                Runner runner = SubmissionRunner.trusting(app, CourseContent.in(HOME))) {
-            Examined examined = runner.runOnce(LessonId.of("zookeeper/tree"), submission, 1);
+                Runner runner = SubmissionRunner.withoutSandbox(app, CourseContent.in(HOME))) {
+            RunEvidence evidence = runner.runOnce(LessonId.of("zookeeper/tree"), submission, 1);
 
-            assertThat(examined.report().outcome()).isEqualTo(Verdict.Outcome.FAIL);
-            assertThat(examined.failed()).containsOnlyKeys(3, 4, 5, 6, 7);
+            assertThat(evidence.report().outcome()).isEqualTo(Verdict.Outcome.FAIL);
+            assertThat(evidence.failed()).containsOnlyKeys(3, 4, 5, 6, 7);
             // The status poller adds this line if its first poll came before the server was ready.
             GoldenText.check(
                     "/quorumbook/repl/grading/run/transcript.txt",
-                    examined.transcript().replace("zk1 now serves\n", ""));
+                    evidence.transcript().replace("zk1 now serves\n", ""));
         }
     }
 }

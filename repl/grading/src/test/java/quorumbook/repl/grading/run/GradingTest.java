@@ -127,7 +127,7 @@ class GradingTest {
         assertThat(results).hasSize(3);
         assertThat(pretended.courses)
                 .last()
-                .satisfies(course -> assertThat(course.earlier()).isEqualTo(2));
+                .satisfies(progress -> assertThat(progress.earlier()).isEqualTo(2));
     }
 
     @Test
@@ -154,14 +154,14 @@ class GradingTest {
 
     @Test
     void endsWhereVerdictsCannotBeKept() {
-        Grading.Ledger full = new Grading.Ledger() {
+        Grading.ResultStore full = new Grading.ResultStore() {
             @Override
-            public Optional<AttemptResult> finished(Paper paper) {
+            public Optional<AttemptResult> finished(GradingTask task) {
                 return Optional.empty();
             }
 
             @Override
-            public void keep(Paper paper, GradedRun graded) throws IOException {
+            public void store(GradingTask task, GradedRun graded) throws IOException {
                 throw new IOException("No space left.");
             }
         };
@@ -174,18 +174,18 @@ class GradingTest {
 
     @Test
     void goesOnWhereWhatWasSeenOfOneIsTooMuchToBeWrittenDown() throws Exception {
-        Grading.Ledger small = new Grading.Ledger() {
+        Grading.ResultStore small = new Grading.ResultStore() {
             @Override
-            public Optional<AttemptResult> finished(Paper paper) {
-                return pretended.finished(paper);
+            public Optional<AttemptResult> finished(GradingTask task) {
+                return pretended.finished(task);
             }
 
             @Override
-            public void keep(Paper paper, GradedRun graded) {
-                if (paper.learner().equals("ana") && graded.ending().evidence().isPresent()) {
+            public void store(GradingTask task, GradedRun graded) {
+                if (task.learner().equals("ana") && graded.outcome().evidence().isPresent()) {
                     throw new OutOfMemoryError("pretended");
                 }
-                pretended.keep(paper, graded);
+                pretended.store(task, graded);
             }
         };
 
@@ -203,14 +203,14 @@ class GradingTest {
 
     @Test
     void saysSoWhenWhoJudgesBreaksDownRatherThanLeaveOutWhatIsLeft() {
-        Grading.Ledger broken = new Grading.Ledger() {
+        Grading.ResultStore broken = new Grading.ResultStore() {
             @Override
-            public Optional<AttemptResult> finished(Paper paper) {
+            public Optional<AttemptResult> finished(GradingTask task) {
                 return Optional.empty();
             }
 
             @Override
-            public void keep(Paper paper, GradedRun graded) {
+            public void store(GradingTask task, GradedRun graded) {
                 throw new IllegalArgumentException("pretended");
             }
         };
@@ -224,14 +224,14 @@ class GradingTest {
 
     @Test
     void comesToTheSameTableInWhateverOrderByHoweverMany() throws Exception {
-        List<Paper> papers = new ArrayList<>();
+        List<GradingTask> papers = new ArrayList<>();
         for (int learner = 0; learner < 20; learner++) {
             papers.add(paper("learner-" + learner, learner % 3 == 0 ? "wrong" : "right"));
         }
-        String first = VerdictTable.csv(new GradingTest().grade(1, papers.toArray(Paper[]::new)));
+        String first = VerdictTable.csv(new GradingTest().grade(1, papers.toArray(GradingTask[]::new)));
         Collections.reverse(papers);
 
-        assertThat(VerdictTable.csv(new GradingTest().grade(3, papers.toArray(Paper[]::new))))
+        assertThat(VerdictTable.csv(new GradingTest().grade(3, papers.toArray(GradingTask[]::new))))
                 .isEqualTo(first);
     }
 
@@ -249,7 +249,7 @@ class GradingTest {
                 1,
                 this::shape);
 
-        assertThat(grading.standstill()).contains("No server starts.");
+        assertThat(grading.outageReason()).contains("No server starts.");
         assertThat(grading.wasStopped()).isFalse();
         assertThat(results).extracting(AttemptResult::learner).containsExactly("ana", "ben", "cleo", "dora");
         assertThat(pretended.kept).hasSize(4);
@@ -262,14 +262,14 @@ class GradingTest {
 
         grading.grade(List.of(paper("ana", "right"), paper("ben", "unclear")), 2, this::shape);
 
-        assertThat(grading.spent().times().get(Stage.CHECKS)).isEqualTo(Duration.ofMillis(9));
-        assertThat(grading.spent().times()).containsKey(Stage.RECEIPT);
+        assertThat(grading.stageTimes().times().get(Stage.CHECKS)).isEqualTo(Duration.ofMillis(9));
+        assertThat(grading.stageTimes().times()).containsKey(Stage.RECEIPT);
     }
 
     @Test
     void goesOnWhileOthersAreServed() throws Exception {
         Grading grading = grading(Duration.ofMinutes(1));
-        WorkList.Shapes shapes = paper -> new WorkList.Shape(paper.text(), Integer.MAX_VALUE);
+        WorkList.ClusterKinds shapes = task -> new WorkList.ClusterKind(task.text(), Integer.MAX_VALUE);
 
         List<AttemptResult> results = grading.grade(
                 List.of(
@@ -281,7 +281,7 @@ class GradingTest {
                 1,
                 shapes);
 
-        assertThat(grading.standstill()).isEmpty();
+        assertThat(grading.outageReason()).isEmpty();
         assertThat(results).hasSize(5);
         assertThat(pretended.examined).first().isEqualTo("zookeeper/tree has-no-servers clean");
         assertThat(pretended.examined).last().isEqualTo("zookeeper/tree has-no-servers fresh");
@@ -291,7 +291,7 @@ class GradingTest {
     void anExerciseThatComparesTimingsWaitsForOtherJobsAndKeepsNewOnesWaiting() throws Exception {
         Thread running = judgeUntilBlocked(paper("ana", "hangs"));
         pretended.hanging.await();
-        Thread timed = judgeUntilBlocked(Paper.of("ben", LessonId.of("kafka/throughput"), "unclear-once", 1));
+        Thread timed = judgeUntilBlocked(GradingTask.of("ben", LessonId.of("kafka/throughput"), "unclear-once", 1));
         Thread next = judgeUntilBlocked(paper("cy", "right"));
         List<String> meanwhile = List.copyOf(pretended.examined);
 
@@ -307,11 +307,11 @@ class GradingTest {
                         "zookeeper/tree right clean");
     }
 
-    private Thread judgeUntilBlocked(Paper paper) throws InterruptedException {
+    private Thread judgeUntilBlocked(GradingTask task) throws InterruptedException {
         Thread job = new Thread(new FutureTask<>(() -> {
             try (RetryingGrader judge =
                     new RetryingGrader(RESULTS, pretended::hire, Duration.ofMinutes(1), () -> false)) {
-                return judge.judge(paper);
+                return judge.judge(task);
             }
         }));
         job.start();
@@ -320,7 +320,7 @@ class GradingTest {
         return job;
     }
 
-    private List<AttemptResult> grade(int jobs, Paper... papers) throws Exception {
+    private List<AttemptResult> grade(int jobs, GradingTask... papers) throws Exception {
         return grading(Duration.ofMinutes(1)).grade(List.of(papers), jobs, this::shape);
     }
 
@@ -328,15 +328,16 @@ class GradingTest {
         return new Grading(pretended, RESULTS, pretended::hire, patience, pretended);
     }
 
-    private WorkList.Shape shape(Paper paper) {
-        return new WorkList.Shape(paper.exercise().track(), Integer.MAX_VALUE);
+    private WorkList.ClusterKind shape(GradingTask task) {
+        return new WorkList.ClusterKind(task.exercise().track(), Integer.MAX_VALUE);
     }
 
     private static List<Outcome> outcomes(List<AttemptResult> results) {
         return results.stream().map(AttemptResult::verdict).toList();
     }
 
-    private static Paper paper(String learner, String text) {
-        return new Paper(learner, LessonId.of("zookeeper/tree"), text, text, Paper.seed(1, learner, "zookeeper/tree"));
+    private static GradingTask paper(String learner, String text) {
+        return new GradingTask(
+                learner, LessonId.of("zookeeper/tree"), text, text, GradingTask.seed(1, learner, "zookeeper/tree"));
     }
 }

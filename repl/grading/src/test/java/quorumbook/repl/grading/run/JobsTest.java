@@ -13,26 +13,26 @@ class JobsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 8})
     void usesEveryProcessorByDefault(int processors) {
-        assertThat(Jobs.usual(A_CLASS, processors, PLENTY)).isEqualTo(new Jobs(processors, true));
+        assertThat(Jobs.byDefault(A_CLASS, processors, PLENTY)).isEqualTo(new Jobs(processors, true));
     }
 
     @Test
     void hasNoSparesThatTheMemoryDoesNotHold() {
-        assertThat(Jobs.usual(A_CLASS, 8, 6)).isEqualTo(new Jobs(6, false));
+        assertThat(Jobs.byDefault(A_CLASS, 8, 6)).isEqualTo(new Jobs(6, false));
     }
 
     @Test
     void judgesAllAtOnceAndWithoutSparesIfThereIsAJobForEach() {
-        assertThat(Jobs.usual(8, 8, PLENTY)).isEqualTo(new Jobs(8, false));
+        assertThat(Jobs.byDefault(8, 8, PLENTY)).isEqualTo(new Jobs(8, false));
     }
 
     @Test
     void hasOneJobHoweverSmallTheMemory() {
-        assertThat(Jobs.usual(A_CLASS, 2, 0)).isEqualTo(new Jobs(1, false));
+        assertThat(Jobs.byDefault(A_CLASS, 2, 0)).isEqualTo(new Jobs(1, false));
     }
 
     @Test
     void takesANumberThatWasAskedForAtItsWord() {
-        assertThat(Jobs.asked(8, A_CLASS, PLENTY)).isEqualTo(new Jobs(8, true));
+        assertThat(Jobs.requested(8, A_CLASS, PLENTY)).isEqualTo(new Jobs(8, true));
     }
 }

@@ -50,7 +50,7 @@ class KeepingBesideTest {
     }
 
     /** Keeps nothing before that has come. */
-    private static final class Slow implements Grading.Ledger {
+    private static final class Slow implements Grading.ResultStore {
         private final BooleanSupplier before;
 
         Slow(BooleanSupplier before) {
@@ -58,12 +58,12 @@ class KeepingBesideTest {
         }
 
         @Override
-        public Optional<AttemptResult> finished(Paper paper) {
+        public Optional<AttemptResult> finished(GradingTask task) {
             return Optional.empty();
         }
 
         @Override
-        public void keep(Paper paper, GradedRun graded) throws IOException {
+        public void store(GradingTask task, GradedRun graded) throws IOException {
             try {
                 if (!Eventually.holds(PATIENCE, before::getAsBoolean)) {
                     throw new IOException("It did not come.");
@@ -74,16 +74,20 @@ class KeepingBesideTest {
         }
     }
 
-    private Grading grading(Grading.Ledger ledger) {
-        return new Grading(ledger, RESULTS, pretended::hire, Duration.ofMinutes(1), pretended);
+    private Grading grading(Grading.ResultStore resultStore) {
+        return new Grading(resultStore, RESULTS, pretended::hire, Duration.ofMinutes(1), pretended);
     }
 
-    private WorkList.Shape shape(Paper paper) {
-        return new WorkList.Shape(paper.exercise().track(), Integer.MAX_VALUE);
+    private WorkList.ClusterKind shape(GradingTask task) {
+        return new WorkList.ClusterKind(task.exercise().track(), Integer.MAX_VALUE);
     }
 
-    private static Paper paper(String learner) {
-        return new Paper(
-                learner, LessonId.of("zookeeper/tree"), "right", "right", Paper.seed(1, learner, "zookeeper/tree"));
+    private static GradingTask paper(String learner) {
+        return new GradingTask(
+                learner,
+                LessonId.of("zookeeper/tree"),
+                "right",
+                "right",
+                GradingTask.seed(1, learner, "zookeeper/tree"));
     }
 }

@@ -34,6 +34,6 @@ class LimitNotesTest {
 
     private String shown(String stored) {
         return chinese.text(
-                LimitNotes.translatable(stored, "// time limit: 5 s\n  while (true) {\n}\n", Limits.usual()));
+                LimitNotes.translatable(stored, "// time limit: 5 s\n  while (true) {\n}\n", Limits.defaults()));
     }
 }

@@ -21,11 +21,11 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /** A class and its runners without a server: each text says what becomes of it. */
-final class Pretended implements Grading.Ledger, Grading.Watcher {
+final class Pretended implements Grading.ResultStore, Grading.ProgressListener {
     final List<String> examined = Collections.synchronizedList(new ArrayList<>());
     final Map<String, AttemptResult> kept = Collections.synchronizedMap(new HashMap<>());
     final List<AttemptResult> told = Collections.synchronizedList(new ArrayList<>());
-    final List<Course> courses = Collections.synchronizedList(new ArrayList<>());
+    final List<GradingProgress> courses = Collections.synchronizedList(new ArrayList<>());
     final CountDownLatch hanging = new CountDownLatch(1);
     BooleanSupplier serversCanStart = () -> true;
     int hired;
@@ -38,15 +38,15 @@ final class Pretended implements Grading.Ledger, Grading.Watcher {
 
     private final class Pretender implements Runner {
         @Override
-        public RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
-            String submission = paper.text();
+        public RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
+            String submission = task.text();
             String ground = servers == Runner.Servers.NEW ? "fresh" : "clean";
-            examined.add(paper.exercise() + " " + submission + " " + ground);
+            examined.add(task.exercise() + " " + submission + " " + ground);
             boolean noServers = submission.equals("has-no-servers")
                     || (submission.equals("partly-unclear-then-no-servers") && servers == Runner.Servers.NEW);
             return noServers
                     ? new RunResult.NoServers("No server starts.")
-                    : judged(paper.exercise(), submission, paper.seed(), ground);
+                    : judged(task.exercise(), submission, task.seed(), ground);
         }
 
         @Override
@@ -87,14 +87,14 @@ final class Pretended implements Grading.Ledger, Grading.Watcher {
                             .map(check -> new Report.Judged(check, check.needs().isEmpty() ? first : verdict))
                             .toList(),
                     new History(new Given(seed, Map.of()), List.of()));
-            Examined seen = new Examined(
+            RunEvidence seen = new RunEvidence(
                     report,
                     "",
                     new TreeMap<>(),
                     List.of(),
                     List.of(),
                     Duration.ofMillis(5),
-                    Spent.nothing().and(Stage.CHECKS, Duration.ofMillis(3)),
+                    StageTimes.empty().plus(Stage.CHECKS, Duration.ofMillis(3)),
                     Map.of("zk1", "INFO all is well\n"));
             if (text.equals("doubtful") || text.equals("doubtful-once") && ground.equals("clean")) {
                 return new RunResult.Inconclusive("The machine was too busy.", seen);
@@ -111,22 +111,22 @@ final class Pretended implements Grading.Ledger, Grading.Watcher {
     }
 
     @Override
-    public Optional<AttemptResult> finished(Paper paper) {
-        return Optional.ofNullable(kept.get(key(paper)));
+    public Optional<AttemptResult> finished(GradingTask task) {
+        return Optional.ofNullable(kept.get(key(task)));
     }
 
     @Override
-    public void keep(Paper paper, GradedRun graded) {
-        kept.put(key(paper), graded.result());
+    public void store(GradingTask task, GradedRun graded) {
+        kept.put(key(task), graded.result());
     }
 
-    private static String key(Paper paper) {
-        return paper.learner() + " " + paper.exercise() + " " + paper.sha256() + " " + paper.seed();
+    private static String key(GradingTask task) {
+        return task.learner() + " " + task.exercise() + " " + task.sha256() + " " + task.seed();
     }
 
     @Override
-    public void went(Course course) {
-        courses.add(course);
+    public void onProgress(GradingProgress progress) {
+        courses.add(progress);
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 
 class RetryingGraderTest {
-    private static final Paper PAPER = Paper.of("ana", LessonId.of("zookeeper/tree"), "right", 7);
+    private static final GradingTask PAPER = GradingTask.of("ana", LessonId.of("zookeeper/tree"), "right", 7);
 
     private final Pretended pretended = new Pretended();
     private final Deque<Boolean> looks = new ArrayDeque<>(List.of(false, true));

@@ -39,7 +39,7 @@ class TimedInputsTest {
 
     @Test
     void anInputThatHangsIsStoppedAndTheNextIsRun() {
-        TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::fair);
+        TimedInputs inputs = new TimedInputs(lines, clock, Limits.defaults(), TimedInputsTest::fair);
 
         inputs.run("// time limit: 1 s\nhang\nnext");
 
@@ -49,7 +49,7 @@ class TimedInputsTest {
 
     @Test
     void aStopThatCameLaterThanTheLimitIsNoLimitEither() {
-        TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::fair);
+        TimedInputs inputs = new TimedInputs(lines, clock, Limits.defaults(), TimedInputsTest::fair);
 
         inputs.run("hang // stopped after 90 s \nnext");
 
@@ -59,7 +59,7 @@ class TimedInputsTest {
 
     @Test
     void whatItsAuthorHasStoppedAtThePromptIsStoppedAndNobodyIsBlamed() {
-        TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::fair);
+        TimedInputs inputs = new TimedInputs(lines, clock, Limits.defaults(), TimedInputsTest::fair);
 
         inputs.run("hang // stopped after 1 s\nnext");
 
@@ -69,25 +69,25 @@ class TimedInputsTest {
 
     @Test
     void aLimitThatIsReachedOnAStarvedMachineSaysNothing() {
-        TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::starved);
+        TimedInputs inputs = new TimedInputs(lines, clock, Limits.defaults(), TimedInputsTest::starved);
         TimedInputs whole = new TimedInputs(
-                new Lines(), clock, Limits.usual().withWhole(Duration.ofSeconds(1)), TimedInputsTest::starved);
+                new Lines(), clock, Limits.defaults().withTotalTime(Duration.ofSeconds(1)), TimedInputsTest::starved);
 
         inputs.run("// time limit: 1 s\nhang\nnext");
         whole.run("hang\nnext");
 
-        assertThat(inputs.doubt()).get().asString().startsWith("the machine is too busy");
-        assertThat(whole.doubt()).get().asString().startsWith("the machine is too busy");
+        assertThat(inputs.inconclusiveReason()).get().asString().startsWith("the machine is too busy");
+        assertThat(whole.inconclusiveReason()).get().asString().startsWith("the machine is too busy");
     }
 
     @Test
     void anInputThatHangsOnAMachineThatIsStarvedForAWhileIsStoppedAllTheSame() {
         TimedInputs inputs = new TimedInputs(
-                lines, clock, Limits.usual(), () -> Patience.begin(() -> Duration.ZERO, Pace.by(new BusyAtFirst())));
+                lines, clock, Limits.defaults(), () -> Patience.begin(() -> Duration.ZERO, Pace.by(new BusyAtFirst())));
 
         inputs.run("// time limit: 1 s\nhang\nnext");
 
-        assertThat(inputs.doubt()).isEmpty();
+        assertThat(inputs.inconclusiveReason()).isEmpty();
         assertThat(inputs.limitsReached())
                 .singleElement()
                 .asString()
@@ -98,11 +98,11 @@ class TimedInputsTest {
     @Test
     void anInputThatHangsUnderSteadyLoadIsStoppedOnceItHasHadItsChance() {
         TimedInputs inputs = new TimedInputs(
-                lines, clock, Limits.usual(), () -> Patience.begin(() -> Duration.ZERO, Pace.by(new Shared(12))));
+                lines, clock, Limits.defaults(), () -> Patience.begin(() -> Duration.ZERO, Pace.by(new Shared(12))));
 
         inputs.run("// time limit: 1 s\nhang\nnext");
 
-        assertThat(inputs.doubt()).isEmpty();
+        assertThat(inputs.inconclusiveReason()).isEmpty();
         assertThat(inputs.limitsReached()).hasSize(1);
     }
 
@@ -110,27 +110,27 @@ class TimedInputsTest {
     void theTimeThatABusyMachineTookFromAnEarlierInputIsMissingInTheEnd() {
         Iterator<Patience> machine = List.of(starved(), fair()).iterator();
         TimedInputs inputs =
-                new TimedInputs(lines, clock, Limits.usual().withWhole(Duration.ofSeconds(2)), machine::next);
+                new TimedInputs(lines, clock, Limits.defaults().withTotalTime(Duration.ofSeconds(2)), machine::next);
 
         inputs.run("// time limit: 1 s\nlate\nhang");
 
         assertThat(inputs.limitsReached()).containsExactly("limit: time (the submission was ended after 2 s)");
-        assertThat(inputs.doubt()).get().asString().startsWith("the machine is too busy");
+        assertThat(inputs.inconclusiveReason()).get().asString().startsWith("the machine is too busy");
     }
 
     @Test
     void aStarvedMachineOnWhichNoLimitIsReachedCastsNoDoubt() {
-        TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::starved);
+        TimedInputs inputs = new TimedInputs(lines, clock, Limits.defaults(), TimedInputsTest::starved);
 
         inputs.run("one\ntwo");
 
-        assertThat(inputs.doubt()).isEmpty();
+        assertThat(inputs.inconclusiveReason()).isEmpty();
     }
 
     @Test
     void aSubmissionThatTakesTooLongIsEndedWhateverItSaysOfItself() {
-        TimedInputs inputs =
-                new TimedInputs(lines, clock, Limits.usual().withWhole(Duration.ofSeconds(1)), TimedInputsTest::fair);
+        TimedInputs inputs = new TimedInputs(
+                lines, clock, Limits.defaults().withTotalTime(Duration.ofSeconds(1)), TimedInputsTest::fair);
 
         inputs.run("// time limit: 9999 s\nhang\nnext");
 
@@ -140,7 +140,7 @@ class TimedInputsTest {
 
     @Test
     void nothingIsRunAnyMoreOnceItIsEnded() {
-        TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::fair);
+        TimedInputs inputs = new TimedInputs(lines, clock, Limits.defaults(), TimedInputsTest::fair);
         lines.after = () -> inputs.end("limit: output (enough)");
 
         inputs.run("one\ntwo");
@@ -151,7 +151,7 @@ class TimedInputsTest {
 
     @Test
     void whatReportsAnErrorIsKnownByItsNumber() {
-        TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::fair);
+        TimedInputs inputs = new TimedInputs(lines, clock, Limits.defaults(), TimedInputsTest::fair);
 
         inputs.run("one\nwrong\nthree\nwrong");
 

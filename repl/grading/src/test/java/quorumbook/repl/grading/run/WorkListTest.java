@@ -11,12 +11,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.grading.run.WorkList.Shape;
+import quorumbook.repl.grading.run.WorkList.ClusterKind;
 import quorumbook.repl.testing.Checkout;
 
 class WorkListTest {
     private static final CourseContent BOOK = Checkout.BOOK;
-    private static final List<Paper> CLASS = Stream.of("ana", "ben")
+    private static final List<GradingTask> CLASS = Stream.of("ana", "ben")
             .flatMap(learner -> Stream.of("zookeeper/tree", "kafka/acks", "zookeeper/install")
                     .map(exercise -> paper(learner, exercise)))
             .toList();
@@ -26,7 +26,7 @@ class WorkListTest {
         WorkList list = new WorkList(CLASS, WorkListTest::shape);
 
         assertThat(Stream.generate(() -> list.next(0)).limit(6).map(Optional::orElseThrow))
-                .extracting(paper -> paper.exercise().name())
+                .extracting(task -> task.exercise().name())
                 .containsExactly("acks", "acks", "install", "install", "tree", "tree");
     }
 
@@ -34,8 +34,8 @@ class WorkListTest {
     void whoBeginsLaterGetsAnotherShapeWhereThereIsOne() {
         WorkList list = new WorkList(CLASS, WorkListTest::shape);
 
-        Paper first = list.next(0).orElseThrow();
-        Paper second = list.next(1).orElseThrow();
+        GradingTask first = list.next(0).orElseThrow();
+        GradingTask second = list.next(1).orElseThrow();
 
         assertThat(shape(second)).isNotEqualTo(shape(first));
     }
@@ -47,7 +47,7 @@ class WorkListTest {
 
         list.next(0);
 
-        assertThat(list.next(1)).map(Paper::learner).contains("ben");
+        assertThat(list.next(1)).map(GradingTask::learner).contains("ben");
     }
 
     @Test
@@ -58,15 +58,15 @@ class WorkListTest {
         list.next(0);
 
         assertThat(list.next(1)).isEmpty();
-        assertThat(list.next(0)).map(Paper::learner).contains("ben");
+        assertThat(list.next(0)).map(GradingTask::learner).contains("ben");
     }
 
     @Test
     void givesEveryJobASubmissionOfAnExerciseThatNeedsNewServersEachTime() {
-        List<Paper> papers = IntStream.range(0, 9)
+        List<GradingTask> papers = IntStream.range(0, 9)
                 .mapToObj(each -> paper("learner-" + each, "kafka/controller-election"))
                 .toList();
-        WorkList list = new WorkList(papers, WorkList.Shapes.of(BOOK, new Jobs(4, true)));
+        WorkList list = new WorkList(papers, WorkList.ClusterKinds.of(BOOK, new Jobs(4, true)));
 
         assertThat(IntStream.range(0, 4).mapToObj(list::next).flatMap(Optional::stream))
                 .hasSize(4);
@@ -81,9 +81,9 @@ class WorkListTest {
         "kafka/acks, 4"
     })
     void holdsJobsBackOnlyFromServersThatAreInstalledByHand(String exercise, int atOnce) {
-        WorkList.Shapes shapes = WorkList.Shapes.of(BOOK, new Jobs(4, true));
+        WorkList.ClusterKinds shapes = WorkList.ClusterKinds.of(BOOK, new Jobs(4, true));
 
-        assertThat(shapes.of(paper("ana", exercise)).atOnce()).isEqualTo(atOnce);
+        assertThat(shapes.of(paper("ana", exercise)).maxWorkers()).isEqualTo(atOnce);
     }
 
     @Test
@@ -95,17 +95,17 @@ class WorkListTest {
                         .toList(),
                 WorkListTest::shape);
 
-        assertThat(list.next(0)).map(Paper::learner).contains("ana");
-        list.putLast(0);
+        assertThat(list.next(0)).map(GradingTask::learner).contains("ana");
+        list.postpone(0);
 
         assertThat(Stream.generate(() -> list.next(0)).limit(3).map(Optional::orElseThrow))
-                .extracting(Paper::learner)
+                .extracting(GradingTask::learner)
                 .containsExactly("dora", "ben", "cleo");
     }
 
     @Test
     void givesTheSamePapersWhateverOrderTheyCameIn() {
-        List<Paper> reversed = CLASS.stream()
+        List<GradingTask> reversed = CLASS.stream()
                 .sorted((one, other) -> -one.toString().compareTo(other.toString()))
                 .toList();
         WorkList list = new WorkList(CLASS, WorkListTest::shape);
@@ -115,12 +115,12 @@ class WorkListTest {
                 .isEqualTo(Stream.generate(() -> other.next(0)).limit(6).toList());
     }
 
-    private static Shape shape(Paper paper) {
-        String name = paper.exercise().name();
-        return new Shape(name, name.equals("install") ? 1 : Integer.MAX_VALUE);
+    private static ClusterKind shape(GradingTask task) {
+        String name = task.exercise().name();
+        return new ClusterKind(name, name.equals("install") ? 1 : Integer.MAX_VALUE);
     }
 
-    private static Paper paper(String learner, String exercise) {
-        return new Paper(learner, LessonId.of(exercise), "", "", 1);
+    private static GradingTask paper(String learner, String exercise) {
+        return new GradingTask(learner, LessonId.of(exercise), "", "", 1);
     }
 }

@@ -15,11 +15,11 @@ import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.JobResult;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.run.Course;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingProgress;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.grading.run.Spent;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.RunRecord;
 
 /** The jobs that have no receipt yet. The first result of a job is recorded, and later ones are dropped. Not thread-safe. */
@@ -27,30 +27,34 @@ public final class PendingJobs {
     private static final String EXHAUSTED =
             "No worker returned a result, and the queue delivers the job no more. Its workers were ended or lost their connection while they judged it. The next run of grade tries again.";
 
-    private final StoreLedger ledger;
+    private final ReceiptResultStore ledger;
     private final Results results;
     private final InstantSource clock;
     private final Map<String, Job> pending = new LinkedHashMap<>();
     private final List<AttemptResult> finished = new ArrayList<>();
     private final int earlier;
-    private Spent spent = Spent.nothing();
+    private StageTimes times = StageTimes.empty();
 
     /** @param results creates the results that the coordinator has to write itself, for jobs that it gives up */
     public PendingJobs(
-            List<Paper> tasks, StoreLedger ledger, Results results, GraderVersion version, InstantSource clock) {
+            List<GradingTask> tasks,
+            ReceiptResultStore ledger,
+            Results results,
+            GraderVersion version,
+            InstantSource clock) {
         this.ledger = ledger;
         this.results = results;
         this.clock = clock;
         // Sort by cluster spec, so that a worker can reuse its servers from one job to the next.
         Map<LessonId, String> clusterSpecs = new HashMap<>();
-        Comparator<Paper> order = Comparator.comparing((Paper paper) -> clusterSpecs.computeIfAbsent(
-                        paper.exercise(),
+        Comparator<GradingTask> order = Comparator.comparing((GradingTask task) -> clusterSpecs.computeIfAbsent(
+                        task.exercise(),
                         id -> ledger.content().lab(id).orElseThrow().cluster().toString()))
-                .thenComparing(paper -> paper.exercise().toString())
-                .thenComparing(Paper::learner);
-        for (Paper paper : tasks.stream().sorted(order).toList()) {
-            ledger.finishedInAnySandbox(paper).ifPresentOrElse(finished::add, () -> {
-                Job job = Job.of(paper, ledger.timeLimit(), version);
+                .thenComparing(task -> task.exercise().toString())
+                .thenComparing(GradingTask::learner);
+        for (GradingTask task : tasks.stream().sorted(order).toList()) {
+            ledger.finishedInAnySandbox(task).ifPresentOrElse(finished::add, () -> {
+                Job job = Job.of(task, ledger.timeLimit(), version);
                 pending.put(job.id(), job);
             });
         }
@@ -80,24 +84,24 @@ public final class PendingJobs {
         if (job == null) {
             return Optional.empty();
         }
-        Paper paper = job.task();
+        GradingTask task = job.task();
         AttemptResult claimed = result.record().result();
         if (!claimed.learner().equals(job.learner())
                 || !claimed.exercise().equals(job.exercise())
                 || claimed.seed() != job.seed()
-                || !claimed.submitted().equals(paper.sha256())) {
+                || !claimed.submitted().equals(task.sha256())) {
             throw new IllegalArgumentException("it is not about the submission of " + job.label());
         }
         // Use the coordinator's clock. The newest receipt counts when a run is resumed, so all receipts must have times
         // from one clock.
         AttemptResult kept = store(job, result.record().at(clock.instant()));
-        spent = spent.and(result.spent());
+        times = times.plus(result.spent());
         return Optional.of(kept);
     }
 
     /** Records an unknown verdict for the job, which does not count against the learner. */
     AttemptResult giveUp(Job job) throws IOException {
-        return store(job, RunRecord.withoutEvidence(results.troubled(job.task(), EXHAUSTED, false)));
+        return store(job, RunRecord.withoutEvidence(results.infrastructureFailure(job.task(), EXHAUSTED, false)));
     }
 
     private AttemptResult store(Job job, RunRecord record) throws IOException {
@@ -107,8 +111,9 @@ public final class PendingJobs {
         return record.result();
     }
 
-    Course course(Duration took) {
-        return new Course(finished.size() + pending.size(), earlier, finished.size() - earlier, List.of(), took);
+    GradingProgress course(Duration took) {
+        return new GradingProgress(
+                finished.size() + pending.size(), earlier, finished.size() - earlier, List.of(), took);
     }
 
     /** The results of all finished jobs, including those of earlier runs. */
@@ -117,7 +122,7 @@ public final class PendingJobs {
     }
 
     /** The time of all workers, added up. */
-    public Spent spent() {
-        return spent;
+    public StageTimes spent() {
+        return times;
     }
 }

@@ -12,7 +12,7 @@ import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.run.GradedRun;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.RetryingGrader;
 
 /** Runs the slow steps of one {@link Slot} on a separate thread, so that the slot can renew its job's lock meanwhile. */
@@ -35,13 +35,13 @@ final class JobRunner implements AutoCloseable {
     /** Starts judging the job. Cancelling the future stops the submission and its servers. */
     Future<GradedRun> judge(Job job) {
         return submit(() -> {
-            Paper paper = job.task();
-            if (!(setup.content().lab(paper.exercise()).orElseThrow().cluster() instanceof HandInstalled)) {
-                return judge(paper, job.limit());
+            GradingTask task = job.task();
+            if (!(setup.content().lab(task.exercise()).orElseThrow().cluster() instanceof HandInstalled)) {
+                return judge(task, job.limit());
             }
             fixedPorts.lockInterruptibly();
             try {
-                return judge(paper, job.limit());
+                return judge(task, job.limit());
             } finally {
                 fixedPorts.unlock();
             }
@@ -49,13 +49,13 @@ final class JobRunner implements AutoCloseable {
     }
 
     /** The grader is created once, with the first job's limit, because all jobs of a run have the same limit. */
-    private GradedRun judge(Paper paper, Duration limit) throws InterruptedException {
+    private GradedRun judge(GradingTask task, Duration limit) throws InterruptedException {
         if (grader == null) {
             grader = new RetryingGrader(
                     setup.results(), () -> setup.runners().apply(limit), RetryingGrader.timeoutFor(limit), () -> false);
         }
         try {
-            return grader.judge(paper);
+            return grader.judge(task);
         } catch (InterruptedException e) {
             stopServers();
             throw e;

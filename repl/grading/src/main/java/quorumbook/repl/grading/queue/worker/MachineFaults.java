@@ -17,7 +17,7 @@ final class MachineFaults {
 
     /** Whether the job should go back to the queue, for another worker to try. */
     synchronized boolean shouldRelease(Job job, GradedRun graded, int deliveries) {
-        if (graded.ending().evidence().isPresent()) {
+        if (graded.outcome().evidence().isPresent()) {
             failed.clear();
             return false;
         }

@@ -18,13 +18,13 @@ import quorumbook.repl.grading.queue.Samples;
 import quorumbook.repl.grading.queue.WorkerStatus;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.run.Paper;
-import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.GradingTask;
+import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.store.Store;
 
 class PendingJobsTest {
-    private static final Paper ANA = Samples.paper("ana", "right");
-    private static final Paper BEN = Samples.paper("ben", "no servers");
+    private static final GradingTask ANA = Samples.paper("ana", "right");
+    private static final GradingTask BEN = Samples.paper("ben", "no servers");
 
     @TempDir
     private Path out;
@@ -45,16 +45,16 @@ class PendingJobsTest {
 
     @Test
     void anUnknownResultIsAJobOfTheNextRunAlthoughAnEarlierTopicStillHasIt() throws Exception {
-        Paper paper = Samples.paper("ana", "unclear");
-        JobResult unknown = Samples.result(paper, "pc-1");
+        GradingTask task = Samples.paper("ana", "unclear");
+        JobResult unknown = Samples.result(task, "pc-1");
         Events events = new Events();
         try (Store store = Store.open(out)) {
-            assertThat(pending(store, paper).record(unknown)).isPresent();
+            assertThat(pending(store, task).record(unknown)).isPresent();
 
-            PendingJobs next = pending(store, paper);
+            PendingJobs next = pending(store, task);
             new Inbox(next, new WorkerTable(events, () -> now), events, false).result(unknown);
 
-            assertThat(next.jobs()).containsExactly(Samples.job(paper));
+            assertThat(next.jobs()).containsExactly(Samples.job(task));
         }
     }
 
@@ -110,7 +110,8 @@ class PendingJobsTest {
     void jobsAreOrderedSoThatWorkersKeepTheirServers() throws IOException {
         try (Store store = Store.open(out)) {
             LessonId acks = LessonId.of("kafka/acks");
-            List<Job> jobs = pending(store, ANA, Paper.of("ana", acks, "", 1), BEN, Paper.of("ben", acks, "", 1))
+            List<Job> jobs = pending(
+                            store, ANA, GradingTask.of("ana", acks, "", 1), BEN, GradingTask.of("ben", acks, "", 1))
                     .jobs();
 
             assertThat(jobs)
@@ -121,10 +122,10 @@ class PendingJobsTest {
     }
 
     /** The coordinator has no --trust, and the workers of {@link Samples} have. */
-    private PendingJobs pending(Store store, Paper... papers) {
+    private PendingJobs pending(Store store, GradingTask... papers) {
         return new PendingJobs(
                 List.of(papers),
-                new StoreLedger(store, Samples.BOOK, "container", Samples.LIMIT),
+                new ReceiptResultStore(store, Samples.BOOK, "container", Samples.LIMIT),
                 Samples.results("container"),
                 Samples.VERSION,
                 () -> now);

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.Samples;
-import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.GradingTask;
 
 class MachineFaultsTest {
     private final MachineFaults faults = new MachineFaults();
@@ -39,7 +39,7 @@ class MachineFaultsTest {
     }
 
     private boolean releases(String learner, String text, int deliveries) throws InterruptedException {
-        Paper paper = Samples.paper(learner, text);
-        return faults.shouldRelease(Samples.job(paper), Samples.judge(paper), deliveries);
+        GradingTask task = Samples.paper(learner, text);
+        return faults.shouldRelease(Samples.job(task), Samples.judge(task), deliveries);
     }
 }

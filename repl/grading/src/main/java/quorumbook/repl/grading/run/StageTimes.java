@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The time that one or more attempts spent in each stage. Stages that took no time are left out. */
-public record Spent(Map<Stage, Duration> times) {
-    public Spent {
+public record StageTimes(Map<Stage, Duration> times) {
+    public StageTimes {
         Map<Stage, Duration> ordered = new EnumMap<>(Stage.class);
         times.forEach((stage, time) -> {
             if (time.compareTo(Duration.ZERO) > 0) {
@@ -19,21 +19,21 @@ public record Spent(Map<Stage, Duration> times) {
         times = Collections.unmodifiableMap(ordered);
     }
 
-    public static Spent nothing() {
-        return new Spent(Map.of());
+    public static StageTimes empty() {
+        return new StageTimes(Map.of());
     }
 
-    public Spent and(Stage stage, Duration time) {
+    public StageTimes plus(Stage stage, Duration time) {
         Map<Stage, Duration> more = new EnumMap<>(Stage.class);
         more.putAll(times);
         more.merge(stage, time, Duration::plus);
-        return new Spent(more);
+        return new StageTimes(more);
     }
 
-    public Spent and(Spent other) {
-        Spent sum = this;
+    public StageTimes plus(StageTimes other) {
+        StageTimes sum = this;
         for (Map.Entry<Stage, Duration> each : other.times.entrySet()) {
-            sum = sum.and(each.getKey(), each.getValue());
+            sum = sum.plus(each.getKey(), each.getValue());
         }
         return sum;
     }
@@ -50,7 +50,7 @@ public record Spent(Map<Stage, Duration> times) {
                 .map(each -> String.format(
                         Locale.ROOT,
                         "%s %.1f s",
-                        each.getKey().words(),
+                        each.getKey().label(),
                         each.getValue().toMillis() / 1000.0))
                 .collect(Collectors.joining(", "));
     }

@@ -9,12 +9,12 @@ import java.util.List;
  * @param all the number of attempts, including those of the earlier runs that this run continues
  * @param earlier the attempts that an earlier run has judged, or that need no run
  * @param done the attempts that this run has judged
- * @param now the attempts that are being judged, each as {@code learner exercise}
+ * @param running the attempts that are being judged, each as {@code learner exercise}
  * @param took the time since this run began
  */
-public record Course(int all, int earlier, int done, List<String> now, Duration took) {
-    public Course {
-        now = List.copyOf(now);
+public record GradingProgress(int all, int earlier, int done, List<String> running, Duration took) {
+    public GradingProgress {
+        running = List.copyOf(running);
     }
 
     /** Attempts per minute; 0 until the first attempt is done. */
@@ -23,7 +23,7 @@ public record Course(int all, int earlier, int done, List<String> now, Duration 
     }
 
     /** The estimated remaining time at the current rate; zero until the first attempt is done. */
-    public Duration left() {
+    public Duration remainingTime() {
         int rest = all - earlier - done;
         return done == 0 ? Duration.ZERO : took.multipliedBy(rest).dividedBy(done);
     }

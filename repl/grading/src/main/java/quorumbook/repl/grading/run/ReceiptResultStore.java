@@ -26,30 +26,31 @@ import quorumbook.repl.runtime.JavaLevelNotes;
  * @param rejudgingVersion the running version, if rejudging was requested. All unknown results are then graded again, and so are failures
  *     that another version found or whose code uses a newer Java level.
  */
-public record StoreLedger(
+public record ReceiptResultStore(
         Store store, CourseContent content, String sandbox, Duration timeLimit, Optional<String> rejudgingVersion)
-        implements Grading.Ledger {
+        implements Grading.ResultStore {
 
-    public StoreLedger(Store store, CourseContent content, String sandbox, Duration timeLimit) {
+    public ReceiptResultStore(Store store, CourseContent content, String sandbox, Duration timeLimit) {
         this(store, content, sandbox, timeLimit, Optional.empty());
     }
 
     /** An infrastructure failure is not reused, because a Docker engine that was down may be up again. Nor are most unknown results. */
     @Override
-    public Optional<AttemptResult> finished(Paper paper) {
+    public Optional<AttemptResult> finished(GradingTask gradingTask) {
         Task task = new Task(
-                paper.learner(),
-                paper.exercise().toString(),
-                paper.sha256(),
-                paper.seed(),
+                gradingTask.learner(),
+                gradingTask.exercise().toString(),
+                gradingTask.sha256(),
+                gradingTask.seed(),
                 sandbox,
                 Optional.of(timeLimit));
         return store.finished(task)
                 .filter(result ->
                         result.engine().course().equals(content.customFolder().map(CourseFolder::digest)))
                 .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE)
-                .filter(result -> !isUnknown(result) || (rejudgingVersion.isEmpty() && isUnknownForGood(task, paper)))
-                .filter(result -> !paper.extended() || !lacksExtendedVerdict(result))
+                .filter(result ->
+                        !isUnknown(result) || (rejudgingVersion.isEmpty() && isPermanentlyUnknown(task, gradingTask)))
+                .filter(result -> !gradingTask.extended() || !lacksExtendedVerdict(result))
                 .filter(result -> !isFailureToRejudge(result));
     }
 
@@ -62,7 +63,7 @@ public record StoreLedger(
      * {@code grade} give exactly the same reasons, and none is an overloaded machine. Reasons are stored only as English text, so this
      * looks for "busy", the word that all built-in checks use for overload.
      */
-    private boolean isUnknownForGood(Task task, Paper paper) {
+    private boolean isPermanentlyUnknown(Task task, GradingTask gradingTask) {
         List<List<String>> reasons = store.attemptsAt(task).stream()
                 .limit(2)
                 .map(result -> result.checks().stream()
@@ -73,7 +74,7 @@ public record StoreLedger(
         return reasons.size() == 2
                 && reasons.get(0).equals(reasons.get(1))
                 && reasons.get(0).stream().noneMatch(reason -> reason.contains("busy"))
-                && !content.lab(paper.exercise()).orElseThrow().comparesTimings();
+                && !content.lab(gradingTask.exercise()).orElseThrow().comparesTimings();
     }
 
     private boolean isFailureToRejudge(AttemptResult result) {
@@ -91,21 +92,22 @@ public record StoreLedger(
     }
 
     /** Like {@link #finished}, but accepts any sandbox, for a run whose queue workers each choose their own. */
-    public Optional<AttemptResult> finishedInAnySandbox(Paper paper) {
+    public Optional<AttemptResult> finishedInAnySandbox(GradingTask gradingTask) {
         return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
-                .flatMap(each ->
-                        new StoreLedger(store, content, each, timeLimit, rejudgingVersion).finished(paper).stream())
+                .flatMap(each -> new ReceiptResultStore(store, content, each, timeLimit, rejudgingVersion)
+                        .finished(gradingTask).stream())
                 .findFirst();
     }
 
     @Override
-    public void keep(Paper paper, GradedRun graded) throws IOException {
-        keep(paper, graded.record());
+    public void store(GradingTask gradingTask, GradedRun graded) throws IOException {
+        keep(gradingTask, graded.record());
     }
 
     /** Stores a run that was graded in another process. */
-    public void keep(Paper paper, RunRecord run) throws IOException {
-        String shape = content.lab(paper.exercise()).orElseThrow().cluster().describe();
-        store.keep(run, new RunInput(shape, Optional.of(paper.text()), Optional.of(timeLimit)));
+    public void keep(GradingTask gradingTask, RunRecord run) throws IOException {
+        String shape =
+                content.lab(gradingTask.exercise()).orElseThrow().cluster().describe();
+        store.keep(run, new RunInput(shape, Optional.of(gradingTask.text()), Optional.of(timeLimit)));
     }
 }

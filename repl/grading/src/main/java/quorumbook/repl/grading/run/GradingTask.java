@@ -11,20 +11,20 @@ import quorumbook.repl.file.Sha256;
  * @param seed the seed from which the attempt's given values are drawn
  * @param extended whether the extended check runs after a pass
  */
-public record Paper(String learner, LessonId exercise, String text, String sha256, long seed, boolean extended) {
+public record GradingTask(String learner, LessonId exercise, String text, String sha256, long seed, boolean extended) {
     /** Seeds have 48 bits, so that they lose no digit in JSON readers that parse numbers as floating-point values. */
     private static final long SEEDS = 1L << 48;
 
-    public Paper(String learner, LessonId exercise, String text, String sha256, long seed) {
+    public GradingTask(String learner, LessonId exercise, String text, String sha256, long seed) {
         this(learner, exercise, text, sha256, seed, false);
     }
 
-    public Paper withExtended(boolean requested) {
-        return new Paper(learner, exercise, text, sha256, seed, requested);
+    public GradingTask withExtended(boolean requested) {
+        return new GradingTask(learner, exercise, text, sha256, seed, requested);
     }
 
-    public static Paper of(String learner, LessonId exercise, String text, long seed) {
-        return new Paper(learner, exercise, text, Sha256.of(text), seed);
+    public static GradingTask of(String learner, LessonId exercise, String text, long seed) {
+        return new GradingTask(learner, exercise, text, Sha256.of(text), seed);
     }
 
     /** Derives the seed of a learner's attempt from the run's seed. It does not depend on the machine, the other learners or the order. */

@@ -22,8 +22,8 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.testing.Checkout;
 
 /** What a run of grading leaves in its folder, and what the next one makes of it. */
-class StoreLedgerTest {
-    private static final Duration USUAL = Limits.usual().whole();
+class ReceiptResultStoreTest {
+    private static final Duration USUAL = Limits.defaults().totalTime();
 
     @TempDir
     private Path out;
@@ -37,11 +37,11 @@ class StoreLedgerTest {
         AttemptResult failed = grade("wrong", "none", USUAL);
 
         try (Store store = Store.open(out)) {
-            StoreLedger ledger = new StoreLedger(store, content, "none", USUAL);
+            ReceiptResultStore ledger = new ReceiptResultStore(store, content, "none", USUAL);
             LessonId tree = LessonId.of("zookeeper/tree");
-            assertThat(ledger.finished(Paper.of("ana", tree, "right", 7).withExtended(true)))
+            assertThat(ledger.finished(GradingTask.of("ana", tree, "right", 7).withExtended(true)))
                     .isEmpty();
-            assertThat(ledger.finished(Paper.of("ana", tree, "wrong", 7).withExtended(true)))
+            assertThat(ledger.finished(GradingTask.of("ana", tree, "wrong", 7).withExtended(true)))
                     .contains(failed);
         }
     }
@@ -62,8 +62,8 @@ class StoreLedgerTest {
         assertThat(second).isNotEqualTo(first);
         assertThat(grade("unclear", "none", USUAL)).isEqualTo(second);
         try (Store store = Store.open(out)) {
-            assertThat(new StoreLedger(store, content, "none", USUAL, Optional.of("0"))
-                            .finished(Paper.of("ana", LessonId.of("zookeeper/tree"), "unclear", 7)))
+            assertThat(new ReceiptResultStore(store, content, "none", USUAL, Optional.of("0"))
+                            .finished(GradingTask.of("ana", LessonId.of("zookeeper/tree"), "unclear", 7)))
                     .isEmpty();
         }
     }
@@ -72,12 +72,12 @@ class StoreLedgerTest {
     void rejudgingRepeatsTheFailuresOfAnotherVersionAndKeepsItsPasses() throws Exception {
         AttemptResult passed = grade("right", "none", USUAL);
         AttemptResult failed = grade("wrong", "none", USUAL);
-        Paper right = Paper.of("ana", LessonId.of("zookeeper/tree"), "right", 7);
-        Paper wrong = Paper.of("ana", LessonId.of("zookeeper/tree"), "wrong", 7);
+        GradingTask right = GradingTask.of("ana", LessonId.of("zookeeper/tree"), "right", 7);
+        GradingTask wrong = GradingTask.of("ana", LessonId.of("zookeeper/tree"), "wrong", 7);
 
         try (Store store = Store.open(out)) {
-            StoreLedger same = new StoreLedger(store, content, "none", USUAL, Optional.of("0"));
-            StoreLedger later = new StoreLedger(store, content, "none", USUAL, Optional.of("1"));
+            ReceiptResultStore same = new ReceiptResultStore(store, content, "none", USUAL, Optional.of("0"));
+            ReceiptResultStore later = new ReceiptResultStore(store, content, "none", USUAL, Optional.of("1"));
 
             assertThat(same.finished(wrong)).contains(failed);
             assertThat(later.finished(wrong)).isEmpty();
@@ -166,15 +166,15 @@ class StoreLedgerTest {
 
     private AttemptResult grade(String text, String sandbox, Duration timeLimit) throws Exception {
         Engine engine = new Engine("0", "3", "4", "3", "processes", sandbox, "17");
-        Paper paper = Paper.of("ana", LessonId.of("zookeeper/tree"), text, 7);
+        GradingTask task = GradingTask.of("ana", LessonId.of("zookeeper/tree"), text, 7);
         try (Store store = Store.open(out)) {
             return new Grading(
-                            new StoreLedger(store, content, sandbox, timeLimit),
+                            new ReceiptResultStore(store, content, sandbox, timeLimit),
                             new Results(content, engine, Clock.systemUTC()),
                             pretended::hire,
                             Duration.ofMinutes(1),
                             pretended)
-                    .grade(List.of(paper), 1, each -> new WorkList.Shape("one", Integer.MAX_VALUE))
+                    .grade(List.of(task), 1, each -> new WorkList.ClusterKind("one", Integer.MAX_VALUE))
                     .get(0);
         }
     }

@@ -22,16 +22,16 @@ import quorumbook.repl.engine.program.TrialLine;
  * @param spent the time of each stage, including the stages before and after {@code took}
  * @param serverLogs the end of each server's log since the attempt began, by server name; empty after a pass
  */
-public record Examined(
+public record RunEvidence(
         Report report,
         String transcript,
         SortedMap<Integer, String> failed,
         List<String> limits,
         List<TrialLine> trialLines,
         Duration took,
-        Spent spent,
+        StageTimes spent,
         Map<String, String> serverLogs) {
-    public Examined {
+    public RunEvidence {
         limits = List.copyOf(limits);
         serverLogs = Map.copyOf(serverLogs);
     }
@@ -50,7 +50,7 @@ public record Examined(
                 && !LeftOutCode.changes(submission, trialLines, List.of()).isEmpty();
     }
 
-    Examined with(Spent all) {
-        return new Examined(report, transcript, failed, limits, trialLines, took, all, serverLogs);
+    RunEvidence with(StageTimes all) {
+        return new RunEvidence(report, transcript, failed, limits, trialLines, took, all, serverLogs);
     }
 }

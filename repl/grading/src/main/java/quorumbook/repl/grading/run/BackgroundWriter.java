@@ -4,13 +4,13 @@ package quorumbook.repl.grading.run;
  * Stores each result on a background thread while the next task is graded, so that a slow disk does not delay grading. That thread is never
  * interrupted, so a write always completes. Not thread-safe.
  */
-final class Keeper implements AutoCloseable {
+final class BackgroundWriter implements AutoCloseable {
     private Thread last = new Thread();
 
     /** Waits for the previous write to finish, and starts this one. */
-    void keep(Runnable keeping) throws InterruptedException {
+    void submit(Runnable write) throws InterruptedException {
         last.join();
-        last = new Thread(keeping, "quorumbook-keeper");
+        last = new Thread(write, "quorumbook-keeper");
         last.start();
     }
 
