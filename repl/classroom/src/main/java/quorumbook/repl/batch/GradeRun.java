@@ -121,7 +121,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         if (judged.isEmpty()) {
             return Optional.empty();
         }
-        store.settle(judged.get().results());
+        store.markLatest(judged.get().results());
         return Optional.of(run.scoreAndWrite(judged.get(), new Verdicts(store, results, seed), optionRemarks, store));
     }
 
@@ -139,7 +139,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Map<String, List<String>> before = Learners.in(request().out()).students();
         Map<String, List<String>> students =
                 group.matching().map(new RosterHistory(before)::after).orElse(before);
-        store.keep(Learners.FILE, learners.withStudents(students).json());
+        store.save(Learners.FILE, learners.withStudents(students).json());
         group.overrides().record(this::textsSeenByTeacher, request().out(), store);
         group.work().imports().save(store);
         for (String format : request().formats().names()) {

@@ -28,7 +28,7 @@ final class RunSeed {
             return readStored(file);
         }
         long seed = requested.orElseGet(() -> (long) new SecureRandom().nextInt(BOUND));
-        store.keep(FILE, seed + "\n");
+        store.save(FILE, seed + "\n");
         return seed;
     }
 

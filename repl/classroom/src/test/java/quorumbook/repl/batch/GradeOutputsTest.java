@@ -121,8 +121,8 @@ class GradeOutputsTest {
         Roster roster =
                 Roster.read(Files.writeString(temp.resolve("roster.csv"), "Name,Username\nZoé O'Neil,zoe\n张伟,wei\n"));
         try (Store store = Store.open(out)) {
-            store.keep(RunRecord.withoutEvidence(tree), new RunInput("", Optional.of(code), Optional.empty()));
-            store.keep(RunRecord.withoutEvidence(lock), RunInput.NONE);
+            store.save(RunRecord.withoutEvidence(tree), new RunInput("", Optional.of(code), Optional.empty()));
+            store.save(RunRecord.withoutEvidence(lock), RunInput.NONE);
             GradeRequest.Formats formats = new GradeRequest.Formats(List.of(), GradebookFormat.all(), false);
             Graded written = write(out, store, List.of(tree, lock), Optional.of(roster), formats);
 
@@ -224,7 +224,7 @@ class GradeOutputsTest {
         for (int each = 0; each < reasons.length; each++) {
             result.fail("check-" + each, "it works", reasons[each], 0);
         }
-        store.keep(RunRecord.withoutEvidence(result.done()), new RunInput("", Optional.of(text), Optional.empty()));
+        store.save(RunRecord.withoutEvidence(result.done()), new RunInput("", Optional.of(text), Optional.empty()));
         return result.done();
     }
 
@@ -251,7 +251,7 @@ class GradeOutputsTest {
     private static Graded grade(Path out, List<AttemptResult> run) throws IOException {
         try (Store store = Store.open(out)) {
             for (AttemptResult result : run) {
-                store.keep(RunRecord.withoutEvidence(result), RunInput.NONE);
+                store.save(RunRecord.withoutEvidence(result), RunInput.NONE);
             }
             List<Format> formats = List.of(
                     Formats.named("csv").orElseThrow(), Formats.named("json").orElseThrow());
@@ -312,7 +312,7 @@ class GradeOutputsTest {
                 Optional.empty(),
                 false);
         // Stored results become imports as those of an earlier release do.
-        store.settle(run);
+        store.markLatest(run);
         Files.deleteIfExists(out.resolve("imports.json"));
         ReceiptResultStore ledger = new ReceiptResultStore(store, content, "none", Duration.ofMinutes(5));
         try {

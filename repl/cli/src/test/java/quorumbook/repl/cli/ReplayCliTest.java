@@ -63,7 +63,7 @@ class ReplayCliTest extends Listening {
         RunInput input = new RunInput("a server", Optional.of(TEXT), Optional.of(Duration.ofSeconds(900)));
         RunRecord run = new RunRecord(result, Optional.of(history), Map.of(), Optional.empty());
         try (Store store = Store.open(temp.resolve("out"))) {
-            return store.keep(run, input);
+            return store.save(run, input);
         }
     }
 
@@ -108,7 +108,7 @@ class ReplayCliTest extends Listening {
         for (String why : List.of("nothing was handed in", "zookeeper/tree.jsh is a link.")) {
             AttemptResult unjudged = result("attempt-" + why.length(), Optional.of(why));
             try (Store store = Store.open(temp.resolve("out"))) {
-                assertThat(replay(store.keep(RunRecord.withoutEvidence(unjudged), RunInput.NONE)))
+                assertThat(replay(store.save(RunRecord.withoutEvidence(unjudged), RunInput.NONE)))
                         .isEqualTo(2);
             }
         }

@@ -12,10 +12,10 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.store.AttemptKey;
 import quorumbook.repl.grading.store.RunInput;
 import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.grading.store.Task;
 import quorumbook.repl.runtime.JavaLevelNotes;
 
 /**
@@ -37,19 +37,19 @@ public record ReceiptResultStore(
     /** An infrastructure failure is not reused, because a Docker engine that was down may be up again. Nor are most unknown results. */
     @Override
     public Optional<AttemptResult> finished(GradingTask gradingTask) {
-        Task task = new Task(
+        AttemptKey attemptKey = new AttemptKey(
                 gradingTask.learner(),
                 gradingTask.exercise().toString(),
                 gradingTask.sha256(),
                 gradingTask.seed(),
                 sandbox,
                 Optional.of(timeLimit));
-        return store.finished(task)
+        return store.finished(attemptKey)
                 .filter(result ->
                         result.engine().course().equals(content.customFolder().map(CourseFolder::digest)))
                 .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE)
-                .filter(result ->
-                        !isUnknown(result) || (rejudgingVersion.isEmpty() && isPermanentlyUnknown(task, gradingTask)))
+                .filter(result -> !isUnknown(result)
+                        || (rejudgingVersion.isEmpty() && isPermanentlyUnknown(attemptKey, gradingTask)))
                 .filter(result -> !gradingTask.extended() || !lacksExtendedVerdict(result))
                 .filter(result -> !isFailureToRejudge(result));
     }
@@ -63,8 +63,8 @@ public record ReceiptResultStore(
      * {@code grade} give exactly the same reasons, and none is an overloaded machine. Reasons are stored only as English text, so this
      * looks for "busy", the word that all built-in checks use for overload.
      */
-    private boolean isPermanentlyUnknown(Task task, GradingTask gradingTask) {
-        List<List<String>> reasons = store.attemptsAt(task).stream()
+    private boolean isPermanentlyUnknown(AttemptKey attemptKey, GradingTask gradingTask) {
+        List<List<String>> reasons = store.attemptsAt(attemptKey).stream()
                 .limit(2)
                 .map(result -> result.checks().stream()
                         .filter(check -> check.verdict() == Outcome.UNKNOWN)
@@ -108,6 +108,6 @@ public record ReceiptResultStore(
     public void keep(GradingTask gradingTask, RunRecord run) throws IOException {
         String shape =
                 content.lab(gradingTask.exercise()).orElseThrow().cluster().describe();
-        store.keep(run, new RunInput(shape, Optional.of(gradingTask.text()), Optional.of(timeLimit)));
+        store.save(run, new RunInput(shape, Optional.of(gradingTask.text()), Optional.of(timeLimit)));
     }
 }

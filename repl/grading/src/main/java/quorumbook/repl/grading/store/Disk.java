@@ -40,7 +40,7 @@ final class Disk {
     }
 
     /** A short description of the failure, to be put in parentheses in a message. */
-    static String why(Exception e) {
+    static String describe(Exception e) {
         return e instanceof AccessDeniedException
                 ? "permission denied: " + e.getMessage()
                 : e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();

@@ -9,19 +9,20 @@ final class FileName {
     private FileName() {}
 
     /** The reverse of {@link #of}; empty if the name is not validly encoded. */
-    static Optional<String> words(String name) {
+    static Optional<String> decode(String name) {
         return name.matches("(?:[^%]|%[0-9A-F]{2})++")
                 ? Optional.of(URLDecoder.decode(name.replace("+", "%2B"), StandardCharsets.UTF_8))
                 : Optional.empty();
     }
 
     /** Different texts give different names, and no name has a special meaning such as {@code ..} has. */
-    static String of(String words) {
+    static String of(String text) {
         StringBuilder name = new StringBuilder();
-        for (byte each : words.getBytes(StandardCharsets.UTF_8)) {
-            boolean letter = each >= 'a' && each <= 'z' || each >= 'A' && each <= 'Z' || each >= '0' && each <= '9';
-            boolean inside = "-_@+".indexOf(each) >= 0 || each == '.' && !name.isEmpty();
-            if (letter || inside) {
+        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+            boolean isAlphanumeric =
+                    each >= 'a' && each <= 'z' || each >= 'A' && each <= 'Z' || each >= '0' && each <= '9';
+            boolean isSafePunctuation = "-_@+".indexOf(each) >= 0 || each == '.' && !name.isEmpty();
+            if (isAlphanumeric || isSafePunctuation) {
                 name.append((char) each);
             } else {
                 name.append(String.format("%%%02X", each & 0xff));

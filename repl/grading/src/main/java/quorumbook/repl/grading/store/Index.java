@@ -30,7 +30,7 @@ final class Index {
 
     private final List<String> remarks = new ArrayList<>();
     /** The length in bytes of the file's complete lines. */
-    private long whole;
+    private long completeBytes;
 
     private Index(Path file) {
         this.file = file;
@@ -57,7 +57,7 @@ final class Index {
                 Comparator.comparing(Line::gradedAt).thenComparing(Line::attempt);
 
         /** Whether this attempt ran a submission of that learner for that exercise. */
-        boolean isOfText(String learner, String exercise) {
+        boolean ranSubmissionOf(String learner, String exercise) {
             return this.learner.equals(learner) && this.exercise.equals(exercise) && !submitted.isEmpty();
         }
 
@@ -107,7 +107,7 @@ final class Index {
                 from = at + 1;
             }
         }
-        whole = from;
+        completeBytes = from;
         if (from < bytes.length) {
             remarks.add("The last line of " + file + " was torn off; it is dropped.");
         }
@@ -139,21 +139,21 @@ final class Index {
     void append(Line line) throws IOException {
         // Open a new channel each time, because an interrupt would close a shared channel for all threads.
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            channel.truncate(whole);
-            channel.position(whole);
+            channel.truncate(completeBytes);
+            channel.position(completeBytes);
             Disk.writeAll(channel, text(line));
             channel.force(true);
-            whole = channel.position();
+            completeBytes = channel.position();
             put(line);
         }
     }
 
     /** Rewrites the file without these lines. */
-    void drop(List<Line> gone) throws IOException {
-        gone.forEach(line -> lines.remove(line.receipt()));
+    void drop(List<Line> removed) throws IOException {
+        removed.forEach(line -> lines.remove(line.receipt()));
         StringBuilder left = new StringBuilder();
         lines.values().forEach(line -> left.append(text(line)));
-        whole = Files.size(AtomicFiles.writeDurably(file, left.toString()));
+        completeBytes = Files.size(AtomicFiles.writeDurably(file, left.toString()));
     }
 
     private static String text(Line line) {

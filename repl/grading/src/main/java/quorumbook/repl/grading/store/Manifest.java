@@ -93,7 +93,7 @@ record Manifest(
     }
 
     /** Whether a result is the one that this receipt was written for. */
-    boolean isOf(AttemptResult result) {
+    boolean matches(AttemptResult result) {
         return equals(of(result, shape, timeLimit, files));
     }
 }

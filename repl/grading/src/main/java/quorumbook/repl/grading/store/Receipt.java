@@ -40,17 +40,17 @@ public record Receipt(
         Optional<String> submission,
         Optional<Duration> timeLimit,
         Optional<Path> history) {
-    private static final int LONGEST_LOG = 256 * 1024;
-    private static final Set<String> OF_DESKTOPS = Set.of(".ds_store", "thumbs.db", "desktop.ini");
+    private static final int MAX_LOG_LENGTH = 256 * 1024;
+    private static final Set<String> DESKTOP_METADATA = Set.of(".ds_store", "thumbs.db", "desktop.ini");
 
     /**
      * Reads a receipt, and verifies all its files against the checksums in its manifest.
      *
-     * @param place the receipt's folder, or its {@code receipt.json}
+     * @param path the receipt's folder, or its {@code receipt.json}
      * @throws StoreException if it is not a receipt, or if a file was changed, removed or added after it was stored
      */
-    public static Receipt read(Path place) throws StoreException {
-        Path folder = place.endsWith(Manifest.FILE) ? Disk.folderOf(place.toAbsolutePath()) : place;
+    public static Receipt read(Path path) throws StoreException {
+        Path folder = path.endsWith(Manifest.FILE) ? Disk.folderOf(path.toAbsolutePath()) : path;
         try {
             return read(folder, manifest(folder));
         } catch (NoSuchFileException e) {
@@ -58,7 +58,7 @@ public record Receipt(
         } catch (StoreException e) {
             throw e;
         } catch (IOException | IllegalArgumentException e) {
-            throw new StoreException("The receipt in " + folder + " cannot be read (" + Disk.why(e) + ").", e);
+            throw new StoreException("The receipt in " + folder + " cannot be read (" + Disk.describe(e) + ").", e);
         }
     }
 
@@ -73,19 +73,19 @@ public record Receipt(
     }
 
     private static Receipt read(Path folder, Manifest manifest) throws IOException {
-        Set<String> there = files(folder);
-        there.remove(Manifest.FILE);
+        Set<String> unverified = files(folder);
+        unverified.remove(Manifest.FILE);
         Set<String> changed = new TreeSet<>();
         for (Map.Entry<String, String> each : manifest.files().entrySet()) {
             // Open only files that were found in the folder, because a receipt is untrusted and may name any path.
-            if (!there.remove(each.getKey())) {
+            if (!unverified.remove(each.getKey())) {
                 changed.add(each.getKey() + " is missing");
             } else if (!Sha256.ofFile(folder.resolve(each.getKey())).equals(each.getValue())) {
                 changed.add(each.getKey() + " was changed");
             }
         }
-        there.removeIf(Receipt::isOfADesktop);
-        there.forEach(added -> changed.add(added + " was added"));
+        unverified.removeIf(Receipt::isDesktopMetadata);
+        unverified.forEach(added -> changed.add(added + " was added"));
         if (!changed.isEmpty()) {
             throw changed(folder, String.join(", ", changed));
         }
@@ -97,7 +97,7 @@ public record Receipt(
         if (manifest.files().containsKey(Manifest.SUBMISSION)) {
             submission = Optional.of(StoredFile.text(folder.resolve(Manifest.SUBMISSION)));
         }
-        if (!manifest.isOf(result) || !isOf(result, submission)) {
+        if (!manifest.matches(result) || !matches(result, submission)) {
             throw changed(folder, Manifest.FILE + " was changed");
         }
         return new Receipt(
@@ -111,12 +111,12 @@ public record Receipt(
     }
 
     /** Whether this is one of the metadata files that Finder and Explorer create in the folders that a user opens. */
-    private static boolean isOfADesktop(String file) {
+    private static boolean isDesktopMetadata(String file) {
         String name = file.substring(file.lastIndexOf('/') + 1);
-        return name.startsWith("._") || OF_DESKTOPS.contains(name.toLowerCase(Locale.ROOT));
+        return name.startsWith("._") || DESKTOP_METADATA.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    private static boolean isOf(AttemptResult result, Optional<String> submission) {
+    private static boolean matches(AttemptResult result, Optional<String> submission) {
         return submission.isEmpty() || result.submitted().equals(Sha256.of(submission.get()));
     }
 
@@ -140,7 +140,7 @@ public record Receipt(
      * @return the checksum of its {@code receipt.json}
      */
     static String write(Path folder, RunRecord run, RunInput input) throws IOException {
-        if (!isOf(run.result(), input.submission())) {
+        if (!matches(run.result(), input.submission())) {
             throw new IllegalArgumentException("the result is of another text than the one to be kept");
         }
         if (input.submission().isPresent()) {
@@ -148,9 +148,9 @@ public record Receipt(
         }
         writeTry(folder, run);
         if (run.discarded().isPresent()) {
-            Path own = Files.createDirectory(folder.resolve(Manifest.OTHER_TRY));
-            writeTry(own, run.discarded().get());
-            AtomicFiles.syncFolder(own);
+            Path subfolder = Files.createDirectory(folder.resolve(Manifest.OTHER_TRY));
+            writeTry(subfolder, run.discarded().get());
+            AtomicFiles.syncFolder(subfolder);
         }
         SortedMap<String, String> sums = new TreeMap<>();
         for (String file : files(folder)) {
@@ -177,15 +177,15 @@ public record Receipt(
         if (logs.isEmpty()) {
             return;
         }
-        Path own = Files.createDirectory(folder.resolve(Manifest.LOGS));
+        Path subfolder = Files.createDirectory(folder.resolve(Manifest.LOGS));
         for (Map.Entry<String, String> log : logs.entrySet()) {
-            Disk.write(own.resolve(FileName.of(log.getKey()) + ".log"), lastOf(log.getValue()));
+            Disk.write(subfolder.resolve(FileName.of(log.getKey()) + ".log"), tail(log.getValue()));
         }
-        AtomicFiles.syncFolder(own);
+        AtomicFiles.syncFolder(subfolder);
     }
 
-    private static String lastOf(String log) {
-        int left = log.length() - LONGEST_LOG;
+    private static String tail(String log) {
+        int left = log.length() - MAX_LOG_LENGTH;
         return left <= 0 ? log : "[" + left + " characters before this are not kept]\n" + log.substring(left);
     }
 }

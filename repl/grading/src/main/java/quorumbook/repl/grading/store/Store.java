@@ -30,26 +30,26 @@ import quorumbook.repl.grading.result.ResultJson;
  */
 public final class Store implements AutoCloseable {
     private final Path out;
-    private final LockFile hold;
+    private final LockFile lock;
     private final Index index;
     private final List<String> remarks;
     /** The attempts whose receipts were changed after they were stored, by learner and exercise. */
-    private final Map<List<String>, List<Index.Line>> inDoubt;
+    private final Map<List<String>, List<Index.Line>> damaged;
     /** The intact attempts by learner and exercise, in the order of the index. Guarded by this. */
-    private final Map<List<String>, List<Kept>> kept = new HashMap<>();
+    private final Map<List<String>, List<StoredAttempt>> intact = new HashMap<>();
     /** The intact attempts by their ids. Guarded by this. */
-    private final Map<String, Kept> byAttempt = new HashMap<>();
+    private final Map<String, StoredAttempt> byAttempt = new HashMap<>();
 
     private final UnjudgedFiles unjudged;
 
-    private Store(Path out, LockFile hold, Index index, Stock stock) {
+    private Store(Path out, LockFile lock, Index index, ReceiptScan scan) {
         this.out = out;
-        this.hold = hold;
+        this.lock = lock;
         this.index = index;
-        this.remarks = List.copyOf(stock.remarks());
-        this.inDoubt = stock.inDoubt().stream().collect(Collectors.groupingBy(Store::answer));
-        this.unjudged = stock.unjudged();
-        stock.kept().forEach(this::putLast);
+        this.remarks = List.copyOf(scan.remarks());
+        this.damaged = scan.damaged().stream().collect(Collectors.groupingBy(Store::keyOf));
+        this.unjudged = scan.unjudged();
+        scan.intact().forEach(this::putLast);
     }
 
     /** The same as {@link #open(Path, Progress)}, for a caller that shows no progress. */
@@ -65,7 +65,7 @@ public final class Store implements AutoCloseable {
     public static Store open(Path out, Progress progress) throws StoreException {
         try {
             Files.createDirectories(receipts(out));
-            LockFile hold = LockFile.tryAcquire(out, ".lock")
+            LockFile lock = LockFile.tryAcquire(out, ".lock")
                     .orElseThrow(
                             () -> new StoreException(
                                     "Another run is writing to " + out
@@ -74,17 +74,17 @@ public final class Store implements AutoCloseable {
                 Folders.delete(unfinished(out));
                 Files.createDirectory(unfinished(out));
                 Index index = Index.open(out.resolve("index.jsonl"));
-                return new Store(out, hold, index, Stock.of(out, index, progress));
+                return new Store(out, lock, index, ReceiptScan.of(out, index, progress));
             } catch (IOException | RuntimeException e) {
-                hold.close();
+                lock.close();
                 throw e;
             }
         } catch (StoreException e) {
             throw e;
         } catch (IOException | UncheckedIOException e) {
             throw new StoreException(
-                    "Cannot write to " + out + " (" + Disk.why(e) + "). Make it writable, or name another folder with "
-                            + "--out.",
+                    "Cannot write to " + out + " (" + Disk.describe(e)
+                            + "). Make it writable, or name another folder with " + "--out.",
                     e);
         }
     }
@@ -96,7 +96,7 @@ public final class Store implements AutoCloseable {
         }
         try (Stream<Path> folders = Files.list(receipts(out))) {
             return folders.filter(Files::isDirectory)
-                    .flatMap(folder -> FileName.words(String.valueOf(folder.getFileName())).stream())
+                    .flatMap(folder -> FileName.decode(String.valueOf(folder.getFileName())).stream())
                     .collect(Collectors.toSet());
         }
     }
@@ -116,60 +116,61 @@ public final class Store implements AutoCloseable {
     }
 
     /** Writes or replaces a file that belongs to the whole run, and syncs it to the disk. */
-    public void keep(String name, String text) throws StoreException {
+    public void save(String name, String text) throws StoreException {
         try {
             AtomicFiles.writeDurably(out.resolve(name), text);
             AtomicFiles.syncFolder(out);
         } catch (IOException e) {
-            throw new StoreException("Cannot write " + out.resolve(name) + " (" + Disk.why(e) + ").", e);
+            throw new StoreException("Cannot write " + out.resolve(name) + " (" + Disk.describe(e) + ").", e);
         }
     }
 
     /** The newest intact attempt at this task, whatever its verdict is. */
-    public synchronized Optional<AttemptResult> finished(Task task) {
-        return newest(task.learner(), task.exercise(), each -> each.task().equals(task));
+    public synchronized Optional<AttemptResult> finished(AttemptKey attemptKey) {
+        return newest(
+                attemptKey.learner(), attemptKey.exercise(), each -> each.task().equals(attemptKey));
     }
 
     /** All intact attempts at this task, the newest first. */
-    public synchronized List<AttemptResult> attemptsAt(Task task) {
-        return attempts(task.learner(), task.exercise()).stream()
-                .filter(each -> each.task().equals(task))
-                .sorted(Kept.BY_TIME.reversed())
-                .map(Kept::result)
+    public synchronized List<AttemptResult> attemptsAt(AttemptKey attemptKey) {
+        return attempts(attemptKey.learner(), attemptKey.exercise()).stream()
+                .filter(each -> each.task().equals(attemptKey))
+                .sorted(StoredAttempt.BY_TIME.reversed())
+                .map(StoredAttempt::result)
                 .toList();
     }
 
     /** The latest result for the text with that SHA-256. Empty if its receipt was changed since, even if there is an earlier result. */
     public synchronized Optional<AttemptResult> judged(String learner, String exercise, String submitted) {
-        Predicate<Index.Line> isOfText =
-                line -> line.isOfText(learner, exercise) && line.submitted().equals(submitted);
-        return isLastInDoubt(List.of(learner, exercise), isOfText)
+        Predicate<Index.Line> matchesText = line ->
+                line.ranSubmissionOf(learner, exercise) && line.submitted().equals(submitted);
+        return isLastDamaged(List.of(learner, exercise), matchesText)
                 ? Optional.empty()
                 : attempts(learner, exercise).stream()
-                        .filter(each -> isOfText.test(each.line()))
+                        .filter(each -> matchesText.test(each.line()))
                         .reduce((earlier, later) -> later)
-                        .map(Kept::result);
+                        .map(StoredAttempt::result);
     }
 
-    private Optional<AttemptResult> newest(String learner, String exercise, Predicate<Kept> fits) {
+    private Optional<AttemptResult> newest(String learner, String exercise, Predicate<StoredAttempt> fits) {
         return attempts(learner, exercise).stream()
                 .filter(fits)
-                .max(Kept.BY_TIME)
-                .map(Kept::result);
+                .max(StoredAttempt.BY_TIME)
+                .map(StoredAttempt::result);
     }
 
-    private List<Kept> attempts(String learner, String exercise) {
-        return kept.getOrDefault(List.of(learner, exercise), List.of());
+    private List<StoredAttempt> attempts(String learner, String exercise) {
+        return intact.getOrDefault(List.of(learner, exercise), List.of());
     }
 
-    private void putLast(Kept attempt) {
-        List<Kept> own = kept.computeIfAbsent(answer(attempt.line()), any -> new ArrayList<>());
+    private void putLast(StoredAttempt attempt) {
+        List<StoredAttempt> own = intact.computeIfAbsent(keyOf(attempt.line()), any -> new ArrayList<>());
         own.remove(attempt);
         own.add(attempt);
         byAttempt.put(attempt.line().attempt(), attempt);
     }
 
-    private static List<String> answer(Index.Line line) {
+    private static List<String> keyOf(Index.Line line) {
         return List.of(line.learner(), line.exercise());
     }
 
@@ -178,17 +179,17 @@ public final class Store implements AutoCloseable {
         return withUnjudged(last());
     }
 
-    private Stream<Kept> last() {
-        return kept.entrySet().stream()
-                .filter(each -> !isLastInDoubt(each.getKey(), line -> true))
+    private Stream<StoredAttempt> last() {
+        return intact.entrySet().stream()
+                .filter(each -> !isLastDamaged(each.getKey(), line -> true))
                 .map(each -> each.getValue().get(each.getValue().size() - 1));
     }
 
-    private boolean isLastInDoubt(List<String> answer, Predicate<Index.Line> among) {
-        List<Index.Line> changed = inDoubt.get(answer);
+    private boolean isLastDamaged(List<String> key, Predicate<Index.Line> among) {
+        List<Index.Line> changed = damaged.get(key);
         return changed != null
                 && index.lines().stream()
-                        .filter(line -> answer(line).equals(answer) && among.test(line))
+                        .filter(line -> keyOf(line).equals(key) && among.test(line))
                         .reduce((earlier, later) -> later)
                         .filter(changed::contains)
                         .isPresent();
@@ -198,15 +199,15 @@ public final class Store implements AutoCloseable {
      * Makes these stored results the latest of their learner and exercise, and returns {@link #latest()}. Results of earlier runs that this
      * run did not replace remain valid.
      */
-    public synchronized List<AttemptResult> settle(List<AttemptResult> run) throws IOException {
-        Set<String> came = run.stream()
+    public synchronized List<AttemptResult> markLatest(List<AttemptResult> run) throws IOException {
+        Set<String> toMark = run.stream()
                 .map(AttemptResult::attempt)
                 .filter(byAttempt::containsKey)
                 .collect(Collectors.toSet());
-        last().forEach(each -> came.remove(each.line().attempt()));
+        last().forEach(each -> toMark.remove(each.line().attempt()));
         for (Index.Line line : index.lines()) {
-            Kept again = byAttempt.get(line.attempt());
-            if (again != null && came.remove(line.attempt())) {
+            StoredAttempt again = byAttempt.get(line.attempt());
+            if (again != null && toMark.remove(line.attempt())) {
                 index.append(again.line());
                 putLast(again);
             }
@@ -217,7 +218,7 @@ public final class Store implements AutoCloseable {
 
     /** Reads the receipt of the attempt with this id, if the store has it. */
     public Optional<Receipt> receipt(String attempt) throws StoreException {
-        Kept found;
+        StoredAttempt found;
         synchronized (this) {
             found = byAttempt.get(attempt);
         }
@@ -228,7 +229,7 @@ public final class Store implements AutoCloseable {
 
     /** The submitted text of a stored result. This reads only one file, whereas {@link #receipt} reads and verifies all. */
     public Optional<String> submission(AttemptResult result) throws IOException {
-        Kept found;
+        StoredAttempt found;
         synchronized (this) {
             found = byAttempt.get(result.attempt());
         }
@@ -243,8 +244,8 @@ public final class Store implements AutoCloseable {
 
     /** Whether there is any receipt, intact or not, for the result's learner and exercise. */
     private boolean hasReceipts(AttemptResult result) {
-        List<String> answer = List.of(result.learner(), result.exercise());
-        return kept.containsKey(answer) || inDoubt.containsKey(answer);
+        List<String> key = List.of(result.learner(), result.exercise());
+        return intact.containsKey(key) || damaged.containsKey(key);
     }
 
     /**
@@ -252,7 +253,7 @@ public final class Store implements AutoCloseable {
      *
      * @throws StoreException if the disk is full or cannot be written; the attempt is then treated as if it was never made
      */
-    public Path keep(RunRecord run, RunInput input) throws StoreException {
+    public Path save(RunRecord run, RunInput input) throws StoreException {
         AttemptResult result = run.result();
         Path draft = unfinished(out).resolve(FileName.of(result.attempt()));
         // Delete the draft after any failure, even an Error, so that drafts cannot fill the disk.
@@ -261,33 +262,36 @@ public final class Store implements AutoCloseable {
             String sum = Receipt.write(draft, run, input);
             // Read back, so that this run shows exactly what later runs will.
             AttemptResult stored = ResultJson.read(StoredFile.text(draft.resolve(Manifest.RESULT)));
-            return admit(draft, new Kept(Index.Line.of(result, sum), Task.of(result, input.timeLimit()), stored));
+            return commit(
+                    draft,
+                    new StoredAttempt(Index.Line.of(result, sum), AttemptKey.of(result, input.timeLimit()), stored));
         } catch (IOException | UncheckedIOException e) {
             throw new StoreException(
                     "The attempt of " + result.learner() + " at " + result.exercise() + " could not be kept in " + out
-                            + " (" + Disk.why(e) + "). Make room, and start the same again: what was kept before is "
+                            + " (" + Disk.describe(e)
+                            + "). Make room, and start the same again: what was kept before is "
                             + "not done twice.",
                     e);
         }
     }
 
-    private synchronized Path admit(Path draft, Kept attempt) throws IOException {
-        Path place = out.resolve(attempt.line().receipt());
-        Path folder = Files.createDirectories(Disk.folderOf(place));
-        Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE);
+    private synchronized Path commit(Path draft, StoredAttempt attempt) throws IOException {
+        Path target = out.resolve(attempt.line().receipt());
+        Path folder = Files.createDirectories(Disk.folderOf(target));
+        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         AtomicFiles.syncFolder(folder);
         index.append(attempt.line());
         putLast(attempt);
-        return place;
+        return target;
     }
 
     /** The results of all stored attempts, sorted by learner, exercise and time. */
     public synchronized List<AttemptResult> all() {
-        return withUnjudged(kept.values().stream().flatMap(List::stream));
+        return withUnjudged(intact.values().stream().flatMap(List::stream));
     }
 
-    private List<AttemptResult> withUnjudged(Stream<Kept> attempts) {
-        return Stream.concat(attempts.map(Kept::result), unjudged.all().filter(each -> !hasReceipts(each)))
+    private List<AttemptResult> withUnjudged(Stream<StoredAttempt> attempts) {
+        return Stream.concat(attempts.map(StoredAttempt::result), unjudged.all().filter(each -> !hasReceipts(each)))
                 .sorted(Comparator.comparing(AttemptResult::learner)
                         .thenComparing(AttemptResult::exercise)
                         .thenComparing(AttemptResult::gradedAt)
@@ -298,6 +302,6 @@ public final class Store implements AutoCloseable {
     /** Releases the lock on the folder. */
     @Override
     public void close() {
-        hold.close();
+        lock.close();
     }
 }

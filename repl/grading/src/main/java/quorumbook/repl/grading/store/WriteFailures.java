@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Message;
  */
 public final class WriteFailures {
     /** Limits the messages, because on a full disk the page of every learner fails. */
-    private static final int MOST_MESSAGES = 10;
+    private static final int MAX_MESSAGES = 10;
 
     private final Map<Path, String> messages = new ConcurrentSkipListMap<>();
 
@@ -33,7 +33,7 @@ public final class WriteFailures {
             // Name only the target of a failed move, because the exception's message also has our temporary file.
             String why = e instanceof FileSystemException move && move.getOtherFile() != null
                     ? move.getOtherFile()
-                    : Disk.why(e);
+                    : Disk.describe(e);
             messages.put(
                     output,
                     Message.of(
@@ -48,6 +48,6 @@ public final class WriteFailures {
     }
 
     public List<String> messages() {
-        return messages.values().stream().limit(MOST_MESSAGES).toList();
+        return messages.values().stream().limit(MAX_MESSAGES).toList();
     }
 }

@@ -63,7 +63,7 @@ public final class Overrides {
             throws IOException {
         if (Files.notExists(out.resolve(FILE))) {
             // With the byte order mark, Excel reads and saves the file as UTF-8.
-            store.keep(FILE, "\uFEFF" + String.join(",", OverridesFile.HEADER) + "\n");
+            store.save(FILE, "\uFEFF" + String.join(",", OverridesFile.HEADER) + "\n");
         }
         BiFunction<Person, String, List<String>> texts =
                 lines.values().stream().allMatch(memory::hasSubmissions) ? (person, exercise) -> List.of() : seen.get();

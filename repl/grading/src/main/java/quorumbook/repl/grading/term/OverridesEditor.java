@@ -81,7 +81,7 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         // Save the memory first, so that a crash between the two writes leaves no line without its basis.
         memory.save(store);
         if (!after.equals(before)) {
-            store.keep(Overrides.FILE, editor.text());
+            store.save(Overrides.FILE, editor.text());
         }
     }
 

@@ -38,6 +38,6 @@ public record StateFile<T>(String name, Class<T> type) {
     }
 
     public void write(Store store, T content) throws IOException {
-        store.keep(name, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(content) + "\n");
+        store.save(name, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(content) + "\n");
     }
 }

@@ -40,7 +40,7 @@ class NativeJsonTest {
     void theResultInAReceiptObeysTheSameSchema(Case each) throws IOException {
         try (Store store = Store.open(folder)) {
             for (AttemptResult result : each.results()) {
-                Path receipt = store.keep(RunRecord.withoutEvidence(result), RunInput.NONE);
+                Path receipt = store.save(RunRecord.withoutEvidence(result), RunInput.NONE);
                 String text = Files.readString(receipt.resolve("result.json"));
 
                 assertThat(new Written(Map.of("result.json", text)).against(SCHEMA, ".json"))

@@ -148,7 +148,7 @@ class ReceiptResultStoreTest {
         Files.writeString(receiptOf(last).folder().resolve("note.txt"), "well done");
 
         try (Store store = Store.open(out)) {
-            assertThat(store.settle(List.of())).isEmpty();
+            assertThat(store.markLatest(List.of())).isEmpty();
             assertThat(store.judged("ana", "zookeeper/tree", last.submitted())).isEmpty();
         }
     }
@@ -159,7 +159,7 @@ class ReceiptResultStoreTest {
         grade("wrong", "container", USUAL);
 
         try (Store store = Store.open(out)) {
-            store.settle(List.of(first));
+            store.markLatest(List.of(first));
             assertThat(store.judged("ana", "zookeeper/tree", first.submitted())).contains(first);
         }
     }

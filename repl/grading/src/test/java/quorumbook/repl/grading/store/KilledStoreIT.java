@@ -25,7 +25,7 @@ class KilledStoreIT {
             try (Store store = Store.open(Path.of(words[0]))) {
                 for (long seed = 0; ; seed++) {
                     AttemptResult result = Attempts.of("alice", "zookeeper/tree", seed);
-                    store.keep(Attempts.run(result), Attempts.input());
+                    store.save(Attempts.run(result), Attempts.input());
                     System.out.println(result.attempt());
                 }
             }

@@ -25,7 +25,7 @@ class ReceiptTest {
     @BeforeEach
     void keep() throws IOException {
         try (Store store = Store.open(temp.resolve("out"))) {
-            place = store.keep(Attempts.run(result), Attempts.input());
+            place = store.save(Attempts.run(result), Attempts.input());
         }
     }
 
@@ -70,7 +70,7 @@ class ReceiptTest {
     void anAttemptThatWasNeverBegunHasAReceiptToo() throws IOException {
         AttemptResult other = Attempts.of("bob", "zookeeper/tree", 7);
         try (Store store = Store.open(temp.resolve("out"))) {
-            Receipt receipt = Receipt.read(store.keep(RunRecord.withoutEvidence(other), RunInput.NONE));
+            Receipt receipt = Receipt.read(store.save(RunRecord.withoutEvidence(other), RunInput.NONE));
 
             assertThat(receipt.result()).isEqualTo(other);
             assertThat(receipt.submission()).isEmpty();
@@ -144,7 +144,7 @@ class ReceiptTest {
                 Map.of("zk1", "first\n" + "x".repeat(1_000_000) + "last\n"),
                 Optional.empty());
         try (Store store = Store.open(temp.resolve("out"))) {
-            Path kept = store.keep(run, Attempts.input());
+            Path kept = store.save(run, Attempts.input());
 
             assertThat(Files.readString(kept.resolve("logs/zk1.log")))
                     .hasSizeLessThan(300_000)
@@ -157,7 +157,7 @@ class ReceiptTest {
     void aTextIsNotKeptWithTheResultOfAnother() throws IOException {
         RunInput other = new RunInput(Attempts.SHAPE, Optional.of("other"), Optional.empty());
         try (Store store = Store.open(temp.resolve("out"))) {
-            assertThatThrownBy(() -> store.keep(Attempts.run(Attempts.of("bob", "zookeeper/tree", 7)), other))
+            assertThatThrownBy(() -> store.save(Attempts.run(Attempts.of("bob", "zookeeper/tree", 7)), other))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThat(temp.resolve("out/.unfinished")).isEmptyDirectory();
         }

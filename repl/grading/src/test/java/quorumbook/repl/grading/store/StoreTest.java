@@ -41,7 +41,7 @@ class StoreTest {
         AttemptResult result = Attempts.of("alice", TREE, 7);
         try (Store store = Store.open(out)) {
             assertThat(store.finished(task("alice", TREE, SUM, 7))).isEmpty();
-            assertThat(store.keep(Attempts.run(result), input())).isEqualTo(place(result));
+            assertThat(store.save(Attempts.run(result), input())).isEqualTo(place(result));
             assertThat(store.finished(task("alice", TREE, SUM, 7))).contains(result);
         }
         try (Store store = Store.open(out)) {
@@ -54,7 +54,7 @@ class StoreTest {
     @Test
     void anotherLearnerTextExerciseOrSeedIsNotFinished() throws IOException {
         try (Store store = Store.open(out)) {
-            store.keep(Attempts.run(Attempts.of("alice", TREE, 7)), input());
+            store.save(Attempts.run(Attempts.of("alice", TREE, 7)), input());
 
             assertThat(store.finished(task("bob", TREE, SUM, 7))).isEmpty();
             assertThat(store.finished(task("alice", "zookeeper/lock", SUM, 7))).isEmpty();
@@ -67,16 +67,17 @@ class StoreTest {
     @Test
     void whatWasRunInAnotherSandboxOrWithAnotherTimeLimitIsNotFinished() throws IOException {
         try (Store store = Store.open(out)) {
-            store.keep(Attempts.run(Attempts.of("alice", TREE, 7)), input());
+            store.save(Attempts.run(Attempts.of("alice", TREE, 7)), input());
         }
         try (Store store = Store.open(out)) {
             Optional<Duration> limit = input().timeLimit();
 
-            assertThat(store.finished(new Task("alice", TREE, SUM, 7, "none", limit)))
+            assertThat(store.finished(new AttemptKey("alice", TREE, SUM, 7, "none", limit)))
                     .isPresent();
-            assertThat(store.finished(new Task("alice", TREE, SUM, 7, "container", limit)))
+            assertThat(store.finished(new AttemptKey("alice", TREE, SUM, 7, "container", limit)))
                     .isEmpty();
-            assertThat(store.finished(new Task("alice", TREE, SUM, 7, "none", limit.map(each -> each.plusSeconds(1)))))
+            assertThat(store.finished(
+                            new AttemptKey("alice", TREE, SUM, 7, "none", limit.map(each -> each.plusSeconds(1)))))
                     .isEmpty();
         }
     }
@@ -84,8 +85,8 @@ class StoreTest {
     @Test
     void aFileOfTheWholeRunIsReplacedAsAWhole() throws IOException {
         try (Store store = Store.open(out)) {
-            store.keep("seed", "1234\n");
-            store.keep("seed", "5\n");
+            store.save("seed", "1234\n");
+            store.save("seed", "5\n");
 
             assertThat(out.resolve("seed")).hasContent("5");
             assertThat(out.resolve(".unfinished")).isEmptyDirectory();
@@ -97,8 +98,8 @@ class StoreTest {
         AttemptResult second = Attempts.of("alice", TREE, 7, Attempts.NOON.plusSeconds(9), Outcome.PASS);
         AttemptResult first = Attempts.of("alice", TREE, 7, Attempts.NOON, Outcome.UNKNOWN);
         try (Store store = Store.open(out)) {
-            store.keep(Attempts.run(second), input());
-            store.keep(Attempts.run(first), input());
+            store.save(Attempts.run(second), input());
+            store.save(Attempts.run(first), input());
 
             assertThat(store.finished(task("alice", TREE, SUM, 7))).contains(second);
             assertThat(store.all()).containsExactly(first, second);
@@ -109,8 +110,8 @@ class StoreTest {
     void theOrderIsTheSameWhicheverWasGradedFirst() throws IOException {
         try (Store store = Store.open(out)) {
             for (String learner : List.of("zoe", "bob", "李雷", "alice")) {
-                store.keep(Attempts.run(Attempts.of(learner, TREE, 7)), input());
-                store.keep(Attempts.run(Attempts.of(learner, "kafka/acks", 7)), input());
+                store.save(Attempts.run(Attempts.of(learner, TREE, 7)), input());
+                store.save(Attempts.run(Attempts.of(learner, "kafka/acks", 7)), input());
             }
 
             assertThat(store.all().stream().map(each -> each.learner() + " " + each.exercise()))
@@ -245,7 +246,7 @@ class StoreTest {
         try (Store store = Store.open(out)) {
             Files.writeString(out.resolve("receipts/alice"), "in the way");
 
-            assertThatThrownBy(() -> store.keep(Attempts.run(result), input()))
+            assertThatThrownBy(() -> store.save(Attempts.run(result), input()))
                     .isInstanceOf(StoreException.class)
                     .hasMessageStartingWith(
                             "The attempt of alice at zookeeper/tree could not be kept in " + out + " (");
@@ -253,7 +254,7 @@ class StoreTest {
             assertThat(out.resolve(".unfinished")).isEmptyDirectory();
 
             Files.delete(out.resolve("receipts/alice"));
-            store.keep(Attempts.run(result), input());
+            store.save(Attempts.run(result), input());
             assertThat(store.all()).containsExactly(result);
         }
     }
@@ -276,7 +277,7 @@ class StoreTest {
         try (Store store = Store.open(out)) {
             List<Future<Path>> kept = new ArrayList<>();
             for (AttemptResult result : results) {
-                kept.add(jobs.submit(() -> store.keep(Attempts.run(result), input())));
+                kept.add(jobs.submit(() -> store.save(Attempts.run(result), input())));
             }
             for (Future<Path> each : kept) {
                 each.get();
@@ -297,24 +298,24 @@ class StoreTest {
         AttemptResult next = Attempts.of("bob", TREE, 7);
         try (Store store = Store.open(out)) {
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> store.keep(Attempts.run(lost), input())).isInstanceOf(StoreException.class);
+            assertThatThrownBy(() -> store.save(Attempts.run(lost), input())).isInstanceOf(StoreException.class);
             assertThat(Thread.interrupted()).isTrue();
 
-            store.keep(Attempts.run(next), input());
+            store.save(Attempts.run(next), input());
             assertThat(store.all()).containsExactly(next);
         }
     }
 
-    private static Task task(String learner, String exercise, String submitted, long seed) {
-        return new Task(learner, exercise, submitted, seed, "none", input().timeLimit());
+    private static AttemptKey task(String learner, String exercise, String submitted, long seed) {
+        return new AttemptKey(learner, exercise, submitted, seed, "none", input().timeLimit());
     }
 
     /** Alice's attempt and Bob's; Alice's is returned. */
     private AttemptResult keepTwo() throws IOException {
         AttemptResult alice = Attempts.of("alice", TREE, 7);
         try (Store store = Store.open(out)) {
-            store.keep(Attempts.run(alice), input());
-            store.keep(Attempts.run(Attempts.of("bob", TREE, 7)), input());
+            store.save(Attempts.run(alice), input());
+            store.save(Attempts.run(Attempts.of("bob", TREE, 7)), input());
         }
         return alice;
     }

@@ -52,7 +52,7 @@ class WhatCountsTest {
         run(second);
 
         try (Store store = Store.open(out)) {
-            assertThat(store.settle(List.of(first))).containsExactly(first);
+            assertThat(store.markLatest(List.of(first))).containsExactly(first);
         }
 
         assertThat(run(acks)).containsExactly(acks, first);
@@ -85,7 +85,7 @@ class WhatCountsTest {
         }
         try (Store store = Store.open(out)) {
             assertThat(store.remarks()).isEmpty();
-            assertThat(store.settle(List.of())).containsExactly(tree);
+            assertThat(store.markLatest(List.of())).containsExactly(tree);
         }
     }
 
@@ -93,9 +93,9 @@ class WhatCountsTest {
     private List<AttemptResult> run(AttemptResult... results) throws IOException {
         try (Store store = Store.open(out)) {
             for (AttemptResult result : results) {
-                store.keep(Attempts.run(result), input());
+                store.save(Attempts.run(result), input());
             }
-            return store.settle(List.of(results));
+            return store.markLatest(List.of(results));
         }
     }
 }

@@ -11,11 +11,11 @@ import quorumbook.repl.grading.result.AttemptResult;
  * @param sandbox the kind of sandbox in which the learner's code runs
  * @param timeLimit how long the text may run; empty if there is none, or the receipt does not record it
  */
-public record Task(
+public record AttemptKey(
         String learner, String exercise, String submitted, long seed, String sandbox, Optional<Duration> timeLimit) {
     /** The key of the attempt that produced this result. */
-    public static Task of(AttemptResult result, Optional<Duration> timeLimit) {
-        return new Task(
+    public static AttemptKey of(AttemptResult result, Optional<Duration> timeLimit) {
+        return new AttemptKey(
                 result.learner(),
                 result.exercise(),
                 result.submitted(),

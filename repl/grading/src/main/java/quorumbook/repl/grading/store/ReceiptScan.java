@@ -13,36 +13,36 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds and verifies the receipts of earlier runs when a store is opened, and updates the index to match them. */
-final class Stock {
+final class ReceiptScan {
     private final Path out;
     private final Index index;
     /** The attempts with intact receipts, in the order of the index. */
-    private final List<Kept> kept = new ArrayList<>();
+    private final List<StoredAttempt> intact = new ArrayList<>();
     /** The attempts whose receipts were changed after they were stored. */
-    private final List<Index.Line> inDoubt = new ArrayList<>();
+    private final List<Index.Line> damaged = new ArrayList<>();
 
     private final List<String> remarks = new ArrayList<>();
 
     private final UnjudgedFiles unjudged;
 
-    private Stock(Path out, Index index) {
+    private ReceiptScan(Path out, Index index) {
         this.unjudged = new UnjudgedFiles(Store.receipts(out));
         this.out = out;
         this.index = index;
     }
 
-    static Stock of(Path out, Index index, Progress progress) throws IOException {
-        Stock stock = new Stock(out, index);
-        stock.take(progress);
-        return stock;
+    static ReceiptScan of(Path out, Index index, Progress progress) throws IOException {
+        ReceiptScan scan = new ReceiptScan(out, index);
+        scan.scan(progress);
+        return scan;
     }
 
-    List<Kept> kept() {
-        return kept;
+    List<StoredAttempt> intact() {
+        return intact;
     }
 
-    List<Index.Line> inDoubt() {
-        return inDoubt;
+    List<Index.Line> damaged() {
+        return damaged;
     }
 
     UnjudgedFiles unjudged() {
@@ -53,9 +53,9 @@ final class Stock {
         return remarks;
     }
 
-    private void take(Progress progress) throws IOException {
+    private void scan(Progress progress) throws IOException {
         remarks.addAll(index.remarks());
-        forgetWhatWasTakenOut();
+        dropDeletedReceipts();
         List<Index.Line> lines = index.lines();
         AtomicInteger done = new AtomicInteger();
         // The checksums of a semester's receipts take seconds, so all processors compute them.
@@ -66,45 +66,46 @@ final class Stock {
                 })
                 .toList();
         for (Checked each : checked) {
-            each.kept().ifPresentOrElse(kept::add, () -> {
+            each.intact().ifPresentOrElse(intact::add, () -> {
                 remarks.add(each.problem());
-                inDoubt.add(each.line());
+                damaged.add(each.line());
             });
         }
         for (String learner : new TreeSet<>(Store.learners(out))) {
             unjudged.read(learner, remarks::add);
         }
         Set<String> indexed = index.lines().stream().map(Index.Line::receipt).collect(Collectors.toSet());
-        List<Kept> strays = new ArrayList<>();
-        for (String place : places()) {
-            if (!indexed.contains(place)) {
-                stray(place).ifPresent(strays::add);
+        List<StoredAttempt> unindexed = new ArrayList<>();
+        for (String path : receiptPaths()) {
+            if (!indexed.contains(path)) {
+                readUnindexed(path).ifPresent(unindexed::add);
             }
         }
-        strays.sort(Kept.BY_TIME);
-        for (Kept stray : strays) {
-            index.append(stray.line());
-            kept.add(stray);
+        unindexed.sort(StoredAttempt.BY_TIME);
+        for (StoredAttempt attempt : unindexed) {
+            index.append(attempt.line());
+            intact.add(attempt);
         }
-        if (!strays.isEmpty()) {
-            remarks.add(strays.size() + " whole receipts in " + out + " were not in its index; they are now.");
+        if (!unindexed.isEmpty()) {
+            remarks.add(unindexed.size() + " whole receipts in " + out + " were not in its index; they are now.");
         }
     }
 
     /** Drops deleted receipt folders from the index, and reports them once. Their verdicts then disappear from the reports. */
-    private void forgetWhatWasTakenOut() throws IOException {
+    private void dropDeletedReceipts() throws IOException {
         List<Index.Line> gone = index.lines().stream()
                 .filter(line -> Files.notExists(out.resolve(line.receipt())))
                 .toList();
         if (!gone.isEmpty()) {
             index.drop(gone);
-            Set<String> words = new TreeSet<>();
-            gone.forEach(line -> words.add(line.exercise() + " of " + line.learner()));
-            remarks.add("No longer in " + Store.receipts(out) + ", and not counted: " + String.join(", ", words) + ".");
+            Set<String> descriptions = new TreeSet<>();
+            gone.forEach(line -> descriptions.add(line.exercise() + " of " + line.learner()));
+            remarks.add("No longer in " + Store.receipts(out) + ", and not counted: " + String.join(", ", descriptions)
+                    + ".");
         }
     }
 
-    private record Checked(Index.Line line, Optional<Kept> kept, String problem) {}
+    private record Checked(Index.Line line, Optional<StoredAttempt> intact, String problem) {}
 
     private Checked recheck(Index.Line line) {
         try {
@@ -113,32 +114,32 @@ final class Stock {
                 throw new StoreException("The receipt in " + receipt.folder()
                         + " is not the one that the index speaks of; it does not count.");
             }
-            return new Checked(line, Optional.of(new Kept(line, receipt)), "");
+            return new Checked(line, Optional.of(new StoredAttempt(line, receipt)), "");
         } catch (IOException e) {
             return new Checked(line, Optional.empty(), String.valueOf(e.getMessage()));
         }
     }
 
     /** Reads a receipt that is missing from the index, because a run crashed before it updated the index, or the index was lost. */
-    private Optional<Kept> stray(String place) throws IOException {
+    private Optional<StoredAttempt> readUnindexed(String path) throws IOException {
         try {
-            Receipt receipt = Receipt.read(out.resolve(place));
+            Receipt receipt = Receipt.read(out.resolve(path));
             Index.Line line = Index.Line.of(receipt);
-            if (!line.receipt().equals(place)) {
+            if (!line.receipt().equals(path)) {
                 throw new StoreException(
                         "The receipt in " + receipt.folder() + " belongs elsewhere; it does not count.");
             }
-            return Optional.of(new Kept(line, receipt));
+            return Optional.of(new StoredAttempt(line, receipt));
         } catch (StoreException e) {
             remarks.add(e.getMessage());
             return Optional.empty();
         }
     }
 
-    private List<String> places() throws IOException {
-        int attempts = 4; // learner, track, name, attempt
-        try (Stream<Path> all = Files.walk(Store.receipts(out), attempts)) {
-            return all.filter(each -> Store.receipts(out).relativize(each).getNameCount() == attempts)
+    private List<String> receiptPaths() throws IOException {
+        int depth = 4; // learner, track, name, attempt
+        try (Stream<Path> all = Files.walk(Store.receipts(out), depth)) {
+            return all.filter(each -> Store.receipts(out).relativize(each).getNameCount() == depth)
                     .filter(Files::isDirectory)
                     .map(each -> out.relativize(each).toString().replace('\\', '/'))
                     .sorted()
