@@ -9,7 +9,7 @@ import quorumbook.lessons.text.DecodedText;
 
 /** Warns the teacher that characters of a file may be wrongly decoded, and quotes an example for them to check. */
 public final class EncodingRemark {
-    private static final int BEFORE = 20;
+    private static final int CONTEXT_CHARACTERS = 20;
 
     private EncodingRemark() {}
 
@@ -33,7 +33,7 @@ public final class EncodingRemark {
                 .mapToObj(index -> {
                     String line = lines.get(index);
                     int at = (int) line.chars().takeWhile(isSuspect.negate()).count();
-                    Row shown = new Row(index + 1, List.of(line.substring(Math.max(0, at - BEFORE))));
+                    Row shown = new Row(index + 1, List.of(line.substring(Math.max(0, at - CONTEXT_CHARACTERS))));
                     return new Excerpt(file + ":" + shown.line(), shown.excerpt());
                 })
                 .findFirst();

@@ -20,7 +20,7 @@ import quorumbook.lessons.text.DecodedText;
 /** Finds a file's header and reads the rows below it. Rows and columns that are not read are reported. */
 record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
     /** The first bytes of .xlsx and .ods, and of .xls. Blackboard's ".xls" is text, and is read. */
-    private static final Set<String> WORKBOOKS = Set.of("504b0304", "d0cf11e0");
+    private static final Set<String> SPREADSHEET_SIGNATURES = Set.of("504b0304", "d0cf11e0");
 
     private static final Pattern ADDRESS_OR_ID = Pattern.compile("\\S+@\\S+|\\p{Alpha}{0,3}\\d{4,}");
 
@@ -64,7 +64,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
     }
 
     private List<Sheet> sheets(byte[] bytes, int maxBytes) throws IOException {
-        if (WORKBOOKS.contains(HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length)))) {
+        if (SPREADSHEET_SIGNATURES.contains(HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length)))) {
             return XlsxSheets.of(bytes, maxBytes);
         }
         DecodedText decoded = DecodedText.of(bytes);
