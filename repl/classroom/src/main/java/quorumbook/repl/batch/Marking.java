@@ -70,7 +70,7 @@ final class Marking {
             changes.add(new Change(
                     row.person(),
                     form.exercise(),
-                    typed.map(each -> work.typed(each.points(), each.comment(), row.name()))));
+                    typed.map(each -> work.markFromInput(each.points(), each.comment(), row.name()))));
         });
         return changes;
     }

@@ -31,7 +31,7 @@ public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecima
         if (!hasShareOf(now)) {
             changes.add(Sentence.of(
                     "The grader's points have changed from {0} to {1} since the teacher marked this.",
-                    share(), now.share()));
+                    pointsText(), now.pointsText()));
         }
         return changes;
     }
@@ -62,7 +62,7 @@ public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecima
         return Score.scaled(points, max, otherMax);
     }
 
-    private String share() {
+    private String pointsText() {
         return byGrader.map(each -> Score.plain(each) + "/" + Score.plain(max)).orElse(Texts.of("open"));
     }
 }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import quorumbook.repl.grading.rubric.YamlValue;
 
 /** Parses a time such as {@code 2027-03-08 23:59 Europe/Berlin}. An error message names the part that is wrong. */
-record DueTime(YamlValue place) {
+record DueTime(YamlValue value) {
     private static final Pattern PARTS = Pattern.compile(
             "(?<date>.*?)(?:(?:^|T|,? +)(?<time>\\d\\d?:[\\d:.]*(?: *[AaPp]\\.?[Mm]\\b\\.?)?) *(?<zone>.*))?",
             Pattern.DOTALL);
@@ -35,9 +35,9 @@ record DueTime(YamlValue place) {
 
     /** @param defaultZone empty if the time must state one */
     ZonedDateTime read(Optional<ZoneId> defaultZone) {
-        Matcher parts = PARTS.matcher(place.text());
+        Matcher parts = PARTS.matcher(value.text());
         if (!parts.matches() || parts.group("time") == null) {
-            throw refused("'%s' has no time of day with a colon".formatted(place.text()));
+            throw refused("'%s' has no time of day with a colon".formatted(value.text()));
         }
         LocalDate date = date(parts.group("date"));
         LocalTime time = time(parts.group("time"));
@@ -46,7 +46,7 @@ record DueTime(YamlValue place) {
                 .atZone(
                         zone.isEmpty()
                                 ? defaultZone.orElseThrow(
-                                        () -> refused("'%s' has no time zone".formatted(place.text())))
+                                        () -> refused("'%s' has no time zone".formatted(value.text())))
                                 : zone(zone));
     }
 
@@ -86,13 +86,13 @@ record DueTime(YamlValue place) {
                             .sorted()
                             .findFirst())
                     .orElse("Europe/Berlin");
-            throw place.error("the time zone '%s' is unknown; write a region with its city or an offset, such as %s"
+            throw value.error("the time zone '%s' is unknown; write a region with its city or an offset, such as %s"
                     .formatted(text, example));
         }
     }
 
     private IllegalArgumentException refused(String why) {
-        return place.error(why + "; write it like 2027-03-08 23:59 Europe/Berlin");
+        return value.error(why + "; write it like 2027-03-08 23:59 Europe/Berlin");
     }
 
     private static DateTimeFormatter strict(String pattern) {

@@ -53,7 +53,7 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
      *
      * @throws IllegalArgumentException for invalid points or an invalid comment, with the learner's name
      */
-    public Mark typed(String points, String comment, String name) {
+    public Mark markFromInput(String points, String comment, String name) {
         Basis now = basis();
         Optional<BigDecimal> confirming =
                 now.byGrader().filter(any -> !now.submissions().isEmpty());

@@ -37,7 +37,8 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         }
 
         boolean keepsTextOf(Line line) {
-            return mark.filter(each -> line.says(each.points(), each.comment())).isPresent();
+            return mark.filter(each -> line.hasContent(each.points(), each.comment()))
+                    .isPresent();
         }
     }
 

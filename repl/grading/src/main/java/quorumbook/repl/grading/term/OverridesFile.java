@@ -68,7 +68,7 @@ final class OverridesFile implements Layout<String> {
             return points.isEmpty() && comment.isEmpty();
         }
 
-        boolean says(Optional<BigDecimal> otherPoints, String otherComment) {
+        boolean hasContent(Optional<BigDecimal> otherPoints, String otherComment) {
             return points.equals(otherPoints) && comment.equals(otherComment);
         }
     }

@@ -30,7 +30,7 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
         for (Path file : files()) {
             List<Line> own = reader.apply(file).read();
             int before = lines.size();
-            own.forEach(line -> lines.merge(line.key(), line, OverridesFolder::same));
+            own.forEach(line -> lines.merge(line.key(), line, OverridesFolder::requireSame));
             if (!file.endsWith(Overrides.FILE)) {
                 remarks.accept("%s: %d of its %d lines count. The class report names the line of each override."
                         .formatted(file, lines.size() - before, own.size()));
@@ -39,8 +39,8 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
         return lines;
     }
 
-    private static Line same(Line earlier, Line later) {
-        if (!later.says(earlier.points(), earlier.comment())) {
+    private static Line requireSame(Line earlier, Line later) {
+        if (!later.hasContent(earlier.points(), earlier.comment())) {
             throw new IllegalArgumentException("%s: %s decides %s of %s differently. Keep one of the two lines."
                     .formatted(
                             later.where(),

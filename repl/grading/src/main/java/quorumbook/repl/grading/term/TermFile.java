@@ -40,7 +40,7 @@ final class TermFile {
                     root.required("assignments").items().stream()
                             .map(this::assignment)
                             .toList(),
-                    Optional.ofNullable(keys.get("rubric")).map(place -> rubric(file, place)),
+                    Optional.ofNullable(keys.get("rubric")).map(value -> rubric(file, value)),
                     EncodingRemark.of(file, DecodedText.read(file)).stream().toList());
         } catch (IOException e) {
             throw new IllegalArgumentException(
@@ -48,29 +48,29 @@ final class TermFile {
         }
     }
 
-    private static Path rubric(Path termFile, YamlValue place) {
+    private static Path rubric(Path termFile, YamlValue value) {
         try {
-            Path file = termFile.resolveSibling(place.text().replace('\\', '/'));
+            Path file = termFile.resolveSibling(value.text().replace('\\', '/'));
             if (Files.isRegularFile(file)) {
                 return file;
             }
         } catch (InvalidPathException e) {
-            throw place.error("this is not a file name; write one such as rubric.yaml");
+            throw value.error("this is not a file name; write one such as rubric.yaml");
         }
-        throw place.error("there is no file '%s'; write the rubric's path, starting from the folder of this file"
-                .formatted(place.text()));
+        throw value.error("there is no file '%s'; write the rubric's path, starting from the folder of this file"
+                .formatted(value.text()));
     }
 
-    private Assignment assignment(YamlValue place) {
-        Map<String, YamlValue> keys = place.keys("name", "exercises", "due", "late", "extensions");
-        YamlValue name = place.required("name");
+    private Assignment assignment(YamlValue value) {
+        Map<String, YamlValue> keys = value.keys("name", "exercises", "due", "late", "extensions");
+        YamlValue name = value.required("name");
         if (!NAME.matcher(name.text()).matches() || !names.add(name.text().toLowerCase(Locale.ROOT))) {
             throw name.error(
                     "give each assignment a name of its own, which begins with a letter or digit and has at most 60 characters");
         }
         List<String> exercises =
-                place.required("exercises").items().stream().map(this::exercise).toList();
-        ZonedDateTime due = new DueTime(place.required("due")).read(Optional.empty());
+                value.required("exercises").items().stream().map(this::exercise).toList();
+        ZonedDateTime due = new DueTime(value.required("due")).read(Optional.empty());
         List<Assignment.Extension> extensions = new ArrayList<>();
         Optional.ofNullable(keys.get("extensions"))
                 .filter(each -> !each.isScalar() || !each.text().isEmpty())
@@ -92,18 +92,18 @@ final class TermFile {
                 extensions);
     }
 
-    private String exercise(YamlValue place) {
-        String id = ExerciseName.resolve(place.text(), known, place.location());
+    private String exercise(YamlValue value) {
+        String id = ExerciseName.resolve(value.text(), known, value.location());
         if (!assigned.add(id)) {
-            throw place.error(id + " is assigned twice; keep it in one assignment");
+            throw value.error(id + " is assigned twice; keep it in one assignment");
         }
         return id;
     }
 
-    private static Assignment.LateRule late(YamlValue place) {
-        Matcher rule = LATE.matcher(place.text());
+    private static Assignment.LateRule late(YamlValue value) {
+        Matcher rule = LATE.matcher(value.text());
         if (!rule.matches()) {
-            throw place.error(
+            throw value.error(
                     "write what late work loses as a whole percentage, such as '10% per day', '50%' or '100%'");
         }
         return new Assignment.LateRule(Integer.parseInt(rule.group(1)), rule.group(2) != null);
