@@ -137,10 +137,10 @@ public final class ClassroomLink implements AutoCloseable {
             return Outcome.refused("You are not in a class. /exit ends Quorumbook.");
         }
         boolean wasConnected = connection.get().isConnected();
-        CompletableFuture<Outcome> told = connection.get().leave();
+        CompletableFuture<Outcome> notified = connection.get().leave();
         if (wasConnected) {
             // Wait, so that the teacher's server is notified even if /exit follows.
-            Eventually.holds(patience(), told::isDone);
+            Eventually.holds(waitTime(), notified::isDone);
         }
         return left(connection.get());
     }
@@ -183,7 +183,7 @@ public final class ClassroomLink implements AutoCloseable {
     public List<DueDate> dueDates() throws InterruptedException {
         Optional<Connection> connection = active();
         if (connection.filter(Connection::isConnected).isPresent()) {
-            Eventually.holds(patience(), connection.get().refresh()::isDone);
+            Eventually.holds(waitTime(), connection.get().refresh()::isDone);
         }
         return lastDueDates();
     }
@@ -265,7 +265,7 @@ public final class ClassroomLink implements AutoCloseable {
             throws InterruptedException {
         try {
             Eventually.holds(
-                    patience(),
+                    waitTime(),
                     () -> outcome.isDone()
                             || (screen.isAttended() && connection.problem().isPresent()));
         } catch (InterruptedException e) {
@@ -290,7 +290,7 @@ public final class ClassroomLink implements AutoCloseable {
         CompletableFuture<Void> unused = outcome.thenAccept(done -> screen.showEvent(done.page()));
     }
 
-    private Duration patience() {
+    private Duration waitTime() {
         return screen.isAttended() ? WAIT_AT_PROMPT : WAIT_IN_SCRIPT;
     }
 
@@ -300,7 +300,7 @@ public final class ClassroomLink implements AutoCloseable {
         resumed = true;
         latest.filter(Connection::isActive).ifPresent(connection -> {
             try {
-                Eventually.holds(patience(), () -> !connection.isConnected() || !connection.hasUnsent());
+                Eventually.holds(waitTime(), () -> !connection.isConnected() || !connection.hasUnsent());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -32,7 +32,7 @@ import quorumbook.repl.page.Span;
  * the prompt calls only queue work, and no lock is held during a request.
  */
 final class Connection {
-    private static final long SECONDS_BETWEEN_LOOKS = 3;
+    private static final long EDIT_POLL_SECONDS = 3;
 
     private final Invitation invitation;
     private final MembershipFile file;
@@ -140,17 +140,17 @@ final class Connection {
     }
 
     CompletableFuture<Outcome> feedback() {
-        return queue(client -> new Outcome(true, FeedbackPage.of(client.feedback(), file.beside("feedback"))));
+        return queue(client -> new Outcome(true, FeedbackPage.of(client.feedback(), file.sibling("feedback"))));
     }
 
     CompletableFuture<Outcome> refresh() {
         return queue(client -> {
-            keep(client.reconnect());
+            applyWelcome(client.reconnect());
             return new Outcome(true, Page.empty());
         });
     }
 
-    private void keep(Welcome welcome) {
+    private void applyWelcome(Welcome welcome) {
         if (!welcome.dueDates().equals(membership.dueDates())) {
             update(current -> current.withDueDates(welcome.dueDates()));
         }
@@ -241,7 +241,7 @@ final class Connection {
                 stayConnected(client);
             } catch (InterruptedException e) {
                 if (membership.state() == State.LEFT) {
-                    tellOfLeaving(client);
+                    sendLeave(client);
                 }
             }
         } catch (RuntimeException e) {
@@ -292,7 +292,7 @@ final class Connection {
         if (joining) {
             update(current -> current.withState(State.JOINED));
         }
-        keep(welcome);
+        applyWelcome(welcome);
         showsPrograms = welcome.showsPrograms().orElse(false);
         progress.resendAll();
         idle = false;
@@ -324,7 +324,7 @@ final class Connection {
                 } else {
                     recovered();
                     idle = true;
-                    boolean unused = wakeUp.tryAcquire(SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
+                    boolean unused = wakeUp.tryAcquire(EDIT_POLL_SECONDS, TimeUnit.SECONDS);
                 }
             }
         } finally {
@@ -403,7 +403,7 @@ final class Connection {
         }
     }
 
-    private static void tellOfLeaving(ClassroomClient client) {
+    private static void sendLeave(ClassroomClient client) {
         try {
             client.leave();
         } catch (IOException | RefusedException e) {

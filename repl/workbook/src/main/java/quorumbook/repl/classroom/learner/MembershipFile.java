@@ -29,7 +29,7 @@ final class MembershipFile {
     }
 
     /** The path of a sibling of {@code classes.json}; empty if memberships are not stored. */
-    Optional<Path> beside(String name) {
+    Optional<Path> sibling(String name) {
         return file.map(each -> each.resolveSibling(name));
     }
 
