@@ -158,7 +158,7 @@ final class CheckCli implements Callable<Integer> {
             runner.translateTranscript(content.translator());
             if (isTestOfIde()) {
                 FailedCaseCache cache =
-                        new FailedCaseCache(file.flatMap(IdeProject::around).orElseThrow(), id);
+                        new FailedCaseCache(file.flatMap(IdeProject::containing).orElseThrow(), id);
                 runner.followSearches(new SearchFeedback(
                         news -> screen.stream(Screen.Stream.ERR, news.translatedText() + "\n"),
                         screen::busy,
@@ -222,7 +222,7 @@ final class CheckCli implements Callable<Integer> {
 
     /** Whether a test of an IDE project runs this command. The projects of all releases call it in the same way. */
     private boolean isTestOfIde() {
-        return results.isPresent() && file.flatMap(IdeProject::around).isPresent();
+        return results.isPresent() && file.flatMap(IdeProject::containing).isPresent();
     }
 
     private static void recordPass(CourseContent content, LessonId id, long seed, String source, Screen screen) {

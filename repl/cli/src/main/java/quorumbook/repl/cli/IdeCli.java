@@ -34,7 +34,7 @@ final class IdeCli implements Callable<Integer> {
     public Integer call() {
         CourseContent content = Quorumbook.loadCourse(spec);
         IdeProject project = new IdeProject(folder);
-        if (project.belongsToAnother()) {
+        if (project.isUnrelatedMavenProject()) {
             throw Usage.wrong(
                     spec,
                     content.translator()

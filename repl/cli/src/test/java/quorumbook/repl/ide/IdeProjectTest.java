@@ -131,7 +131,7 @@ class IdeProjectTest {
         assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
         assertThat(Files.readString(folder.resolve("src/test/java/zookeeper/LockTest.java")))
                 .containsPattern("void oneHolderAtATime\\(\\) \\{\\s+run.assertPasses\\(\"one-holder-at-a-time\"\\)");
-        assertThat(IdeProject.around(lock)).contains(new IdeProject(folder));
+        assertThat(IdeProject.containing(lock)).contains(new IdeProject(folder));
     }
 
     @Test

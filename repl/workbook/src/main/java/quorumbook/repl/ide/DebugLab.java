@@ -32,7 +32,7 @@ public final class DebugLab {
         values.put("connectString", attempt.cluster().connectString());
         values.put("bootstrapServers", attempt.cluster().bootstrapServers());
         attempt.given().values().forEach((name, value) -> values.put("given." + name, value));
-        Path file = project.ours("lab.properties");
+        Path file = project.managedFile("lab.properties");
         file.toFile().deleteOnExit();
         IdeProject.store(file, values);
     }

@@ -33,7 +33,7 @@ public record IdeProject(Path folder) {
     public record Written(int created, int kept, PomUpdate pom) {}
 
     /** The project that has this file among its sources. */
-    public static Optional<IdeProject> around(Path file) {
+    public static Optional<IdeProject> containing(Path file) {
         return Stream.iterate(file.toAbsolutePath(), Objects::nonNull, Path::getParent)
                 .map(IdeProject::new)
                 .filter(IdeProject::exists)
@@ -41,15 +41,15 @@ public record IdeProject(Path folder) {
     }
 
     public boolean exists() {
-        return Files.isRegularFile(ours("project.properties"));
+        return Files.isRegularFile(managedFile("project.properties"));
     }
 
-    public boolean belongsToAnother() {
+    public boolean isUnrelatedMavenProject() {
         return Files.exists(folder.resolve("pom.xml")) && !exists() && !Files.exists(folder.resolve(WORKBOOK));
     }
 
     /** A file in {@code .quorumbook}, the only folder whose files are overwritten. They hold paths and addresses of this machine. */
-    Path ours(String name) {
+    Path managedFile(String name) {
         return folder.resolve(".quorumbook").resolve(name);
     }
 
@@ -70,8 +70,8 @@ public record IdeProject(Path folder) {
         if (!content.translator().isEnglish()) {
             settings.put("lang", content.translator().language());
         }
-        store(ours("project.properties"), settings);
-        AtomicFiles.write(ours("class-path"), libraries.argumentFile());
+        store(managedFile("project.properties"), settings);
+        AtomicFiles.write(managedFile("class-path"), libraries.argumentFile());
         Map<String, String> values = new HashMap<>(libraries.pomValues());
         values.put("release", Integer.toString(content.syllabus().javaLevel()));
         PomUpdate pom = create("pom.xml", "pom", values)

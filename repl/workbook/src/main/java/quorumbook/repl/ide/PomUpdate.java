@@ -62,16 +62,16 @@ public enum PomUpdate {
 
     /** Quorumbook's dependencies come first, followed by any that the learner has added. */
     private static String renewedDependencies(String old, String wanted) {
-        List<String> ours = DEPENDENCY
+        List<String> managedArtifacts = DEPENDENCY
                 .matcher(wanted)
                 .results()
                 .map(each -> value(each.group(), "artifactId"))
                 .toList();
         return wanted.stripTrailing()
                 + DEPENDENCY.matcher(old).replaceAll(each -> {
-                    boolean isOurs = value(each.group(), "groupId").equals("installed")
-                            || ours.contains(value(each.group(), "artifactId"));
-                    return isOurs && !each.group().startsWith("<!--") ? "" : "$0";
+                    boolean isManaged = value(each.group(), "groupId").equals("installed")
+                            || managedArtifacts.contains(value(each.group(), "artifactId"));
+                    return isManaged && !each.group().startsWith("<!--") ? "" : "$0";
                 });
     }
 

@@ -52,8 +52,8 @@ record ProjectLibraries(List<Path> jars) {
     }
 
     Map<String, String> pomValues() {
-        Path own = JvmSpec.agentPath().toAbsolutePath();
-        Path lib = own.resolveSibling("");
+        Path agentJar = JvmSpec.agentPath().toAbsolutePath();
+        Path lib = agentJar.resolveSibling("");
         StringBuilder installed = new StringBuilder();
         StringBuilder central = new StringBuilder();
         for (Path jar : jars) {
@@ -67,7 +67,7 @@ record ProjectLibraries(List<Path> jars) {
         }
         return Map.of(
                 "installation",
-                xml(own),
+                xml(agentJar),
                 "lib",
                 xml(lib),
                 "installed",
