@@ -51,6 +51,6 @@ public record Location(Site site, String language, String path) {
     }
 
     private static int depth(String path) {
-        return (int) path.chars().filter(letter -> letter == '/').count();
+        return (int) path.chars().filter(character -> character == '/').count();
     }
 }

@@ -17,22 +17,22 @@ public record SiteFolder(Path root) {
     /** @throws FileAlreadyExistsException before anything is written, if a file would be overwritten that an earlier run did not write */
     public void write(Map<String, String> files) throws IOException {
         Path list = root.resolve(LIST);
-        Set<String> ours = new TreeSet<>(Files.exists(list) ? Files.readAllLines(list) : List.of());
+        Set<String> ownedFiles = new TreeSet<>(Files.exists(list) ? Files.readAllLines(list) : List.of());
         for (String path : files.keySet()) {
-            if (!ours.contains(path) && Files.exists(root.resolve(path), LinkOption.NOFOLLOW_LINKS)) {
+            if (!ownedFiles.contains(path) && Files.exists(root.resolve(path), LinkOption.NOFOLLOW_LINKS)) {
                 throw new FileAlreadyExistsException(root.resolve(path).toString());
             }
         }
         // Write the list before the files, so that an interrupted run can be repeated.
-        ours.addAll(files.keySet());
+        ownedFiles.addAll(files.keySet());
         Files.createDirectories(root);
-        Files.write(list, ours);
+        Files.write(list, ownedFiles);
         for (Map.Entry<String, String> file : files.entrySet()) {
             Path target = root.resolve(file.getKey());
             Files.createDirectories(target.toAbsolutePath().getParent());
             Files.writeString(target, file.getValue());
         }
-        for (String path : ours) {
+        for (String path : ownedFiles) {
             if (!files.containsKey(path) && path.matches("([\\w-]+/)*[\\w-]+\\.(html|css|js)")) {
                 Files.deleteIfExists(root.resolve(path));
             }
