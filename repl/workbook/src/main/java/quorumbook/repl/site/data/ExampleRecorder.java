@@ -33,10 +33,10 @@ public final class ExampleRecorder implements AutoCloseable {
     private static final Duration INPUT_TIMEOUT = Duration.ofSeconds(90);
 
     /** How long to wait for more output, because a watch fires after the input that caused it has returned. */
-    private static final Duration QUIET = Duration.ofMillis(200);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(200);
 
     /** Simulates the time to read a paragraph. A lesson may rely on what the servers do meanwhile, such as deleting an empty container. */
-    private static final Duration READING = Duration.ofSeconds(1);
+    private static final Duration READING_TIME = Duration.ofSeconds(1);
 
     private static final int MAX_QUIET_WAITS = 10;
 
@@ -88,7 +88,7 @@ public final class ExampleRecorder implements AutoCloseable {
         InputDispatcher dispatcher = InputDispatcher.forSubmission(session);
         List<ExampleOutputs.Example> examples = new ArrayList<>();
         List<String> failed = new ArrayList<>();
-        Eventually.pause(READING, "the notice that a server has started is not an example's output");
+        Eventually.pause(READING_TIME, "the notice that a server has started is not an example's output");
         screen.take(List.of());
         for (Block.Run run : data.lesson().runs()) {
             String input = run.filledWith(session.given().values()).source().strip();
@@ -101,7 +101,7 @@ public final class ExampleRecorder implements AutoCloseable {
                     .findFirst()
                     .orElse(run)
                     .isExplanation()) {
-                Eventually.pause(READING, "as a learner does who reads on");
+                Eventually.pause(READING_TIME, "as a learner does who reads on");
             }
             awaitQuiet(screen);
             examples.add(new ExampleOutputs.Example(run.source().strip(), screen.take(languages)));
@@ -153,7 +153,7 @@ public final class ExampleRecorder implements AutoCloseable {
         int before = -1;
         for (int waits = 0; waits < MAX_QUIET_WAITS && screen.size() != before; waits++) {
             before = screen.size();
-            Eventually.pause(QUIET, "for output that follows an input");
+            Eventually.pause(QUIET_PERIOD, "for output that follows an input");
         }
     }
 

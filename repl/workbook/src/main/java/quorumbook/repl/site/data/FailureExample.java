@@ -80,9 +80,10 @@ public record FailureExample(CourseContent content, LessonData data) {
     /** Works on the JSON, because several kinds of event hold a source line. */
     private static String withoutOtherLines(String event, List<String> shown) {
         JsonNode tree = JsonMapper.shared().readTree(event);
-        for (JsonNode place : tree.findParents("text")) {
-            if (place.has("line") && !shown.contains(place.path("text").asString())) {
-                ((ObjectNode) place).put("text", "");
+        for (JsonNode sourceLine : tree.findParents("text")) {
+            if (sourceLine.has("line")
+                    && !shown.contains(sourceLine.path("text").asString())) {
+                ((ObjectNode) sourceLine).put("text", "");
             }
         }
         return tree.toString();
