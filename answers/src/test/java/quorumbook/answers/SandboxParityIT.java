@@ -17,7 +17,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
-import quorumbook.repl.workbook.GraderLevel;
+import quorumbook.repl.workbook.GraderWarnings;
 
 /** Runs the same submissions as {@code check} does and as {@code grade} does. It starts two sandboxes in all. */
 class SandboxParityIT {
@@ -69,7 +69,7 @@ class SandboxParityIT {
 
     private static Stream<DynamicTest> areWarnedOfAndNamed(Runs runs, CourseContent content) {
         String shownByCheck = runs.checked().transcript()
-                + GraderLevel.warning(content, TREE, runs.submission()).translatedText();
+                + GraderWarnings.warning(content, TREE, runs.submission()).translatedText();
         return RESTRICTIONS.stream()
                 .map(limit -> dynamicTest(limit.toString(), () -> {
                     assertThat(shownByCheck).contains(limit.toString());

@@ -45,7 +45,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.SourceFile;
 import quorumbook.repl.runtime.AppContext;
-import quorumbook.repl.workbook.GraderLevel;
+import quorumbook.repl.workbook.GraderWarnings;
 import quorumbook.repl.workbook.IdePasses;
 import quorumbook.repl.workbook.Journal;
 
@@ -183,7 +183,7 @@ final class CheckCli implements Callable<Integer> {
             if (extended) {
                 screen.show(Verdicts.whyNotExtended(content.lab(id).orElseThrow(), evidence.report()));
             }
-            GraderLevel.warning(content, id, submission)
+            GraderWarnings.warning(content, id, submission)
                     .translatedText()
                     .lines()
                     .forEach(line -> screen.stream(Screen.Stream.ERR, line + "\n"));

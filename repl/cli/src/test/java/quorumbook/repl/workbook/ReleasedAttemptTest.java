@@ -18,13 +18,13 @@ class ReleasedAttemptTest {
     void theUnfinishedAttemptIsOfferedAndTheSolvedOneIsNot() throws IOException {
         UnfinishedAttempts attempts =
                 new UnfinishedAttempts(Optional.of(DATA.resolve("unfinished")), PlainScreen.ofStandardStreams());
-        Standing standing =
-                Standing.of(Journal.at(DATA.resolve("progress.journal")).read());
+        ProgressSummary progressSummary =
+                ProgressSummary.of(Journal.at(DATA.resolve("progress.journal")).read());
 
         assertThat(attempts.of(LessonId.of("zookeeper/tree")).orElseThrow().lines())
                 .containsExactly("zk create $root/$stock", "zk deleteall $root/$old");
         assertThat(attempts.of(LessonId.of("zookeeper/java-client"))).isEmpty();
-        assertThat(standing.lesson("zookeeper/java-client").orElseThrow().mark())
-                .isEqualTo(Standing.Mark.PASSED);
+        assertThat(progressSummary.lesson("zookeeper/java-client").orElseThrow().status())
+                .isEqualTo(ProgressSummary.LessonStatus.PASSED);
     }
 }

@@ -78,13 +78,13 @@ class ReleasedDataTest {
 
     @Test
     void theJournalGivesTheSolvedExerciseAndTheOpenLesson() throws IOException {
-        Standing standing = Standing.of(
+        ProgressSummary progressSummary = ProgressSummary.of(
                 Journal.at(RELEASED.resolve("data/progress.journal")).read());
 
-        assertThat(standing.latest()).contains("zookeeper/sessions");
-        assertThat(standing.lesson("zookeeper/tree").orElseThrow())
-                .extracting(Standing.Lesson::mark, Standing.Lesson::seed)
-                .containsExactly(Standing.Mark.PASSED, 1958849560L);
+        assertThat(progressSummary.latest()).contains("zookeeper/sessions");
+        assertThat(progressSummary.lesson("zookeeper/tree").orElseThrow())
+                .extracting(ProgressSummary.Lesson::status, ProgressSummary.Lesson::seed)
+                .containsExactly(ProgressSummary.LessonStatus.PASSED, 1958849560L);
     }
 
     @Test

@@ -15,10 +15,11 @@ class ReleasedJournalTest {
 
     @Test
     void aProgramThatDidNotCompileIsCountedApartFromItsChecks() throws IOException {
-        Standing standing = Standing.of(Journal.at(JOURNAL).read());
+        ProgressSummary progressSummary = ProgressSummary.of(Journal.at(JOURNAL).read());
 
-        assertThat(standing.failedCompilations("zookeeper/sync")).isOne();
-        assertThat(standing.lesson("zookeeper/sync").orElseThrow().tries()).isOne();
-        assertThat(standing.isSolved(LessonId.of("zookeeper/sync"))).isTrue();
+        assertThat(progressSummary.failedCompilations("zookeeper/sync")).isOne();
+        assertThat(progressSummary.lesson("zookeeper/sync").orElseThrow().tries())
+                .isOne();
+        assertThat(progressSummary.isSolved(LessonId.of("zookeeper/sync"))).isTrue();
     }
 }

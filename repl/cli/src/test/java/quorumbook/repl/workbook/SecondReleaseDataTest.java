@@ -69,13 +69,13 @@ class SecondReleaseDataTest {
     @Test
     void theDataFolderGivesTheProgressTheSolutionAndItsHistory() throws IOException {
         Path data = copy("data");
-        Standing standing =
-                Standing.of(Journal.at(data.resolve("progress.journal")).read());
+        ProgressSummary progressSummary =
+                ProgressSummary.of(Journal.at(data.resolve("progress.journal")).read());
         Path history = data.resolve("attempts/zookeeper/naming/20261228-032240-389-1119653040.jsonl");
 
-        assertThat(standing.lesson(NAMING).orElseThrow())
-                .extracting(Standing.Lesson::mark, Standing.Lesson::seed)
-                .containsExactly(Standing.Mark.PASSED, 1119653040L);
+        assertThat(progressSummary.lesson(NAMING).orElseThrow())
+                .extracting(ProgressSummary.Lesson::status, ProgressSummary.Lesson::seed)
+                .containsExactly(ProgressSummary.LessonStatus.PASSED, 1119653040L);
         assertThat(Solutions.in(Optional.of(data.resolve("solutions")))
                         .of(LessonId.of(NAMING))
                         .orElseThrow())

@@ -10,23 +10,26 @@ import quorumbook.repl.page.Screen;
 final class ClassroomSetup {
     private ClassroomSetup() {}
 
-    static ClassroomLink link(CourseContent content, Optional<Journal> journal, Standing standing, Screen screen) {
+    static ClassroomLink link(
+            CourseContent content, Optional<Journal> journal, ProgressSummary progressSummary, Screen screen) {
         ClassroomLink link = new ClassroomLink(
-                journal.map(each -> each.beside("classes.json")),
+                journal.map(each -> each.sibling("classes.json")),
                 screen,
                 id -> LessonId.parse(id)
                         .filter(content.syllabus().lessons()::contains)
                         .isPresent());
         for (LessonId id : content.syllabus().lessons()) {
-            standing.lesson(id.toString())
-                    .ifPresent(was -> link.progress()
+            progressSummary
+                    .lesson(id.toString())
+                    .ifPresent(saved -> link.progress()
                             .restore(
                                     id,
-                                    was.mark() == Standing.Mark.PASSED,
-                                    was.tries() + standing.failedCompilations(id.toString()),
-                                    was.hints()));
+                                    saved.status() == ProgressSummary.LessonStatus.PASSED,
+                                    saved.tries() + progressSummary.failedCompilations(id.toString()),
+                                    saved.hints()));
         }
-        standing.quizAnswers()
+        progressSummary
+                .quizAnswers()
                 .forEach(answer -> link.progress().answered(answer.lesson(), answer.question(), answer.option()));
         return link;
     }

@@ -12,7 +12,7 @@ import quorumbook.repl.page.Span;
  * Notes for a learner whose progress does not follow the syllabus, because lessons were added or reordered after they began. {@code /next}
  * always opens the next lesson of the syllabus, so without these notes they would miss some lessons and repeat others.
  */
-record CourseOrderNotes(Syllabus syllabus, Standing standing) {
+record CourseOrderNotes(Syllabus syllabus, ProgressSummary standing) {
     /** Lists the earlier lessons of the track that were never opened. It does so only at the end of a chapter, to avoid repetition. */
     Page onLeaving(LessonId id) {
         String missed = syllabus.tracks().stream()

@@ -17,7 +17,7 @@ final class FilesInJava {
     private FilesInJava() {}
 
     /** @param files the text of each file, by its path relative to the folder */
-    static List<String> written(Map<String, String> files) {
+    static List<String> inputsThatWrite(Map<String, String> files) {
         Stream<String> calls = files.entrySet().stream()
                 .map(file -> Stream.concat(
                                 Stream.of(file.getKey()), file.getValue().lines())

@@ -23,8 +23,8 @@ import quorumbook.labs.history.HistoryFormatException;
  * Only the newest files of each exercise are retained.
  */
 final class Histories {
-    static final int KEPT = 20;
-    private static final String ENDING = ".jsonl";
+    static final int MAX_FILES_PER_EXERCISE = 20;
+    private static final String SUFFIX = ".jsonl";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
 
@@ -40,16 +40,18 @@ final class Histories {
     }
 
     /** Stores the report's history, deletes the oldest files of the exercise, and returns the new file. */
-    Path keep(Report report) throws IOException {
-        Path own = Files.createDirectories(
+    Path store(Report report) throws IOException {
+        Path exerciseFolder = Files.createDirectories(
                 folder.resolve(report.lab().track()).resolve(report.lab().name()));
-        Path file = own.resolve(TIME.format(Instant.now()) + "-" + report.seed() + ENDING);
+        Path file = exerciseFolder.resolve(TIME.format(Instant.now()) + "-" + report.seed() + SUFFIX);
         try {
             HistoryFile.write(file, report.lab().toString(), report.history());
         } catch (FileAlreadyExistsException e) {
             return file; // Two checks within one millisecond have the same history.
         }
-        for (Path old : newestFirst(own).stream().skip(KEPT).toList()) {
+        for (Path old : newestFirst(exerciseFolder).stream()
+                .skip(MAX_FILES_PER_EXERCISE)
+                .toList()) {
             Files.deleteIfExists(old);
         }
         return file;
@@ -57,8 +59,8 @@ final class Histories {
 
     /** The newest history that passes the current checks. */
     Optional<History> latestPass(Lab lab) throws IOException {
-        Path own = folder.resolve(lab.id().track()).resolve(lab.id().name());
-        for (Path file : Files.isDirectory(own) ? newestFirst(own) : List.<Path>of()) {
+        Path exerciseFolder = folder.resolve(lab.id().track()).resolve(lab.id().name());
+        for (Path file : Files.isDirectory(exerciseFolder) ? newestFirst(exerciseFolder) : List.<Path>of()) {
             try {
                 Report report = Report.of(lab, HistoryFile.read(file).history());
                 if (report.isSolved()) {
@@ -71,9 +73,9 @@ final class Histories {
         return Optional.empty();
     }
 
-    private static List<Path> newestFirst(Path own) throws IOException {
-        try (Stream<Path> files = Files.list(own)) {
-            return files.filter(file -> file.toString().endsWith(ENDING))
+    private static List<Path> newestFirst(Path exerciseFolder) throws IOException {
+        try (Stream<Path> files = Files.list(exerciseFolder)) {
+            return files.filter(file -> file.toString().endsWith(SUFFIX))
                     .sorted(Comparator.comparing(Path::getFileName).reversed())
                     .toList();
         }

@@ -12,7 +12,7 @@ import quorumbook.repl.input.JavaSources;
 
 /** Records that an exercise has passed in an IDE's tests. This runs in a separate process, often while the workbook is open. */
 public final class IdePasses {
-    private static final String WORDS = "pass in the IDE";
+    private static final String JOURNAL_DETAILS = "pass in the IDE";
 
     private IdePasses() {}
 
@@ -23,7 +23,8 @@ public final class IdePasses {
      */
     public static void record(Journal journal, Lab lab, long seed, String source) throws IOException {
         LessonId exercise = LessonId.of(lab.id().toString());
-        boolean hasOpenedAnswer = Standing.of(journal.readFrom(0).entries()).hasOpenedAnswer(exercise.toString());
+        boolean hasOpenedAnswer =
+                ProgressSummary.of(journal.readFrom(0).entries()).hasOpenedAnswer(exercise.toString());
         String header =
                 Submission.header(lab, seed) + (hasOpenedAnswer ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
         // With file marks, line numbers count from each mark. Without them, a header at the top would shift the line
@@ -31,15 +32,15 @@ public final class IdePasses {
         String work = JavaSources.of(source).filter(JavaSources::isMarked).isPresent()
                 ? header + source
                 : source + "\n" + header;
-        Solutions solutions = Solutions.in(Optional.of(journal.beside("solutions")));
+        Solutions solutions = Solutions.in(Optional.of(journal.sibling("solutions")));
         // Adopt the stored solutions first. Otherwise each run of a changed class would leave a numbered copy of the
         // previous solution.
         solutions.adopt();
-        solutions.keep(exercise, work + new PromptVerdict(true, List.of(), List.of()).line());
-        journal.append(Standing.entry("checked", exercise.toString(), WORDS));
+        solutions.save(exercise, work + new PromptVerdict(true, List.of(), List.of()).line());
+        journal.append(ProgressSummary.entry("checked", exercise.toString(), JOURNAL_DETAILS));
     }
 
-    static boolean isOne(Journal.Entry entry) {
-        return entry.kind().equals("checked") && entry.words().equals(WORDS);
+    static boolean isIdePass(Journal.Entry entry) {
+        return entry.kind().equals("checked") && entry.details().equals(JOURNAL_DETAILS);
     }
 }

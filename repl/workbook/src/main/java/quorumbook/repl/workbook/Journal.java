@@ -21,7 +21,7 @@ import quorumbook.repl.file.StoredFile;
  */
 public final class Journal {
     /** Terminates an incomplete line. The tabs give it too many fields, so it is never parsed as an entry, wherever it was cut off. */
-    private static final String TORN = "\t\t\t\t\n";
+    private static final String INCOMPLETE_LINE_END = "\t\t\t\t\n";
 
     private final Path file;
 
@@ -35,7 +35,7 @@ public final class Journal {
     }
 
     /** The path of a file or folder in the same folder as the journal. */
-    Path beside(String name) {
+    Path sibling(String name) {
         return file.resolveSibling(name);
     }
 
@@ -45,15 +45,15 @@ public final class Journal {
      * @param kind {@code opened}, {@code step}, {@code position}, {@code checked}, {@code hint}, {@code skipped}, {@code answer},
      *     {@code path}, {@code quiz} and others
      * @param lesson the lesson's id
-     * @param words details that depend on the kind; tabs and line breaks are replaced by spaces
+     * @param details details that depend on the kind; tabs and line breaks are replaced by spaces
      */
-    public record Entry(Instant at, String kind, String lesson, String words) {
+    public record Entry(Instant at, String kind, String lesson, String details) {
         public Entry {
-            words = words.replaceAll("[\\t\\r\\n]", " ");
+            details = details.replaceAll("[\\t\\r\\n]", " ");
         }
 
         private String line() {
-            return String.join("\t", at.toString(), kind, lesson, words) + "\n";
+            return String.join("\t", at.toString(), kind, lesson, details) + "\n";
         }
 
         private static Optional<Entry> parse(String line) {
@@ -99,18 +99,19 @@ public final class Journal {
     public void append(Entry entry) throws IOException {
         // Lock the folder, because a lock on the journal itself would be released whenever a reader in this process
         // closes the file.
-        FolderLock.holding(beside("").toAbsolutePath(), () -> write(entry));
+        FolderLock.holding(sibling("").toAbsolutePath(), () -> write(entry));
     }
 
     /** Uses no channel, because an interrupt would close it. */
     private void write(Entry entry) throws IOException {
         try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
-            out.write(((isTorn() ? TORN : "") + entry.line()).getBytes(StandardCharsets.UTF_8));
+            out.write(((endsWithIncompleteLine() ? INCOMPLETE_LINE_END : "") + entry.line())
+                    .getBytes(StandardCharsets.UTF_8));
             out.getFD().sync();
         }
     }
 
-    private boolean isTorn() throws IOException {
+    private boolean endsWithIncompleteLine() throws IOException {
         try (RandomAccessFile read = new RandomAccessFile(file.toFile(), "r")) {
             if (read.length() == 0) {
                 return false;

@@ -38,21 +38,21 @@ record LearnerData(
     static LearnerData open(CourseContent content, Optional<Journal> journal, Path temporary, SessionHost host) {
         Screen screen = host.screen();
         LearnerProgress progress = LearnerProgress.of(journal, screen);
-        Solutions solutions = Solutions.in(journal.map(each -> each.beside("solutions")));
+        Solutions solutions = Solutions.in(journal.map(each -> each.sibling("solutions")));
         // Copying another computer's data folder over this one replaces the journal, but keeps the solutions of both.
-        content.syllabus().lessons().stream().filter(solutions::isStored).forEach(progress.standing()::markSolved);
-        Optional<Path> folder = journal.map(each -> each.beside(".").normalize());
+        content.syllabus().lessons().stream().filter(solutions::isStored).forEach(progress.summary()::markSolved);
+        Optional<Path> folder = journal.map(each -> each.sibling(".").normalize());
         LessonDefinitions definitions = new LessonDefinitions(folder, content, host.interpreters(), screen);
         LearnerData data = new LearnerData(
                 progress,
                 solutions,
                 definitions,
                 new ProgramStore(folder.orElse(temporary), content, host, definitions, TaskText.FOR_STARTERS),
-                new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),
-                ClassroomSetup.link(content, journal, progress.standing(), screen),
+                new UnfinishedAttempts(journal.map(each -> each.sibling("unfinished")), screen),
+                ClassroomSetup.link(content, journal, progress.summary(), screen),
                 new FolderPresence());
         data.classroom.progress().watchPrograms(id -> data.programs.origin(id).equals(Optional.of(id)));
-        if (journal.isPresent() && data.presence.enter(journal.get().beside("."))) {
+        if (journal.isPresent() && data.presence.enter(journal.get().sibling("."))) {
             data.solutions.adopt();
             data.unfinished.adopt();
         }

@@ -22,7 +22,7 @@ import quorumbook.repl.workbook.quiz.QuizAnswer;
 final class LearnerProgress {
     private final Optional<Journal> journal;
     private final Screen screen;
-    private final Standing standing = Standing.of(List.of());
+    private final ProgressSummary progressSummary = ProgressSummary.of(List.of());
     private final Queue<Journal.Entry> unwritten = new ArrayDeque<>();
 
     /** This workbook's own entries that the summary already includes. They are skipped when they are read back from the journal. */
@@ -30,7 +30,7 @@ final class LearnerProgress {
 
     private int offset;
     private Optional<String> openLesson = Optional.empty();
-    private boolean troubled;
+    private boolean isWriteFailing;
 
     private LearnerProgress(Optional<Journal> journal, Screen screen) {
         this.journal = journal;
@@ -51,13 +51,13 @@ final class LearnerProgress {
     }
 
     /** Includes what other workbooks and the tests of an IDE have written until now. */
-    Standing standing() {
+    ProgressSummary summary() {
         try {
             readNewEntries();
         } catch (IOException e) {
             LoggerFactory.getLogger(LearnerProgress.class).debug("The journal was not read again.", e);
         }
-        return standing;
+        return progressSummary;
     }
 
     private void readNewEntries() throws IOException {
@@ -66,7 +66,7 @@ final class LearnerProgress {
             offset = lines.end();
             for (Journal.Entry entry : lines.entries()) {
                 if (!notReadBack.remove(entry)) {
-                    standing.add(entry);
+                    progressSummary.add(entry);
                 }
             }
         }
@@ -82,7 +82,7 @@ final class LearnerProgress {
             return;
         }
         try {
-            Histories.in(journal.get().beside("attempts")).keep(report);
+            Histories.in(journal.get().sibling("attempts")).store(report);
         } catch (IOException e) {
             screen.showEvent(Page.of(Span.warning(Message.of(
                     "This check's history could not be saved ({0}). The result still counts.",
@@ -94,7 +94,7 @@ final class LearnerProgress {
     Optional<History> latestPass(Lab lab) throws IOException {
         return journal.isEmpty()
                 ? Optional.empty()
-                : Histories.in(journal.get().beside("attempts")).latestPass(lab);
+                : Histories.in(journal.get().sibling("attempts")).latestPass(lab);
     }
 
     /**
@@ -103,19 +103,22 @@ final class LearnerProgress {
      */
     void answered(QuizAnswer answer) {
         write(new Journal.Entry(
-                answer.at(), QuizAnswer.KIND, openLesson.or(standing::latest).orElse(""), answer.words()));
+                answer.at(),
+                QuizAnswer.KIND,
+                openLesson.or(progressSummary::latest).orElse(""),
+                answer.words()));
     }
 
-    void write(String kind, LessonId lesson, String words) {
+    void write(String kind, LessonId lesson, String details) {
         if (kind.equals("opened")) {
             openLesson = Optional.of(lesson.toString());
         }
-        write(Standing.entry(kind, lesson.toString(), words));
+        write(ProgressSummary.entry(kind, lesson.toString(), details));
     }
 
     /** Entries that failed earlier are written first, in their order, because a full disk may have space again. */
     private void write(Journal.Entry entry) {
-        standing().add(entry);
+        summary().add(entry);
         if (journal.isEmpty()) {
             return;
         }
@@ -126,17 +129,17 @@ final class LearnerProgress {
                 journal.get().append(unwritten.peek());
                 unwritten.remove();
             }
-            if (troubled) {
+            if (isWriteFailing) {
                 screen.showEvent(Page.of(Span.plain("Your progress is being saved again. None of it was lost.")));
             }
-            troubled = false;
+            isWriteFailing = false;
         } catch (IOException e) {
-            if (!troubled) {
+            if (!isWriteFailing) {
                 screen.showEvent(Page.of(Span.warning(Message.of(
                         "Your progress cannot be written ({0}). You can continue, and it will be saved as soon as possible. If you exit before that, the unsaved progress is lost.",
                         String.valueOf(e.getMessage())))));
             }
-            troubled = true;
+            isWriteFailing = true;
         }
     }
 }

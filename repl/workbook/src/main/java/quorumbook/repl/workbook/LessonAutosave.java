@@ -52,14 +52,14 @@ final class LessonAutosave {
     void saveFiles() {
         Map<String, String> files = readableFiles();
         if (!files.isEmpty()) {
-            saveUnfinished(InputReader.write(FilesInJava.written(files)));
+            saveUnfinished(InputReader.write(FilesInJava.inputsThatWrite(files)));
         }
     }
 
     /** Also records the seed again if another workbook has changed it, because {@code /restore} uses the journal's last seed. */
     private void saveUnfinished(String inputs) {
         if (data.progress()
-                .standing()
+                .summary()
                 .lesson(lesson.id().toString())
                 .filter(last -> last.seed() != lesson.seed())
                 .isPresent()) {

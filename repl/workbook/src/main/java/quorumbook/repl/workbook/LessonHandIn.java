@@ -69,7 +69,7 @@ public final class LessonHandIn {
     }
 
     private String header() {
-        boolean opened = data.progress().standing().hasOpenedAnswer(lesson.id().toString());
+        boolean opened = data.progress().summary().hasOpenedAnswer(lesson.id().toString());
         return Submission.header(lesson.id(), lesson.session())
                 + (opened ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
     }

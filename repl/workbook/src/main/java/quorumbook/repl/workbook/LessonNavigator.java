@@ -68,15 +68,17 @@ public final class LessonNavigator {
     }
 
     private Page openLast() {
-        Standing standing = data.progress().standing();
-        Optional<LessonId> last = standing.latest()
+        ProgressSummary progressSummary = data.progress().summary();
+        Optional<LessonId> last = progressSummary
+                .latest()
                 .flatMap(LessonId::parse)
                 .filter(content.syllabus().lessons()::contains);
         if (last.isEmpty()) {
             return open(content.syllabus().first());
         }
-        Standing.Lesson was = standing.lesson(last.get().toString()).orElseThrow();
-        Page page = open(last.get(), was.seed(), savedStep(last.get())).then(offerEarlierInputs());
+        ProgressSummary.Lesson saved =
+                progressSummary.lesson(last.get().toString()).orElseThrow();
+        Page page = open(last.get(), saved.seed(), savedStep(last.get())).then(offerEarlierInputs());
         Page solved = solvedNote(last.get());
         if (current.offer().offersRestore() && host.screen().isAttended()) {
             return Page.builder()
@@ -95,7 +97,7 @@ public final class LessonNavigator {
             return solved.then(page);
         }
         boolean begun = current.session().hasLab()
-                && (was.step() > 0
+                && (saved.step() > 0
                         || data.programs().origin(last.get()).isPresent()
                         || data.definitions().areWaiting(last.get()));
         return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
@@ -103,7 +105,7 @@ public final class LessonNavigator {
 
     /** Empty unless the learner has ever passed that exercise. */
     private Page solvedNote(LessonId id) {
-        return data.progress().standing().isSolved(id)
+        return data.progress().summary().isSolved(id)
                 ? Page.of(Span.good("You have already solved this lesson's exercise."))
                 : Page.empty();
     }
@@ -113,7 +115,7 @@ public final class LessonNavigator {
         boolean isBuiltIn = content.customFolder()
                 .filter(course -> lesson.source().startsWith(course.root()))
                 .isEmpty();
-        return Position.stepIn(lesson, data.progress().standing(), isBuiltIn);
+        return Position.stepIn(lesson, data.progress().summary(), isBuiltIn);
     }
 
     /** Starts a lesson with new values. Unlike {@link #visit}, this ends the current attempt. */
@@ -136,29 +138,29 @@ public final class LessonNavigator {
         return visit(id, step, false);
     }
 
-    /** @param returns whether even a finished lesson opens at its last step and with its last given values */
-    private Page visit(LessonId id, OptionalInt step, boolean returns) {
+    /** @param alwaysResume whether even a finished lesson opens at its last step and with its last given values */
+    private Page visit(LessonId id, OptionalInt step, boolean alwaysResume) {
         Optional<OpenLesson> unfinished =
                 suspended.or(() -> Optional.of(current).filter(OpenLesson::hasUnfinishedWork));
         if (unfinished.isPresent() && unfinished.get().id().equals(id)) {
             Reading reading = unfinished.get().reading();
-            reading.turn(step.orElse(suspended.isPresent() ? reading.step() : 0) - reading.step());
+            reading.move(step.orElse(suspended.isPresent() ? reading.step() : 0) - reading.step());
             suspended = Optional.empty();
             return show(unfinished.get()).then(note("Your attempt is as you left it. /retry starts a new one."));
         }
-        Optional<Standing.Lesson> earlier = data.progress()
-                .standing()
+        Optional<ProgressSummary.Lesson> earlier = data.progress()
+                .summary()
                 .lesson(id.toString())
-                .filter(was -> returns
+                .filter(saved -> alwaysResume
                         || data.unfinished().of(id).isPresent()
-                        || (was.mark() != Standing.Mark.PASSED
+                        || (saved.status() != ProgressSummary.LessonStatus.PASSED
                                 && data.programs()
                                         .of(id)
                                         .filter(LearnerProgram::hasOwnCode)
                                         .isPresent()));
         OpenLesson lesson = create(
                 id,
-                earlier.map(Standing.Lesson::seed).orElseGet(() -> preferringUnsolved(id, seeds.getAsLong())),
+                earlier.map(ProgressSummary.Lesson::seed).orElseGet(() -> preferringUnsolved(id, seeds.getAsLong())),
                 step.orElse(earlier.map(any -> savedStep(id)).orElse(0)));
         suspended = unfinished;
         suspended.ifPresent(kept -> kept.autosave().saveFiles());
@@ -173,12 +175,12 @@ public final class LessonNavigator {
 
     /** The next step, or the next lesson; empty at the end of the course. */
     public Optional<Page> next() {
-        return current.reading().turn(1) ? Optional.of(showStep()) : nextLesson();
+        return current.reading().move(1) ? Optional.of(showStep()) : nextLesson();
     }
 
     public Optional<Page> nextLesson() {
         CourseOrderNotes notes =
-                new CourseOrderNotes(content.syllabus(), data.progress().standing());
+                new CourseOrderNotes(content.syllabus(), data.progress().summary());
         return nearestOnPath(content.syllabus()::next)
                 .map(next -> (followsCorePath() ? Page.empty() : notes.onLeaving(current.id()))
                         .then(notes.onEntering(next))
@@ -187,7 +189,7 @@ public final class LessonNavigator {
 
     /** The previous step, or the previous lesson where it was left; empty at the start of the course. */
     public Optional<Page> back() {
-        return current.reading().turn(-1)
+        return current.reading().move(-1)
                 ? Optional.of(showStep())
                 : nearestOnPath(content.syllabus()::previous).map(this::returnTo);
     }
@@ -211,7 +213,7 @@ public final class LessonNavigator {
 
     /** Whether moving on leaves out the lessons that are not on the syllabus's core path. */
     public boolean followsCorePath() {
-        return data.progress().standing().followsCorePath()
+        return data.progress().summary().followsCorePath()
                 && !content.syllabus().core().isEmpty();
     }
 
@@ -237,7 +239,7 @@ public final class LessonNavigator {
 
     private long preferringUnsolved(LessonId id, long seed) {
         return content.lab(id).orElse(null) instanceof Drill drill
-                ? new DrillSeeds(drill.causes(), data.progress().standing().passedSeeds(id)).preferringUnsolved(seed)
+                ? new DrillSeeds(drill.causes(), data.progress().summary().passedSeeds(id)).preferringUnsolved(seed)
                 : seed;
     }
 
@@ -267,9 +269,9 @@ public final class LessonNavigator {
             return open.get().handIn().work();
         }
         long seed = data.progress()
-                .standing()
+                .summary()
                 .lesson(id.toString())
-                .map(Standing.Lesson::seed)
+                .map(ProgressSummary.Lesson::seed)
                 .orElse(0L);
         OpenLesson stored = create(id, seed, 0);
         String lines = inputs.orElse("");

@@ -41,7 +41,7 @@ public record LinesToTry(String markdown) {
      */
     public record TryStep(String text, String lines) {
         /** The code spans after the first "should" of an English text. Each must appear in the output of the lines. */
-        public List<String> promised() {
+        public List<String> expectedOutput() {
             return CODE_SPAN
                     .matcher(text.replaceFirst("(?s).*?(should|$)", ""))
                     .results()

@@ -191,7 +191,7 @@ public final class OpenLesson {
         if (succeeded) {
             data.classroom().progress().compiled(id());
         } else {
-            note(Standing.NOT_COMPILED, "");
+            note(ProgressSummary.NOT_COMPILED, "");
             data.classroom().progress().didNotCompile(id());
         }
     }

@@ -35,8 +35,10 @@ final class Position {
         }
         return first.get() instanceof Block.Details || first.get() instanceof Block.CheckHints
                 ? TASK
-                : Long.toString(
-                        steps.stream().limit(step).mapToLong(Position::asked).sum());
+                : Long.toString(steps.stream()
+                        .limit(step)
+                        .mapToLong(Position::exampleAndQuestionCount)
+                        .sum());
     }
 
     /**
@@ -44,11 +46,13 @@ final class Position {
      *
      * @param isBuiltIn whether the lesson is built in. Only for those can a step number from an earlier release be converted to a position.
      */
-    static int stepIn(Lesson lesson, Standing standing, boolean isBuiltIn) {
+    static int stepIn(Lesson lesson, ProgressSummary progressSummary, boolean isBuiltIn) {
         String id = lesson.id().toString();
-        int number = standing.lesson(id).map(Standing.Lesson::step).orElse(0);
-        return standing.position(id)
-                .or(() -> isBuiltIn ? released(lesson.id(), number) : Optional.empty())
+        int number =
+                progressSummary.lesson(id).map(ProgressSummary.Lesson::step).orElse(0);
+        return progressSummary
+                .position(id)
+                .or(() -> isBuiltIn ? fromReleasedStep(lesson.id(), number) : Optional.empty())
                 .map(position -> isBuiltIn && isInFirstExperiment(id, position) ? "0" : position)
                 .flatMap(position -> find(Step.of(lesson), position))
                 .orElse(number);
@@ -63,25 +67,25 @@ final class Position {
         if (!position.matches(TASK + "|" + END + "|\\d{1,9}") || steps.isEmpty()) {
             return Optional.empty();
         }
-        long total = steps.stream().mapToLong(Position::asked).sum();
-        long asked = 0;
+        long total = steps.stream().mapToLong(Position::exampleAndQuestionCount).sum();
+        long count = 0;
         for (int step = 0; step < steps.size() && !position.equals(END); step++) {
-            asked += asked(steps.get(step));
+            count += exampleAndQuestionCount(steps.get(step));
             boolean hasTask = steps.get(step).blocks().stream().anyMatch(Block.CheckHints.class::isInstance);
-            if (position.equals(TASK) ? hasTask : asked > Integer.parseInt(position) || (hasTask && asked == total)) {
+            if (position.equals(TASK) ? hasTask : count > Integer.parseInt(position) || (hasTask && count == total)) {
                 return Optional.of(step);
             }
         }
         return Optional.of(steps.size() - 1);
     }
 
-    private static long asked(Step step) {
+    private static long exampleAndQuestionCount(Step step) {
         return step.blocks().stream()
                 .filter(block -> block instanceof Block.Run || block instanceof Block.Predict)
                 .count();
     }
 
-    private static Optional<String> released(LessonId id, int step) {
+    private static Optional<String> fromReleasedStep(LessonId id, int step) {
         try (InputStream in = Objects.requireNonNull(Position.class.getResourceAsStream("released-positions.txt"))) {
             return new String(in.readAllBytes(), UTF_8)
                     .lines()

@@ -33,12 +33,13 @@ public final class Quizzes {
 
     /** Questions may reveal the solution, so they are unlocked when the exercise has passed, or when a lesson without one is opened. */
     public boolean isUnlocked(LessonId lesson) {
-        return isUnlocked(lesson, data.progress().standing());
+        return isUnlocked(lesson, data.progress().summary());
     }
 
-    private boolean isUnlocked(LessonId lesson, Standing standing) {
-        return standing.lesson(lesson.toString())
-                .filter(was -> was.mark() == Standing.Mark.PASSED
+    private boolean isUnlocked(LessonId lesson, ProgressSummary progressSummary) {
+        return progressSummary
+                .lesson(lesson.toString())
+                .filter(saved -> saved.status() == ProgressSummary.LessonStatus.PASSED
                         || content.lab(lesson).isEmpty())
                 .isPresent();
     }
@@ -68,11 +69,11 @@ public final class Quizzes {
 
     /** The first unlocked lesson that has a question without any answer. */
     public Optional<LessonId> firstUnanswered() {
-        Standing standing = data.progress().standing();
+        ProgressSummary progressSummary = data.progress().summary();
         Set<Item> answered =
                 schedule().stream().flatMap(entry -> item(entry).stream()).collect(Collectors.toSet());
         return content.syllabus().lessons().stream()
-                .filter(lesson -> isUnlocked(lesson, standing) && !answered.containsAll(of(lesson)))
+                .filter(lesson -> isUnlocked(lesson, progressSummary) && !answered.containsAll(of(lesson)))
                 .findFirst();
     }
 
@@ -101,7 +102,7 @@ public final class Quizzes {
     }
 
     private List<ReviewSchedule.Entry> schedule() {
-        return ReviewSchedule.of(data.progress().standing().quizAnswers(), clock.getZone());
+        return ReviewSchedule.of(data.progress().summary().quizAnswers(), clock.getZone());
     }
 
     /** Empty if the course no longer has that question. */

@@ -28,7 +28,7 @@ import quorumbook.repl.workbook.program.Examples;
 /** The text of the open lesson with this attempt's given values, the current step, and the example that Enter offers next. */
 public final class Reading {
     /** After this many other inputs, the examples are no longer offered. A single input may be only a variation of the example. */
-    private static final int INPUTS_TO_DECLINE = 2;
+    private static final int INPUTS_TO_SKIP_EXAMPLES = 2;
 
     private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
 
@@ -38,7 +38,7 @@ public final class Reading {
     // The live page reads it from a thread of its own.
     private volatile int step;
     private volatile int furthestStep;
-    private volatile int offer;
+    private volatile int offerIndex;
     private volatile Optional<Translated> translated = Optional.empty();
     /** The index of the offered input in each step that was left, so that going back does not offer an example twice. */
     private final Map<Integer, Integer> earlierOffers = new HashMap<>();
@@ -79,15 +79,15 @@ public final class Reading {
     }
 
     /** Moves by that number of steps. Returns false, without moving, if there is no such step. */
-    boolean turn(int by) {
+    boolean move(int by) {
         int wanted = step + by;
         if (wanted < 0 || wanted >= steps.size()) {
             return false;
         }
-        earlierOffers.put(step, offer);
+        earlierOffers.put(step, offerIndex);
         furthestStep = Math.max(furthestStep, wanted);
         step = wanted;
-        offer = earlierOffers.getOrDefault(wanted, 0);
+        offerIndex = earlierOffers.getOrDefault(wanted, 0);
         inputsSinceOffer = 0;
         return true;
     }
@@ -104,7 +104,7 @@ public final class Reading {
                 .toList();
         List<String> offers = offers();
         Optional<String> next = IntStream.range(0, offers.size())
-                .filter(at -> offers.get(at).endsWith(" ") ? unanswered.contains(offers.get(at)) : at >= offer)
+                .filter(at -> offers.get(at).endsWith(" ") ? unanswered.contains(offers.get(at)) : at >= offerIndex)
                 .mapToObj(offers::get)
                 .findFirst();
         if (!offers.contains("/check")) {
@@ -159,17 +159,17 @@ public final class Reading {
 
     /** Moves past an example that was run, or past all examples once the learner works on something else. */
     public void entered(String text) {
-        List<String> remaining = offers().stream().skip(offer).toList();
+        List<String> remaining = offers().stream().skip(offerIndex).toList();
         boolean isWork = Language.of(text) != Language.COMMAND
                 || Command.in(text)
                         .filter(each -> each.isSaved() && each != Command.PREDICT)
                         .isPresent();
         if (remaining.contains(text)) {
             // Keep offering /check, because it may have failed.
-            offer += remaining.indexOf(text) + (text.equals("/check") ? 0 : 1);
+            offerIndex += remaining.indexOf(text) + (text.equals("/check") ? 0 : 1);
             inputsSinceOffer = 0;
-        } else if (isWork && ++inputsSinceOffer >= INPUTS_TO_DECLINE) {
-            offer += remaining.contains("/check") ? remaining.indexOf("/check") : remaining.size();
+        } else if (isWork && ++inputsSinceOffer >= INPUTS_TO_SKIP_EXAMPLES) {
+            offerIndex += remaining.contains("/check") ? remaining.indexOf("/check") : remaining.size();
         }
     }
 
@@ -248,7 +248,7 @@ public final class Reading {
     public List<Block.Run> comingExamples() {
         return blocksOfStep(lesson()).stream()
                 .filter(block -> !new Step(List.of(block)).offers().isEmpty())
-                .skip(offer)
+                .skip(offerIndex)
                 .flatMap(block -> block instanceof Block.Run run ? Stream.of(run) : Stream.empty())
                 .toList();
     }

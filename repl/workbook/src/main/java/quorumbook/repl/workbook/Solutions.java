@@ -34,7 +34,7 @@ public final class Solutions {
      *
      * @throws IOException if the file could not be written; the solution then stays in memory, and the next call writes it
      */
-    public void keep(LessonId exercise, String submission) throws IOException {
+    public void save(LessonId exercise, String submission) throws IOException {
         unwritten.put(exercise, submission);
         if (files.isPresent()) {
             for (Map.Entry<LessonId, String> each : Map.copyOf(unwritten).entrySet()) {

@@ -19,19 +19,19 @@ public record Step(List<Block> blocks) {
     public static List<Step> of(Lesson lesson) {
         List<Step> steps = new ArrayList<>();
         List<Block> current = new ArrayList<>();
-        boolean asked = false;
+        boolean hasAction = false;
         for (Block block : lesson.blocks()) {
             if (block instanceof Block.OnSite) {
                 continue;
             }
             boolean prose = block.isExplanation();
-            if (prose && asked) {
+            if (prose && hasAction) {
                 steps.add(new Step(current));
                 current.clear();
-                asked = false;
+                hasAction = false;
             }
             current.add(block);
-            asked = asked || !prose;
+            hasAction = hasAction || !prose;
         }
         if (!current.isEmpty()) {
             steps.add(new Step(current));

@@ -23,7 +23,7 @@ final class SubmissionInputs {
     static List<String> of(OpenLesson lesson) throws InterruptedException {
         Map<String, String> files = lesson.files();
         if (!files.isEmpty()) {
-            return FilesInJava.written(files);
+            return FilesInJava.inputsThatWrite(files);
         }
         AttemptSession session = lesson.session();
         List<String> typed = HandInLines.of(session.typed());

@@ -72,7 +72,7 @@ public final class Workbook implements AutoCloseable {
         return new Workbook(app, content, screen, Optional.empty(), seeds, app::clusters);
     }
 
-    public CourseContent book() {
+    public CourseContent content() {
         return content;
     }
 
@@ -90,8 +90,8 @@ public final class Workbook implements AutoCloseable {
         return host;
     }
 
-    public Standing standing() {
-        return data.progress().standing();
+    public ProgressSummary progressSummary() {
+        return data.progress().summary();
     }
 
     /** @param clock decides which questions are due */

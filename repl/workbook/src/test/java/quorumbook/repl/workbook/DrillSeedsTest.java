@@ -15,12 +15,12 @@ class DrillSeedsTest {
 
     @Test
     void aCauseThatTheJournalShowsAsSolvedIsSkipped() {
-        Standing standing = Standing.of(List.of(
-                Standing.entry("opened", DRILL, "2"),
-                Standing.entry("checked", DRILL, "pass"),
-                Standing.entry("opened", DRILL, "3"),
-                Standing.entry("checked", DRILL, "fail")));
-        DrillSeeds seeds = new DrillSeeds(CAUSES, standing.passedSeeds(LessonId.of(DRILL)));
+        ProgressSummary progressSummary = ProgressSummary.of(List.of(
+                ProgressSummary.entry("opened", DRILL, "2"),
+                ProgressSummary.entry("checked", DRILL, "pass"),
+                ProgressSummary.entry("opened", DRILL, "3"),
+                ProgressSummary.entry("checked", DRILL, "fail")));
+        DrillSeeds seeds = new DrillSeeds(CAUSES, progressSummary.passedSeeds(LessonId.of(DRILL)));
 
         assertThat(CAUSES.drawnBy(seeds.preferringUnsolved(32))).isEqualTo("a");
         assertThat(seeds.preferringUnsolved(31)).isEqualTo(31);

@@ -61,11 +61,13 @@ class FifthReleaseDataTest {
     @Test
     void theJournalOpensTheLessonAtItsThirdExample() throws IOException {
         Path journal = Files.copy(RELEASED.resolve("progress.journal"), temporary.resolve("progress.journal"));
-        Standing standing = Standing.of(Journal.at(journal).read());
+        ProgressSummary progressSummary = ProgressSummary.of(Journal.at(journal).read());
         Lesson lesson = content.lesson(WRITE);
 
-        assertThat(standing.position(WRITE.toString())).contains("2");
-        assertThat(Step.of(lesson).get(Position.stepIn(lesson, standing, false)).blocks())
+        assertThat(progressSummary.position(WRITE.toString())).contains("2");
+        assertThat(Step.of(lesson)
+                        .get(Position.stepIn(lesson, progressSummary, false))
+                        .blocks())
                 .contains(lesson.runs().get(2));
     }
 

@@ -74,12 +74,13 @@ class FourthReleaseDataTest {
 
     @Test
     void theJournalHasThePassAndTheQuizAnswer() throws IOException {
-        Standing standing =
-                Standing.of(Journal.at(copy("data").resolve("progress.journal")).read());
+        ProgressSummary progressSummary = ProgressSummary.of(
+                Journal.at(copy("data").resolve("progress.journal")).read());
 
-        assertThat(standing.lesson(WRITE.toString()).orElseThrow().mark()).isEqualTo(Standing.Mark.PASSED);
-        assertThat(standing.latest()).contains(RETRY.toString());
-        assertThat(standing.quizAnswers())
+        assertThat(progressSummary.lesson(WRITE.toString()).orElseThrow().status())
+                .isEqualTo(ProgressSummary.LessonStatus.PASSED);
+        assertThat(progressSummary.latest()).contains(RETRY.toString());
+        assertThat(progressSummary.quizAnswers())
                 .extracting(QuizAnswer::lesson, QuizAnswer::question, QuizAnswer::option, QuizAnswer::isRight)
                 .containsExactly(tuple(WRITE, "any-version", 2, false));
     }

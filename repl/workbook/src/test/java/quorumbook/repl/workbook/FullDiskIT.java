@@ -67,11 +67,11 @@ class FullDiskIT {
         assertThat(screen.text()).containsOnlyOnce("Your progress cannot be written (No space left on device)");
         List<String> whole = words(journal);
         assertThat(whole).isNotEmpty().hasSizeLessThan(MANY).isEqualTo(written.subList(0, whole.size()));
-        assertThat(Standing.of(journal.read())
+        assertThat(ProgressSummary.of(journal.read())
                         .lesson(TREE.toString())
                         .orElseThrow()
-                        .mark())
-                .isEqualTo(Standing.Mark.PASSED);
+                        .status())
+                .isEqualTo(ProgressSummary.LessonStatus.PASSED);
 
         disk.free();
         diary.write("step", TREE, "last");
@@ -81,7 +81,7 @@ class FullDiskIT {
     }
 
     private static List<String> words(Journal journal) throws Exception {
-        return journal.read().stream().map(Journal.Entry::words).toList();
+        return journal.read().stream().map(Journal.Entry::details).toList();
     }
 
     @Test

@@ -26,7 +26,7 @@ class HistoriesTest {
     void aKeptHistoryIsReadBackAsItWas() throws IOException {
         Report report = report(7);
 
-        Path file = Histories.in(folder).keep(report);
+        Path file = Histories.in(folder).store(report);
 
         HistoryFile.Kept kept = HistoryFile.read(file);
         assertThat(kept.about()).isEqualTo("zookeeper/tree");
@@ -37,11 +37,11 @@ class HistoriesTest {
     void theNewestOfEachExerciseAreKept() throws IOException {
         Histories histories = Histories.in(folder);
         Path last = folder;
-        for (int seed = 0; seed < Histories.KEPT + 5; seed++) {
-            last = histories.keep(report(seed));
+        for (int seed = 0; seed < Histories.MAX_FILES_PER_EXERCISE + 5; seed++) {
+            last = histories.store(report(seed));
         }
         try (Stream<Path> files = Files.list(folder.resolve("zookeeper/tree"))) {
-            assertThat(files).hasSize(Histories.KEPT).contains(last);
+            assertThat(files).hasSize(Histories.MAX_FILES_PER_EXERCISE).contains(last);
         }
     }
 

@@ -23,11 +23,11 @@ class IdePassesTest {
         progress.write("opened", LessonId.of("zookeeper/tree"), "7");
 
         IdePasses.record(journal, Catalogue.of(LabId.of("zookeeper/lock")), 7, "int a;");
-        progress.standing();
+        progress.summary();
 
-        Standing.Lesson passed = new Standing.Lesson(0, 0, Standing.Mark.PASSED, 1, 0);
-        assertThat(progress.standing().lesson("zookeeper/lock")).contains(passed);
-        assertThat(Standing.of(journal.read()).lesson("zookeeper/lock")).contains(passed);
-        assertThat(Standing.of(journal.read()).latest()).contains("zookeeper/tree");
+        ProgressSummary.Lesson passed = new ProgressSummary.Lesson(0, 0, ProgressSummary.LessonStatus.PASSED, 1, 0);
+        assertThat(progress.summary().lesson("zookeeper/lock")).contains(passed);
+        assertThat(ProgressSummary.of(journal.read()).lesson("zookeeper/lock")).contains(passed);
+        assertThat(ProgressSummary.of(journal.read()).latest()).contains("zookeeper/tree");
     }
 }

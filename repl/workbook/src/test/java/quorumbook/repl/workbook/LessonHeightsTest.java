@@ -45,7 +45,7 @@ class LessonHeightsTest {
                     .as("rows of part %d", reading.step() + 1)
                     .isLessThanOrEqualTo(4 * SCREEN);
             assertThat(reading.page().plainText()).doesNotContain("## Details of the check");
-        } while (reading.turn(1));
+        } while (reading.move(1));
     }
 
     private static int height(Page page) {

@@ -38,9 +38,9 @@ class PositionTest {
                 LessonId.of(ID), "Title", blocks, Path.of("lesson.md"), Optional.empty(), List.of(), List.of());
     }
 
-    private static Standing journal(String id, String... lines) {
-        return Standing.of(Stream.of(lines)
-                .map(line -> Standing.entry(line.split(" ")[0], id, line.split(" ")[1]))
+    private static ProgressSummary journal(String id, String... lines) {
+        return ProgressSummary.of(Stream.of(lines)
+                .map(line -> ProgressSummary.entry(line.split(" ")[0], id, line.split(" ")[1]))
                 .toList());
     }
 
@@ -78,7 +78,7 @@ class PositionTest {
         for (LessonId id : content.syllabus().lessons().stream().skip(1).toList()) {
             List<Step> steps = Step.of(content.lesson(id));
             for (int step = 0; step < steps.size(); step++) {
-                Standing saved = journal(id.toString(), "step 0", "position " + Position.of(steps, step));
+                ProgressSummary saved = journal(id.toString(), "step 0", "position " + Position.of(steps, step));
                 assertThat(Position.stepIn(content.lesson(id), saved, true))
                         .as("%s", id)
                         .isEqualTo(step);

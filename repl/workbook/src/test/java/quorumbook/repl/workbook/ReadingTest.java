@@ -184,7 +184,7 @@ class ReadingTest {
                 answered.add(offer.substring("/predict ".length()).strip());
                 lesson.entered(offer + "1");
             } else if (offer.equals("/next")) {
-                assertThat(lesson.turn(1)).isTrue();
+                assertThat(lesson.move(1)).isTrue();
             } else {
                 Map<String, String> open = new HashMap<>(lesson.experiments());
                 open.keySet().removeAll(answered);

@@ -20,8 +20,8 @@ class SolutionsTest {
 
     @Test
     void theLatestIsThereInTheNextSitting() throws IOException {
-        Solutions.in(Optional.of(folder)).keep(TREE, "one");
-        Solutions.in(Optional.of(folder)).keep(TREE, "two");
+        Solutions.in(Optional.of(folder)).save(TREE, "one");
+        Solutions.in(Optional.of(folder)).save(TREE, "two");
 
         assertThat(Solutions.in(Optional.of(folder)).of(TREE)).contains("two");
         assertThat(Solutions.in(Optional.of(folder)).of(LOCK)).isEmpty();
@@ -33,18 +33,18 @@ class SolutionsTest {
         Path obstacle = Files.writeString(folder.resolve("zookeeper"), "a file");
         Solutions solutions = Solutions.in(Optional.of(folder));
 
-        assertThatThrownBy(() -> solutions.keep(TREE, "one")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> solutions.save(TREE, "one")).isInstanceOf(IOException.class);
         assertThat(solutions.of(TREE)).contains("one");
 
         Files.delete(obstacle);
-        solutions.keep(LOCK, "two");
+        solutions.save(LOCK, "two");
         assertThat(Solutions.in(Optional.of(folder)).of(TREE)).contains("one");
     }
 
     @Test
     void withoutAFolderItIsRemembered() throws IOException {
         Solutions solutions = Solutions.in(Optional.empty());
-        solutions.keep(TREE, "one");
+        solutions.save(TREE, "one");
         assertThat(solutions.of(TREE)).contains("one");
     }
 }

@@ -151,7 +151,7 @@ class ClassroomCommandsTest extends AtThePrompt {
             teacher.restartWith(Files.writeString(folder.resolve("roster.csv"), "Name\nAna\n"), term);
             dialogue.submit("/join " + teacher.invitation() + " Ana");
             eventuallyContains(screen::text, "You have joined");
-            workbook.solutions().keep(LessonId.of("zookeeper/lock"), "// solved");
+            workbook.solutions().save(LessonId.of("zookeeper/lock"), "// solved");
             typeIn("missed-events", "/predict set-twice 1");
             typeIn("node-kinds", "zk ls /");
             typeIn("tree", "zk create /a");
@@ -185,7 +185,7 @@ class ClassroomCommandsTest extends AtThePrompt {
     void aWorkbookSaysHandedInOnlyOfWhatTheClassHasNow() throws Exception {
         try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
             dialogue.submit("/join " + teacher.invitation() + " Ana");
-            workbook.solutions().keep(LessonId.of("zookeeper/lock"), "// solved");
+            workbook.solutions().save(LessonId.of("zookeeper/lock"), "// solved");
             dialogue.submit("/submit --class");
             eventuallyContains(screen::text, "Handed in");
 

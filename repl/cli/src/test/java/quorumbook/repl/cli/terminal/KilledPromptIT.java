@@ -17,7 +17,7 @@ import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.testing.Required;
 import quorumbook.repl.workbook.Journal;
-import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.ProgressSummary;
 
 /** The workbook itself in a real terminal, where a server is killed in the middle of an exercise, or the workbook. */
 class KilledPromptIT {
@@ -66,13 +66,13 @@ class KilledPromptIT {
     @Test
     void theNextStartSweepsWhatIsLeftAndGoesOnWhereTheKilledOneWas() throws Exception {
         assumeTrue(Tmux.isInstalled(), "tmux is not installed: no prompt was killed in a terminal");
-        Standing.Lesson before;
+        ProgressSummary.Lesson before;
         try (Tmux tmux = Tmux.workbook(folder, RuntimeChoice.PROCESSES)) {
             ProcessHandle workbook = tmux.process();
             see(tmux, "first-steps> ");
             see(tmux.enter("/goto tree"), "tree> ");
             tmux.enter("/next").enter("/check");
-            assertThat(Eventually.holds(PATIENCE, () -> standing().mark() == Standing.Mark.TRIED))
+            assertThat(Eventually.holds(PATIENCE, () -> standing().status() == ProgressSummary.LessonStatus.TRIED))
                     .isTrue();
             see(tmux.enter("int kept = 40 + 2"), "kept ==> 42");
             // A server that stands still cannot notice that its workbook is gone.
@@ -137,11 +137,11 @@ class KilledPromptIT {
         return processes.stream().filter(ProcessHandle::isAlive).toList();
     }
 
-    private Standing.Lesson standing() throws IOException {
-        Standing standing = Standing.of(
+    private ProgressSummary.Lesson standing() throws IOException {
+        ProgressSummary progressSummary = ProgressSummary.of(
                 Journal.at(folder.resolve("data").resolve("progress.journal")).read());
-        assertThat(standing.latest()).hasValue(EXERCISE);
-        return standing.lesson(EXERCISE).orElseThrow();
+        assertThat(progressSummary.latest()).hasValue(EXERCISE);
+        return progressSummary.lesson(EXERCISE).orElseThrow();
     }
 
     private static void see(Tmux tmux, String words) throws InterruptedException {

@@ -18,7 +18,7 @@ import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.workbook.Journal;
-import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.ProgressSummary;
 import quorumbook.repl.workbook.Workbook;
 
 /**
@@ -35,7 +35,7 @@ class ReleasedProgramIT extends AtThePrompt {
     void theProgramOpensUnchangedWithItsHelpersAndItsExtendedPass() throws Exception {
         Folders.copy(RELEASED.resolve("data"), folder.resolve("data"));
         Journal journal = Journal.at(folder.resolve("data/progress.journal"));
-        assertThat(Standing.of(journal.read()).hasPassedExtended(CLIENT.toString()))
+        assertThat(ProgressSummary.of(journal.read()).hasPassedExtended(CLIENT.toString()))
                 .isTrue();
         workbook.close();
         workbook = new Workbook(app, CourseContent.in(HOME), screen, Optional.of(journal), () -> 1, app::clusters);
@@ -74,7 +74,7 @@ class ReleasedProgramIT extends AtThePrompt {
     @CsvSource({"zookeeper/tree, 332399681", "zookeeper/on-disk, 1215891546"})
     void aTypedHandInStillPasses(String exercise, long draw) throws Exception {
         String handIn = Files.readString(SEVENTH.resolve("classroom/submissions/Ana/" + exercise + ".jsh"));
-        try (SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, workbook.book())) {
+        try (SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, workbook.content())) {
             RunEvidence evidence = runner.runOnce(GradingTask.of("ana", LessonId.of(exercise), handIn, draw));
 
             assertThat(evidence.report().isSolved()).as(evidence.transcript()).isTrue();
@@ -84,7 +84,7 @@ class ReleasedProgramIT extends AtThePrompt {
     @Test
     void aGraderRunsEverySectionOfTheHandIn() throws Exception {
         String handIn = Files.readString(RELEASED.resolve("class/ana/zookeeper/java-client.jsh"));
-        try (SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, workbook.book())) {
+        try (SubmissionRunner runner = SubmissionRunner.withoutSandbox(app, workbook.content())) {
             RunEvidence evidence = runner.runOnce(GradingTask.of("ana", CLIENT, handIn, 1));
 
             assertThat(evidence.transcript()).contains("Created /scratch");

@@ -23,27 +23,29 @@ final class AnswerCommand implements CommandHandler<Workbook> {
     @Override
     public List<String> choices(Workbook workbook, CommandArguments before) {
         return before.isEmpty()
-                        && workbook.book().stageBefore(workbook.lesson().id()).isPresent()
+                        && workbook.content()
+                                .stageBefore(workbook.lesson().id())
+                                .isPresent()
                 ? List.of(PREVIOUS, MINE)
                 : List.of();
     }
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
-        boolean isStage = workbook.book()
+        boolean isStage = workbook.content()
                 .lab(workbook.lesson().id())
                 .flatMap(Project::containing)
                 .isPresent();
         if (arguments.isEmpty() || !isStage) {
             return show(workbook);
         }
-        LessonId before = workbook.book()
+        LessonId before = workbook.content()
                 .stageBefore(workbook.lesson().id())
                 .orElseThrow(
                         () -> new IllegalArgumentException("This is the first stage. /edit shows its starter file."));
         return switch (arguments.text()) {
             case PREVIOUS -> {
-                String model = workbook.book()
+                String model = workbook.content()
                         .answer(before)
                         .orElseThrow(() -> new IllegalArgumentException(
                                 Message.of("The model answer of {0} is not available in this course.", before.name())));
@@ -72,10 +74,10 @@ final class AnswerCommand implements CommandHandler<Workbook> {
     }
 
     private static Reply show(Workbook workbook) {
-        if (!workbook.book().syllabus().showsAnswers()) {
+        if (!workbook.content().syllabus().showsAnswers()) {
             return Reply.refused("/answer is turned off in this course. Try /hint.");
         }
-        Optional<String> answer = workbook.book()
+        Optional<String> answer = workbook.content()
                 .answer(workbook.lesson().id(), workbook.session().given().seed());
         if (answer.isEmpty()) {
             return Reply.refused("No solution is available for this lesson. Try /hint, or /skip to move on.");

@@ -19,7 +19,7 @@ import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.GraderLevel;
+import quorumbook.repl.workbook.GraderWarnings;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
@@ -127,7 +127,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 ? Optional.empty()
                 : checkedWork.call().map(text -> lesson.handIn().noteVerdict(text, report));
         if (work.isPresent()) {
-            page = page.then(GraderLevel.warning(workbook.book(), lesson.id(), work.get()));
+            page = page.then(GraderWarnings.warning(workbook.content(), lesson.id(), work.get()));
             if (report.isSolved()) {
                 save(workbook, work.get());
             }
@@ -153,7 +153,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
 
     private static void save(Workbook workbook, String work) {
         try {
-            workbook.solutions().keep(workbook.lesson().id(), work);
+            workbook.solutions().save(workbook.lesson().id(), work);
         } catch (IOException e) {
             String message = Message.of(
                     "Your solution could not be saved ({0}). It stays in memory until you exit; /submit writes it to a file.",

@@ -27,7 +27,8 @@ final class CommandWords {
         return switch (command) {
             case NEXT, BACK, SKIP, HINT, RESET, RETRY, REVIEW, PROGRESS, VARS, LIST, FEEDBACK, LEAVE, EXIT -> "";
             case LESSONS, QUIZ, HISTORY, TRY -> "\\S+";
-            case ANSWER -> workbook.book().stageBefore(workbook.lesson().id()).isPresent() ? "previous|mine" : "";
+            case ANSWER ->
+                workbook.content().stageBefore(workbook.lesson().id()).isPresent() ? "previous|mine" : "";
             case AWAIT -> "deleted( .+)?";
             case CHECK -> "details|(--)?extended";
             case CLUSTER -> "--watch( [^-]\\S*)?|[^-]\\S*( --watch)?";
@@ -62,7 +63,7 @@ final class CommandWords {
         if (text.isEmpty() || text.matches(accepted(command, workbook))) {
             return Optional.empty();
         }
-        Optional<LessonId> lesson = workbook.book()
+        Optional<LessonId> lesson = workbook.content()
                 .syllabus()
                 .find(text)
                 .filter(id -> id.name().equals(text) || id.toString().equals(text));

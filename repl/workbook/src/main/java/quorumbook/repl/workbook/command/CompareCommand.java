@@ -53,8 +53,8 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .findFirst()
                 .map(name -> GotoCommand.lesson(workbook, name))
                 .orElseGet(() -> workbook.lesson().id());
-        String name = workbook.book().syllabus().shortName(id);
-        Optional<Lab> lab = workbook.book().lab(id);
+        String name = workbook.content().syllabus().shortName(id);
+        Optional<Lab> lab = workbook.content().lab(id);
         if (lab.isEmpty()) {
             return Reply.refused(
                     Message.of("{0} has no exercise. /compare LESSON shows one that you have solved.", name));
@@ -72,7 +72,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
     }
 
     private static Page page(Workbook workbook, LessonId id, Lab lab, int limit) throws IOException {
-        CourseContent content = workbook.book();
+        CourseContent content = workbook.content();
         Optional<String> solution = workbook.solutions().of(id);
         Optional<History> history = workbook.latestPass(lab);
         // Only a drill's answers depend on the seed, and its solution always names it.

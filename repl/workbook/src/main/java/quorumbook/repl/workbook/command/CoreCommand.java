@@ -21,7 +21,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) {
-        Syllabus syllabus = workbook.book().syllabus();
+        Syllabus syllabus = workbook.content().syllabus();
         if (syllabus.core().isEmpty()) {
             return Reply.refused("This course has no core path. /lessons lists its lessons.");
         }
@@ -57,17 +57,17 @@ final class CoreCommand implements CommandHandler<Workbook> {
     }
 
     static Stream<LessonId> exercises(Workbook workbook) {
-        return workbook.book().exercises().stream()
-                .filter(workbook.book().syllabus().core()::contains);
+        return workbook.content().exercises().stream()
+                .filter(workbook.content().syllabus().core()::contains);
     }
 
     private static Stream<LessonId> unsolved(Workbook workbook) {
-        return exercises(workbook).filter(id -> !workbook.standing().isSolved(id));
+        return exercises(workbook).filter(id -> !workbook.progressSummary().isSolved(id));
     }
 
     /** Says what is left to do after the last lesson of the core path. */
     static Page ending(Workbook workbook) {
-        Syllabus syllabus = workbook.book().syllabus();
+        Syllabus syllabus = workbook.content().syllabus();
         List<String> unsolved = unsolved(workbook).map(syllabus::shortName).toList();
         Page.Builder page = Page.builder()
                 .line(
@@ -78,7 +78,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
                                         String.join(", ", unsolved))));
         syllabus.lessons().stream()
                 .filter(id -> !syllabus.core().contains(id)
-                        && workbook.standing().lesson(id.toString()).isEmpty())
+                        && workbook.progressSummary().lesson(id.toString()).isEmpty())
                 .findFirst()
                 .ifPresent(id -> page.line(Span.plain(Message.of(
                         "For the other lessons, type /core off, and then /goto {0}.", syllabus.shortName(id)))));
@@ -87,7 +87,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
 
     /** Explains the asterisk that marks the core path in a list of lessons. */
     static Page legend(Workbook workbook) {
-        if (workbook.book().syllabus().core().isEmpty()) {
+        if (workbook.content().syllabus().core().isEmpty()) {
             return Page.empty();
         }
         return Page.of(Span.plain(

@@ -89,7 +89,7 @@ final class DueDates {
 
     private static String state(Workbook workbook, String exercise) throws InterruptedException {
         Optional<String> solution =
-                workbook.book().syllabus().find(exercise).flatMap(id -> HandInPlan.solution(workbook, id));
+                workbook.content().syllabus().find(exercise).flatMap(id -> HandInPlan.solution(workbook, id));
         if (solution.isEmpty()) {
             return stateOfUnsolved(workbook, exercise);
         }
@@ -103,8 +103,8 @@ final class DueDates {
 
     private static String stateOfUnsolved(Workbook workbook, String exercise) throws InterruptedException {
         ClassroomLink classroom = workbook.classroom();
-        Optional<LessonId> id = workbook.book().syllabus().find(exercise);
-        if (id.filter(workbook.standing()::isSolved).isPresent()) {
+        Optional<LessonId> id = workbook.content().syllabus().find(exercise);
+        if (id.filter(workbook.progressSummary()::isSolved).isPresent()) {
             return "solved, but the code that passed was not saved";
         }
         if (id.isEmpty() || !classroom.storedExercises().contains(exercise)) {
@@ -135,7 +135,7 @@ final class DueDates {
         boolean counts = workbook.classroom().lastDueDates().stream()
                 .flatMap(date -> date.worthOf(id.toString()).stream())
                 .anyMatch(DueDate.Worth::countsExtended);
-        return counts && !workbook.standing().hasPassedExtended(id.toString())
+        return counts && !workbook.progressSummary().hasPassedExtended(id.toString())
                 ? Page.of(Span.warning(
                         Message.of("In your class, {0} earns full points only if it also passes /check extended.", id)))
                 : Page.empty();

@@ -23,7 +23,7 @@ final class GotoCommand implements CommandHandler<Workbook> {
 
     @Override
     public List<String> choices(Workbook workbook, CommandArguments before) {
-        return workbook.book().syllabus().lessons().stream()
+        return workbook.content().syllabus().lessons().stream()
                 .map(LessonId::toString)
                 .toList();
     }
@@ -37,7 +37,7 @@ final class GotoCommand implements CommandHandler<Workbook> {
         OptionalInt step = arguments.rest().matches("\\d{1,9}")
                 ? OptionalInt.of(Integer.parseInt(arguments.rest()) - 1)
                 : OptionalInt.empty();
-        int parts = Step.of(workbook.book().lesson(found)).size();
+        int parts = Step.of(workbook.content().lesson(found)).size();
         if (step.isPresent() && (step.getAsInt() < 0 || step.getAsInt() >= parts)) {
             return Reply.refused(
                     Message.of("{0} has no part {1}. Its parts are 1 to {2}.", found, arguments.rest(), parts));
@@ -48,7 +48,7 @@ final class GotoCommand implements CommandHandler<Workbook> {
 
     /** @throws IllegalArgumentException with a message for the learner, if no lesson has that name or abbreviation */
     static LessonId lesson(Workbook workbook, String name) {
-        return workbook.book()
+        return workbook.content()
                 .syllabus()
                 .find(name)
                 .orElseThrow(() -> new IllegalArgumentException(
@@ -57,8 +57,8 @@ final class GotoCommand implements CommandHandler<Workbook> {
 
     /** Offers the lesson with the nearest name, and those that the search finds. */
     static String suggestion(Workbook workbook, String text) {
-        Syllabus syllabus = workbook.book().syllabus();
-        LessonSearch search = new LessonSearch(SearchIndex.of(workbook.book(), Translator.current()));
+        Syllabus syllabus = workbook.content().syllabus();
+        LessonSearch search = new LessonSearch(SearchIndex.of(workbook.content(), Translator.current()));
         List<String> commands = Stream.concat(
                         syllabus.nearest(text).stream().limit(1),
                         search.find(text).hits().stream().map(LessonSearch.Hit::lesson))

@@ -66,7 +66,7 @@ final class HandInPlan {
             Optional<String> solution = solution(workbook, id);
             if (solution.isPresent()) {
                 submissions.put(id, solution.get());
-            } else if (workbook.standing().isSolved(id) && !isForced(id)) {
+            } else if (workbook.progressSummary().isSolved(id) && !isForced(id)) {
                 withoutSource.add(id);
             } else if (mayBeAssigned || isOpen(id)) {
                 chooseUnsolved(id, due.contains(id.toString()));

@@ -17,12 +17,12 @@ import quorumbook.repl.workbook.Workbook;
 final class LanguageCommand implements CommandHandler<Workbook> {
     @Override
     public List<String> choices(Workbook workbook, CommandArguments before) {
-        return before.isEmpty() ? workbook.book().languages().tags() : List.of();
+        return before.isEmpty() ? workbook.content().languages().tags() : List.of();
     }
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) {
-        List<String> tags = workbook.book().languages().tags();
+        List<String> tags = workbook.content().languages().tags();
         Page.Builder page = Page.builder();
         if (arguments.isEmpty()) {
             page.table(
@@ -37,7 +37,7 @@ final class LanguageCommand implements CommandHandler<Workbook> {
                 .findFirst()
                 .orElse(arguments.text());
         try {
-            workbook.book().languages().load(name).select();
+            workbook.content().languages().load(name).select();
         } catch (TranslationException e) {
             return Reply.refused(String.valueOf(e.getMessage()));
         }

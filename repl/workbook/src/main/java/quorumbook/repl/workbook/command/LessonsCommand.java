@@ -10,7 +10,7 @@ import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Marks;
+import quorumbook.repl.workbook.LessonStatusLabels;
 import quorumbook.repl.workbook.Workbook;
 
 /** Lists the lessons by chapter, each with the learner's progress, its difficulty and its length. */
@@ -22,7 +22,7 @@ final class LessonsCommand implements CommandHandler<Workbook> {
     }
 
     private static List<String> trackNames(Workbook workbook) {
-        return workbook.book().syllabus().tracks().stream()
+        return workbook.content().syllabus().tracks().stream()
                 .map(Syllabus.Track::name)
                 .distinct()
                 .toList();
@@ -30,7 +30,7 @@ final class LessonsCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
-        List<Syllabus.Track> tracks = workbook.book().syllabus().tracks().stream()
+        List<Syllabus.Track> tracks = workbook.content().syllabus().tracks().stream()
                 .filter(track -> arguments.isEmpty() || track.name().equalsIgnoreCase(arguments.first()))
                 .toList();
         if (tracks.isEmpty()) {
@@ -61,11 +61,11 @@ final class LessonsCommand implements CommandHandler<Workbook> {
     }
 
     static List<Span> row(Workbook workbook, Syllabus.Entry entry) {
-        String name = workbook.book().syllabus().shortName(entry.id());
+        String name = workbook.content().syllabus().shortName(entry.id());
         return List.of(
-                Marks.inContents(workbook.book(), workbook.standing(), entry.id()),
+                LessonStatusLabels.inContents(workbook.content(), workbook.progressSummary(), entry.id()),
                 workbook.lesson().id().equals(entry.id()) ? Span.strong(name) : Span.code(name),
-                Span.plain(workbook.book().title(entry.id())),
+                Span.plain(workbook.content().title(entry.id())),
                 Span.faint(entry.difficulty()
                         .map(Difficulty::word)
                         .map(Message::of)
@@ -74,6 +74,6 @@ final class LessonsCommand implements CommandHandler<Workbook> {
                         entry.minutes().isPresent()
                                 ? Message.of("{0} min", entry.minutes().getAsInt())
                                 : ""),
-                Span.strong(workbook.book().syllabus().core().contains(entry.id()) ? "*" : ""));
+                Span.strong(workbook.content().syllabus().core().contains(entry.id()) ? "*" : ""));
     }
 }

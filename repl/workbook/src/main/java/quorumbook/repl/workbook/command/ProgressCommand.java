@@ -10,8 +10,8 @@ import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Marks;
-import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.LessonStatusLabels;
+import quorumbook.repl.workbook.ProgressSummary;
 import quorumbook.repl.workbook.Workbook;
 
 /** Shows how far the learner has come. */
@@ -24,14 +24,14 @@ final class ProgressCommand implements CommandHandler<Workbook> {
         boolean followsCorePath = workbook.navigator().followsCorePath();
         for (LessonId id : followsCorePath
                 ? CoreCommand.exercises(workbook).toList()
-                : workbook.book().exercises()) {
-            Optional<Standing.Lesson> lesson = workbook.standing().lesson(id.toString());
-            solved += workbook.standing().isSolved(id) ? 1 : 0;
+                : workbook.content().exercises()) {
+            Optional<ProgressSummary.Lesson> lesson = workbook.progressSummary().lesson(id.toString());
+            solved += workbook.progressSummary().isSolved(id) ? 1 : 0;
             rows.add(List.of(
                     Span.code(id.toString()),
-                    workbook.standing().hasPassedExtended(id.toString())
+                    workbook.progressSummary().hasPassedExtended(id.toString())
                             ? Span.good("solved + extended")
-                            : Marks.of(lesson),
+                            : LessonStatusLabels.of(lesson),
                     Span.plain(
                             lesson.map(each -> Integer.toString(each.tries())).orElse("0")),
                     Span.plain(

@@ -20,7 +20,7 @@ final class QuizCommand implements CommandHandler<Workbook> {
     public Reply run(Workbook workbook, CommandArguments arguments) {
         LessonId lesson =
                 arguments.isEmpty() ? workbook.lesson().id() : GotoCommand.lesson(workbook, arguments.first());
-        String name = workbook.book().syllabus().shortName(lesson);
+        String name = workbook.content().syllabus().shortName(lesson);
         List<Quizzes.Item> items = workbook.quizzes().of(lesson);
         if (items.isEmpty()) {
             return Reply.refused(Message.of("{0} has no questions. /quiz LESSON asks those of another lesson.", name));

@@ -46,7 +46,7 @@ final class QuizRound {
                     "Question {0} of {1}: {2}",
                     index + 1,
                     items.size(),
-                    workbook.book().title(items.get(index).lesson()));
+                    workbook.content().title(items.get(index).lesson()));
             boolean continues = index == 0
                     || round.read(Message.of("Press Enter for the next question, or q to stop: "))
                             .isPresent();
@@ -134,7 +134,7 @@ final class QuizRound {
                     ? new Page(List.of(new Part.Folded(title, run.translatedText(), "")))
                     : Page.builder().gap().line(Span.title(title)).page(run).build();
         }
-        return workbook.book().lab(lesson).stream()
+        return workbook.content().lab(lesson).stream()
                 .flatMap(lab -> lab.checksWithExtended().stream())
                 .filter(check -> check.id().equals(claimed.check()))
                 .findFirst()
@@ -144,7 +144,7 @@ final class QuizRound {
 
     private Optional<Report> recorded(LessonId lesson, Question.RecordedFailure claimed) {
         try {
-            return RecordedAnswers.of(workbook.book(), lesson).failure(claimed);
+            return RecordedAnswers.of(workbook.content(), lesson).failure(claimed);
         } catch (ProofException e) {
             LoggerFactory.getLogger(QuizRound.class).warn("The answers of {} cannot be read.", lesson, e);
             return Optional.empty();

@@ -100,7 +100,8 @@ final class RestoreCommand implements CommandHandler<Workbook> {
                         "{0} of them failed, perhaps as before. /reset and /restore --verbose show why.", failed)));
             }
             Reading reading = workbook.lesson().reading();
-            String name = workbook.book().syllabus().shortName(workbook.lesson().id());
+            String name =
+                    workbook.content().syllabus().shortName(workbook.lesson().id());
             return page.line(Span.plain(
                             reading.isAtTask()
                                     ? Message.of("/task shows the exercise.")

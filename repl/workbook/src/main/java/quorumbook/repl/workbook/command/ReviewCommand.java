@@ -33,7 +33,7 @@ final class ReviewCommand implements CommandHandler<Workbook> {
         quizzes.firstUnanswered()
                 .ifPresent(lesson -> page.line(Span.plain(Message.of(
                         "/quiz {0} has questions that you have not answered yet.",
-                        workbook.book().syllabus().shortName(lesson)))));
+                        workbook.content().syllabus().shortName(lesson)))));
         return Reply.done(page.build());
     }
 

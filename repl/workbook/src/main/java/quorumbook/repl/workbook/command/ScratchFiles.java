@@ -34,7 +34,7 @@ final class ScratchFiles {
     static String starter(Workbook workbook) {
         return workbook.playground().isPresent()
                 ? ""
-                : workbook.book().starter(workbook.lesson().id()).orElse("");
+                : workbook.content().starter(workbook.lesson().id()).orElse("");
     }
 
     /**

@@ -32,14 +32,14 @@ final class SearchCommand implements CommandHandler<Workbook> {
             return Reply.refused("Name what to look for, as in /search session timeout");
         }
         LessonSearch.Results results =
-                new LessonSearch(SearchIndex.of(workbook.book(), Translator.current())).find(arguments.text());
+                new LessonSearch(SearchIndex.of(workbook.content(), Translator.current())).find(arguments.text());
         List<LessonSearch.Hit> hits = results.hits();
         List<Glossary.Entry> entries = results.entries();
         if (hits.isEmpty() && entries.isEmpty() && !results.isUnknownError()) {
             return Reply.done(Page.of(
                     Span.plain(Message.of("No lesson contains '{0}'. Try fewer or shorter words.", arguments.text()))));
         }
-        Syllabus syllabus = workbook.book().syllabus();
+        Syllabus syllabus = workbook.content().syllabus();
         Page.Builder page = Page.builder();
         if (results.isUnknownError()) {
             page.line(
@@ -47,7 +47,7 @@ final class SearchCommand implements CommandHandler<Workbook> {
                             Message.of(
                                     "This error is not in the glossary. Try its last 'Caused by' line, if it has one, or a few words about the subject.")));
         }
-        entries.forEach(entry -> explain(entry, workbook.book(), page));
+        entries.forEach(entry -> explain(entry, workbook.content(), page));
         int excerpts = WITH_EXCERPT - EXPLANATION_SIZE * entries.size();
         for (LessonSearch.Hit hit : hits.subList(0, Math.min(hits.size(), excerpts))) {
             String command = "/goto " + syllabus.shortName(hit.lesson()) + " "

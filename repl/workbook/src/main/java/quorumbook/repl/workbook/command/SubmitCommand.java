@@ -26,7 +26,7 @@ import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.GraderLevel;
+import quorumbook.repl.workbook.GraderWarnings;
 import quorumbook.repl.workbook.Workbook;
 
 /** Sends the files of a {@link HandInPlan} to the class, or writes them to a folder in the layout that graders expect. */
@@ -46,7 +46,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         Path folder = commandArguments.isEmpty() ? FOLDER : commandArguments.path();
         LessonId open = workbook.lesson().id();
         Predicate<LessonId> hasOwnFile = id -> !toClass && !id.equals(open) && Files.exists(program(folder, id));
-        List<LessonId> exercises = workbook.book().exercises().stream()
+        List<LessonId> exercises = workbook.content().exercises().stream()
                 .filter(hasOwnFile.negate())
                 .sorted(Comparator.comparing(id -> !id.equals(open)))
                 .toList();
@@ -76,8 +76,8 @@ final class SubmitCommand implements CommandHandler<Workbook> {
 
     private static Page ownFileNotes(Workbook workbook, Path folder, Predicate<LessonId> hasOwnFile) {
         Page.Builder page = Page.builder();
-        workbook.book().exercises().stream()
-                .filter(hasOwnFile.and(workbook.standing()::isSolved))
+        workbook.content().exercises().stream()
+                .filter(hasOwnFile.and(workbook.progressSummary()::isSolved))
                 .forEach(id -> page.line(Span.warning(Message.of(
                         "Your solution of {0} is not written, because the folder has {1}. To hand in the solution that passed, remove that file and type /submit again.",
                         id, program(folder, id)))));
@@ -116,7 +116,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                 return Reply.refused(Message.of(
                         "Cannot write {0} ({1}). Name another folder.", file, Submission.describeFailure(e)));
             }
-            page.page(GraderLevel.warning(workbook.book(), each.getKey(), each.getValue()));
+            page.page(GraderWarnings.warning(workbook.content(), each.getKey(), each.getValue()));
             Path program = program(folder, each.getKey());
             if (Files.exists(program)) {
                 page.line(Span.warning(Message.of("{0} is there as well. Hand in one of the two.", program)));
@@ -143,7 +143,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
             if (!plan.mayReplace(exercise)) {
                 onlyIfNew.add(exercise.toString());
             }
-            warnings.page(GraderLevel.warning(workbook.book(), exercise, text));
+            warnings.page(GraderWarnings.warning(workbook.content(), exercise, text));
         });
         if (hasNewerWork(workbook, plan)) {
             warnings.line(Span.warning(Message.of(

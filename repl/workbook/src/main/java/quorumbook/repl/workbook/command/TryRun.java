@@ -105,8 +105,8 @@ final class TryRun implements Reply.Scripts {
                 .line(Span.title(Message.of("Step {0} of {1}", step + 1, english.size())))
                 .markdown(translated.get(step).text())
                 .build());
-        output = Optional.of(
-                new StepOutput(english.get(step).promised(), program.file().name()));
+        output = Optional.of(new StepOutput(
+                english.get(step).expectedOutput(), program.file().name()));
         return english.get(step).lines();
     }
 

@@ -6,9 +6,9 @@ import java.util.Map;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Marks;
+import quorumbook.repl.workbook.LessonStatusLabels;
 import quorumbook.repl.workbook.OpenLesson;
-import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.ProgressSummary;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.Contents;
 import quorumbook.repl.workbook.html.LessonLinks;
@@ -31,16 +31,18 @@ public record CourseState(
         boolean hasQuiz,
         boolean isInClass) {
     static CourseState of(Workbook workbook, Conversation conversation, LessonLinks links) {
-        Standing standing = workbook.standing();
+        ProgressSummary progressSummary = workbook.progressSummary();
         Map<LessonId, Span> marks = new HashMap<>();
-        for (LessonId id : workbook.book().syllabus().lessons()) {
-            standing.lesson(id.toString())
-                    .ifPresent(lesson -> marks.put(id, Marks.inContents(workbook.book(), standing, id)));
+        for (LessonId id : workbook.content().syllabus().lessons()) {
+            progressSummary
+                    .lesson(id.toString())
+                    .ifPresent(lesson ->
+                            marks.put(id, LessonStatusLabels.inContents(workbook.content(), progressSummary, id)));
         }
         boolean followsCorePath = workbook.navigator().followsCorePath();
-        List<LessonId> exercises = workbook.book().exercises().stream()
+        List<LessonId> exercises = workbook.content().exercises().stream()
                 .filter(id ->
-                        !followsCorePath || workbook.book().syllabus().core().contains(id))
+                        !followsCorePath || workbook.content().syllabus().core().contains(id))
                 .toList();
         LessonId open = workbook.lesson().id();
         return new CourseState(
@@ -49,10 +51,10 @@ public record CourseState(
                         .map(line -> inPage(line, workbook.lesson()))
                         .orElse(""),
                 new Contents(links, open, marks),
-                exercises.stream().filter(standing::isSolved).count(),
+                exercises.stream().filter(progressSummary::isSolved).count(),
                 exercises.size(),
                 followsCorePath,
-                standing.isSolved(open),
+                progressSummary.isSolved(open),
                 workbook.quizzes().isUnlocked(open)
                         && !workbook.quizzes().of(open).isEmpty(),
                 workbook.classroom().isInClass());

@@ -46,7 +46,8 @@ public final class LivePage implements AutoCloseable {
 
     private LivePage(Workbook workbook, RemoteCommands commands, Conversation conversation, int port) {
         monitor = new WorkbookMonitor(workbook, updates::signal);
-        screen = new PageScreen(workbook, commands, new Transcript(), new PageFiles(), new LessonHtml(workbook.book()));
+        screen = new PageScreen(
+                workbook, commands, new Transcript(), new PageFiles(), new LessonHtml(workbook.content()));
         prompt = new PagePrompt(
                 workbook, conversation, screen.transcript(), screen.html().links());
         try {
@@ -140,7 +141,7 @@ public final class LivePage implements AutoCloseable {
                     "web/page.jte",
                     new PageView.Document(
                             view(new SentParts()),
-                            monitor.workbook().book().languages().tags(),
+                            monitor.workbook().content().languages().tags(),
                             PageGuard.nonce(request),
                             importMap)));
         });

@@ -65,7 +65,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
     }
 
     private LearnerProgram program(Context request) throws Refusal {
-        return workbook.book().syllabus().lessons().stream()
+        return workbook.content().syllabus().lessons().stream()
                 .filter(id -> id.toString().equals(request.queryParam("lesson")))
                 .findFirst()
                 .flatMap(workbook.programs()::of)

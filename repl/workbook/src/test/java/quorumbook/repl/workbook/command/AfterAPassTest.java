@@ -212,7 +212,7 @@ class AfterAPassTest extends AtThePrompt {
     void compareShowsTwoOtherSolutionsAndSaysWhatItLacks() throws IOException {
         solve(WATCHES);
         CapturingScreen shown = start(HOME, 0);
-        workbook.solutions().keep(WATCHES, "// zookeeper/one-shot-watches\nvoid follow(String mine) {}\n");
+        workbook.solutions().save(WATCHES, "// zookeeper/one-shot-watches\nvoid follow(String mine) {}\n");
 
         dialogue.submit("/compare one-shot");
 
@@ -226,7 +226,7 @@ class AfterAPassTest extends AtThePrompt {
     void compareShowsOnlyTheVersionThatPassed() throws IOException {
         solve(WATCHES);
         CapturingScreen shown = start(HOME, 0);
-        workbook.solutions().keep(WATCHES, """
+        workbook.solutions().save(WATCHES, """
                 // header
                 void follow(String broken) {}
                 int helper() { return 1; }
@@ -245,7 +245,7 @@ class AfterAPassTest extends AtThePrompt {
         LessonId drill = LessonId.of("zookeeper/missing-server");
         solve(drill);
         CapturingScreen shown = start(HOME, 0);
-        workbook.solutions().keep(drill, "// cause: wrong-id\n/start zk3\n");
+        workbook.solutions().save(drill, "// cause: wrong-id\n/start zk3\n");
 
         dialogue.submit("/compare missing-server --all");
 
@@ -276,7 +276,7 @@ class AfterAPassTest extends AtThePrompt {
         LessonId tree = LessonId.of("zookeeper/tree");
         solve(tree);
         CapturingScreen shown = start(HOME, 0);
-        workbook.solutions().keep(tree, """
+        workbook.solutions().save(tree, """
                 zk create /harbour
                 // failed at the prompt
                 zk create /no/parent

@@ -28,7 +28,7 @@ abstract class AtThePrompt {
         app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
         workbook = Workbook.inMemory(app, CourseContent.in(HOME), screen, () -> 1);
         dialogue = new PromptConversation(workbook);
-        workbook.navigator().open(workbook.book().syllabus().first());
+        workbook.navigator().open(workbook.content().syllabus().first());
     }
 
     @AfterEach

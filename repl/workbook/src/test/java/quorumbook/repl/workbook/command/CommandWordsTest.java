@@ -24,11 +24,11 @@ class CommandWordsTest extends AtThePrompt {
     private void open(String lesson, CapturingScreen on) {
         workbook.close();
         Journal journal = Journal.at(folder.resolve("progress.journal"));
-        workbook = new Workbook(app, workbook.book(), on, Optional.of(journal), () -> 1, () -> {
+        workbook = new Workbook(app, workbook.content(), on, Optional.of(journal), () -> 1, () -> {
             throw new ClusterException("These tests need no servers.");
         });
         dialogue = new PromptConversation(workbook);
-        workbook.navigator().open(workbook.book().syllabus().find(lesson).orElseThrow());
+        workbook.navigator().open(workbook.content().syllabus().find(lesson).orElseThrow());
     }
 
     @ParameterizedTest
@@ -50,7 +50,8 @@ class CommandWordsTest extends AtThePrompt {
 
         assertThat(attended.text()).contains(advice);
         assertThat(workbook.session()).isSameAs(before);
-        assertThat(workbook.standing().hasOpenedAnswer("zookeeper/first-watch")).isFalse();
+        assertThat(workbook.progressSummary().hasOpenedAnswer("zookeeper/first-watch"))
+                .isFalse();
     }
 
     @Test
@@ -107,7 +108,8 @@ class CommandWordsTest extends AtThePrompt {
                 Files.createDirectories(folder.resolve("solutions/zookeeper")).resolve("acl.jsh"), "zk ls /\n");
         open("tree", screen);
 
-        assertThat(workbook.standing().isSolved(LessonId.of("zookeeper/acl"))).isTrue();
+        assertThat(workbook.progressSummary().isSolved(LessonId.of("zookeeper/acl")))
+                .isTrue();
         assertThat(dialogue.submit("/compare acl")).isEqualTo(Turn.DONE);
     }
 }

@@ -96,13 +96,13 @@ class CorePathTest extends AtThePrompt {
     void theListMarksThePath() {
         dialogue.submit("/lessons");
         assertThat(lastPage().lines().filter(line -> line.strip().endsWith("*")))
-                .hasSameSizeAs(workbook.book().syllabus().core())
+                .hasSameSizeAs(workbook.content().syllabus().core())
                 .anyMatch(line -> line.contains("node-kinds"));
     }
 
     @Test
     void theStatedLengthIsTheSumOfTheLessons() throws IOException {
-        int minutes = workbook.book().syllabus().corePath().stream()
+        int minutes = workbook.content().syllabus().corePath().stream()
                 .mapToInt(entry -> entry.minutes().orElseThrow())
                 .sum();
         long hours = Math.round(minutes / 60.0);
@@ -128,7 +128,9 @@ class CorePathTest extends AtThePrompt {
                 String whole = id.toString().startsWith(shortest) ? id.toString() : id.name();
                 for (int length = shortest.length(); length <= whole.length(); length++) {
                     String typed = whole.substring(0, length);
-                    assertThat(workbook.book().syllabus().find(typed)).as(typed).contains(id);
+                    assertThat(workbook.content().syllabus().find(typed))
+                            .as(typed)
+                            .contains(id);
                 }
             }
         }
@@ -138,7 +140,7 @@ class CorePathTest extends AtThePrompt {
 
     @Test
     void everyChapterOpensAndClosesWithoutAddingAPart() {
-        CourseContent content = workbook.book();
+        CourseContent content = workbook.content();
         LessonReader files = new LessonReader(HOME.resolve("lessons"));
         assertThat(content.syllabus().chapters())
                 .filteredOn(chapter -> chapter.title().isPresent())

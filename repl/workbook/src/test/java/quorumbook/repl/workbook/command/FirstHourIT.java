@@ -44,7 +44,7 @@ class FirstHourIT extends AtThePrompt {
         outputOf("/predict child-deleted NodeDeleted\n/check");
 
         assertThat(outputOf("/answer\n"
-                        + workbook.book().answer(workbook.lesson().id()).orElseThrow() + "\n/check"))
+                        + workbook.content().answer(workbook.lesson().id()).orElseThrow() + "\n/check"))
                 .contains("✓ you predicted the events of two changes", "Solved.")
                 .contains("~ right, but answered after the experiment: you predicted what a data watch")
                 .contains("~ right, but answered after the experiment: you predicted what a child watch");

@@ -74,7 +74,7 @@ class JobsIT extends AtThePrompt {
         terminal = new CapturingScreen(answers);
         workbook = Workbook.inMemory(app, CourseContent.in(HOME), terminal, () -> 1);
         dialogue = new PromptConversation(workbook);
-        workbook.navigator().open(workbook.book().syllabus().first());
+        workbook.navigator().open(workbook.content().syllabus().first());
     }
 
     private String type(String text) {

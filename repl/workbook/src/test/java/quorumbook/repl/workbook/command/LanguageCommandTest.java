@@ -39,11 +39,11 @@ class LanguageCommandTest extends AtThePrompt {
     @Test
     void searchFindsTranslatedAndEnglishWords() {
         LessonId tree = LessonId.of("zookeeper/tree");
-        String title = workbook.book().title(tree);
+        String title = workbook.content().title(tree);
         new Translator("zh", Map.of(title, "一棵树"), Map.of()).select();
 
         for (String words : List.of("棵树", title)) {
-            assertThat(new LessonSearch(SearchIndex.of(workbook.book(), Translator.current()))
+            assertThat(new LessonSearch(SearchIndex.of(workbook.content(), Translator.current()))
                             .find(words)
                             .hits())
                     .map(LessonSearch.Hit::lesson)

@@ -41,7 +41,7 @@ class LessonsCommandTest extends AtThePrompt {
                 .noneMatch(row -> row.startsWith(" "));
         assertThat(lessons)
                 .as("give every lesson a difficulty and minutes in lessons/syllabus.yaml")
-                .hasSameSizeAs(workbook.book().syllabus().lessons())
+                .hasSameSizeAs(workbook.content().syllabus().lessons())
                 .allMatch(row -> row.matches(".* (easy|medium|hard) +\\d+ min"));
         assertThat(lessons.stream().map(row -> row.replaceFirst("\\d+ min$", "").length()))
                 .containsOnly(lessons.get(0).replaceFirst("\\d+ min$", "").length());

@@ -88,7 +88,8 @@ class LinesToTryIT extends AtThePrompt {
         Files.writeString(
                 HOME.resolve("repl/workbook/target/tried-" + LessonId.of(lesson).name() + ".txt"), screen.text());
         assertThat(workbook.lesson().submission()).isEqualTo(handIn).doesNotContain("/try", "--topic try");
-        assertThat(workbook.standing().lesson(lesson).orElseThrow().tries()).isZero();
+        assertThat(workbook.progressSummary().lesson(lesson).orElseThrow().tries())
+                .isZero();
         String verdict = type("/check");
         assumeFalse(verdict.contains(TOO_NOISY), TOO_NOISY);
         assertThat(verdict).contains("Solved.");

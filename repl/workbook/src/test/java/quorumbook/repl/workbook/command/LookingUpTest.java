@@ -98,11 +98,11 @@ class LookingUpTest extends AtThePrompt {
     @Test
     void helpShowsTenCommandsForTheLessonOnOneScreen() {
         workbook.close();
-        workbook = new Workbook(app, workbook.book(), screen, Optional.empty(), () -> 1, () -> {
+        workbook = new Workbook(app, workbook.content(), screen, Optional.empty(), () -> 1, () -> {
             throw new ClusterException("No servers.");
         });
         Map<String, List<String>> listed = new HashMap<>();
-        for (LessonId id : workbook.book().syllabus().lessons()) {
+        for (LessonId id : workbook.content().syllabus().lessons()) {
             workbook.navigator().open(id);
             Page help = new ShortHelpCommand()
                     .run(workbook, new CommandArguments(""))

@@ -17,7 +17,7 @@ class MissingPredictionIT extends AtThePrompt {
     private CapturingScreen openAnswering(String lesson, String... replies) {
         CapturingScreen attended = new CapturingScreen(replies);
         workbook.close();
-        workbook = Workbook.inMemory(app, workbook.book(), attended, () -> 1);
+        workbook = Workbook.inMemory(app, workbook.content(), attended, () -> 1);
         dialogue = new PromptConversation(workbook);
         workbook.navigator().open(LessonId.of(lesson));
         return attended;

@@ -33,7 +33,7 @@ class PredictCommandIT extends AtThePrompt {
     @Test
     void aCorrectedAnswerIsComparedWithTheLastExperimentUnlessSomethingElseHasChanged() {
         workbook.navigator().open(LessonId.of("zookeeper/first-watch"));
-        dialogue.submitAll(workbook.book().answer(workbook.lesson().id()).orElseThrow() + "\n/predict two-sets 2");
+        dialogue.submitAll(workbook.content().answer(workbook.lesson().id()).orElseThrow() + "\n/predict two-sets 2");
         assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
 
         assertThat(dialogue.submitAll("zk ls /\n/predict two-sets 1\n/check")).isEqualTo(Turn.DONE);

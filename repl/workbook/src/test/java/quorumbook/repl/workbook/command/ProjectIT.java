@@ -84,7 +84,7 @@ class ProjectIT extends AtThePrompt {
         assertThat(folder.resolve("data/programs/shop/sign-retry.1.jsh"))
                 .content()
                 .contains(OWN, "attempts()", BROKEN);
-        assertThat(workbook.standing().hasOpenedAnswer(FIRST.toString())).isTrue();
+        assertThat(workbook.progressSummary().hasOpenedAnswer(FIRST.toString())).isTrue();
 
         dialogue.submit("/answer mine");
         assertThat(code()).isEqualTo(OWN);

@@ -12,7 +12,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.workbook.Journal;
-import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.ProgressSummary;
 import quorumbook.repl.workbook.Workbook;
 
 /** The journal was written by commit fddade1e, when the lessons had another order: tree is solved, and sessions is open. */
@@ -76,20 +76,23 @@ class ReleasedProgressTest extends AtThePrompt {
     @Test
     void aSolvedExerciseIsAnnouncedAndStaysSolvedWhenItIsSkipped() {
         LessonId tree = LessonId.of("zookeeper/tree");
-        workbook.navigator().open(workbook.book().syllabus().previous(tree).orElseThrow());
+        workbook.navigator().open(workbook.content().syllabus().previous(tree).orElseThrow());
 
         assertThat(nextLesson()).startsWith(SOLVED);
         dialogue.submit("/skip");
 
         assertThat(workbook.lesson().id()).isEqualTo(LessonId.of("zookeeper/node-kinds"));
-        assertThat(workbook.standing().lesson(tree.toString()).orElseThrow().mark())
-                .isEqualTo(Standing.Mark.PASSED);
+        assertThat(workbook.progressSummary()
+                        .lesson(tree.toString())
+                        .orElseThrow()
+                        .status())
+                .isEqualTo(ProgressSummary.LessonStatus.PASSED);
     }
 
     @Test
     void aLearnerWhoOpensEveryLessonOfATrackInOrderGetsNoNote() {
         dialogue.submit("/goto from-zookeeper");
-        while (workbook.book().syllabus().next(workbook.lesson().id()).isPresent()) {
+        while (workbook.content().syllabus().next(workbook.lesson().id()).isPresent()) {
             assertThat(nextLesson()).doesNotContain(NOT_OPENED, SOLVED);
         }
     }

@@ -241,7 +241,7 @@ class SameAsJShellIT extends AtThePrompt {
                         resources::clusters,
                         Interpreters.of(app, output),
                         output,
-                        workbook.book().answerWords())) {
+                        workbook.content().answerWords())) {
             AttemptSession session = new AttemptSession(host, Optional.of(lab), 1, SessionListener.NONE);
             session.awaitReady();
             if (lab.programs() > 0) {

@@ -131,7 +131,7 @@ class SubmitCommandTest extends AtThePrompt {
 
     @Test
     void whatHasPassedIsHandedInFromAnyLesson() throws Exception {
-        workbook.solutions().keep(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
+        workbook.solutions().save(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
         assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.DONE);
         assertThat(folder.resolve("zookeeper/lock.jsh")).hasContent("// zookeeper/lock\nzk ls /\n");
 
@@ -147,7 +147,7 @@ class SubmitCommandTest extends AtThePrompt {
 
     @Test
     void aProgramThatIsHandedInForAnotherExerciseIsGivenNoRival() throws Exception {
-        workbook.solutions().keep(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
+        workbook.solutions().save(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
         Files.createDirectories(folder.resolve("zookeeper"));
         Files.writeString(folder.resolve("zookeeper/lock.java"), "class Lock {}");
         type("zk create /a");
@@ -186,7 +186,7 @@ class SubmitCommandTest extends AtThePrompt {
     @Test
     void aLineThatIsTypedLaterDoesNotTakeThePlaceOfWhatHasPassed() throws Exception {
         workbook.solutions()
-                .keep(LessonId.of("zookeeper/tree"), "// zookeeper/tree, answered for draw 1\nzk create /a\n");
+                .save(LessonId.of("zookeeper/tree"), "// zookeeper/tree, answered for draw 1\nzk create /a\n");
         type("zk ls /");
 
         dialogue.submit("/submit " + folder);
@@ -252,7 +252,7 @@ class SubmitCommandTest extends AtThePrompt {
         Path place = Files.createDirectories(folder.resolve("zookeeper"));
         Path tree = Files.writeString(place.resolve("tree.jsh"), "earlier");
         Path lock = Files.writeString(place.resolve("lock.jsh"), "earlier");
-        workbook.solutions().keep(LessonId.of("zookeeper/lock"), "solved");
+        workbook.solutions().save(LessonId.of("zookeeper/lock"), "solved");
         type("zk ls /");
 
         assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.FAILED);

@@ -76,7 +76,7 @@ class TroubleIT extends AtThePrompt {
                     return method.invoke(screen, arguments);
                 });
         workbook.close();
-        workbook = Workbook.inMemory(app, workbook.book(), broken, () -> 1);
+        workbook = Workbook.inMemory(app, workbook.content(), broken, () -> 1);
         openAnExercise();
 
         assertThat(InputDispatcher.forSubmission(workbook.session()).submit("/predict after-delete 5"))

@@ -119,12 +119,12 @@ class TwoWorkbooksIT {
     void aSolutionIsCopiedOnlyIfItsWorkbookWasOpenAtTheSameTime() throws IOException {
         LessonId tree = LessonId.of("zookeeper/tree");
         Path track = folder.resolve("solutions/zookeeper");
-        new Terminal().workbook.solutions().keep(tree, "one");
+        new Terminal().workbook.solutions().save(tree, "one");
         closeAll();
-        new Terminal().workbook.solutions().keep(tree, "two");
+        new Terminal().workbook.solutions().save(tree, "two");
         assertThat(track.toFile().list()).containsExactly("tree.jsh");
 
-        new Terminal().workbook.solutions().keep(tree, "three");
+        new Terminal().workbook.solutions().save(tree, "three");
         assertThat(track.resolve("tree.1.jsh")).hasContent("two");
     }
 
@@ -143,7 +143,7 @@ class TwoWorkbooksIT {
         b.type("/open " + AtThePrompt.HOME.resolve("answers/zookeeper/tree/answer.jsh") + "\n/check");
         assertThat(a.type("/progress")).contains("1 of ");
         assertThat(a.type("/compare tree")).contains("Your solution", "zk deleteall");
-        assertThat(a.workbook.standing().lesson("zookeeper/tree"))
-                .isEqualTo(b.workbook.standing().lesson("zookeeper/tree"));
+        assertThat(a.workbook.progressSummary().lesson("zookeeper/tree"))
+                .isEqualTo(b.workbook.progressSummary().lesson("zookeeper/tree"));
     }
 }

@@ -75,7 +75,7 @@ class UnfinishedAttemptIT extends AtThePrompt {
     @Test
     void aScriptIsNotAskedAndASolvedAttemptIsNotKept() {
         restart();
-        String answer = workbook.book().answer(LessonId.of("zookeeper/tree")).orElseThrow();
+        String answer = workbook.content().answer(LessonId.of("zookeeper/tree")).orElseThrow();
 
         assertThat(outputOf("/goto node-kinds\nzk create /a\n/goto tree\n" + answer + "\n/check"))
                 .contains("Working here ends", "Solved.");

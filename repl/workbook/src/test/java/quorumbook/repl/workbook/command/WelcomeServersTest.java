@@ -24,7 +24,7 @@ class WelcomeServersTest extends AtThePrompt {
     @BeforeEach
     void replaceTheServers() {
         workbook.close();
-        workbook = new Workbook(app, workbook.book(), screen, Optional.empty(), () -> 1, () -> {
+        workbook = new Workbook(app, workbook.content(), screen, Optional.empty(), () -> 1, () -> {
             starts.incrementAndGet();
             failure.acquireUninterruptibly();
             throw new ClusterException("No servers.");

@@ -12,7 +12,7 @@ class ElectionInBrowserIT extends PageInBrowser {
     @Test
     void anExerciseThatCountsEveryZxidIsSolvedWithAClickAndItsElectionCanBeReplayed() throws Exception {
         LessonId lesson = LessonId.of("zookeeper/later-election");
-        String answer = workbook.book().answer(lesson).orElseThrow();
+        String answer = workbook.content().answer(lesson).orElseThrow();
         workbook.navigator().open(lesson);
         showPage();
         clickOn("nav [data-view=cluster]");

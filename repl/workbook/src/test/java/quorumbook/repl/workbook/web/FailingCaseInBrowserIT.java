@@ -14,7 +14,7 @@ class FailingCaseInBrowserIT extends PageInBrowser {
     void aWrongPredictionLooksWrongUntilItIsChanged() throws Exception {
         LessonId lesson = LessonId.of("zookeeper/first-watch");
         workbook.navigator().open(lesson);
-        dialogue.submitAll(workbook.book().answer(lesson).orElseThrow() + "\n/predict two-sets 2\n/check");
+        dialogue.submitAll(workbook.content().answer(lesson).orElseThrow() + "\n/predict two-sets 2\n/check");
         while (!workbook.lesson().reading().isAtTask()) {
             type("/next");
         }
@@ -44,7 +44,7 @@ class FailingCaseInBrowserIT extends PageInBrowser {
     void besideTheEvidenceOfAnotherCheckTheCaseHasItsOwnHeadline() throws Exception {
         workbook.navigator().open(LessonId.of("zookeeper/sessions"));
         dialogue.submitAll(
-                workbook.book().starter(LessonId.of("zookeeper/sessions")).orElseThrow() + "\n/check");
+                workbook.content().starter(LessonId.of("zookeeper/sessions")).orElseThrow() + "\n/check");
         showPage();
 
         awaitText("#result details[open]", "You have not answered");

@@ -71,7 +71,7 @@ class LivePageIT extends WorkbookWithPage {
 
     @Test
     void aPageThatIsOpenedWhileBrokersArePausedShowsThePartitions() throws Exception {
-        workbook.navigator().open(workbook.book().syllabus().first());
+        workbook.navigator().open(workbook.content().syllabus().first());
         type("/play kafka --brokers 3\nkafka-topics --create --topic orders --replica-assignment 3:1:2");
         type("/pause kafka1\n/pause kafka2");
         openPage();

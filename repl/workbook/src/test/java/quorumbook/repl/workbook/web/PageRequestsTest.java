@@ -200,8 +200,8 @@ class PageRequestsTest extends WorkbookWithPage {
     private String html(String lesson) {
         return String.join(
                 "",
-                new LessonHtml(workbook.book())
-                        .of(workbook.book().lesson(LessonId.of(lesson)))
+                new LessonHtml(workbook.content())
+                        .of(workbook.content().lesson(LessonId.of(lesson)))
                         .values());
     }
 

@@ -13,7 +13,7 @@ class RunningInBrowserIT extends PageInBrowser {
     void runShowsItsOutputBesideTheEditorAndAboveTheZnodes() throws Exception {
         showTask();
         String places = placesOfPanels();
-        write(workbook.book().answer(COUNTER).orElseThrow());
+        write(workbook.content().answer(COUNTER).orElseThrow());
 
         clickOn("#check [data-line='/try']");
         assertThat(runClick()).isEqualTo("/try");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.proof.Answer;
-import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.ProgressSummary;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
 
 /** Exercises that are solved by keys and clicks alone. */
@@ -89,7 +89,7 @@ class SolvingInBrowserIT extends PageInBrowser {
         awaitText("#transcript", "cannot be checked yet");
         await(element("#result[data-older] .fail") + " && " + element(".failure"));
 
-        write(workbook.book().answer(lesson).orElseThrow());
+        write(workbook.content().answer(lesson).orElseThrow());
         await("!earlier.hidden && !problems.childElementCount");
         press("Escape");
         press("Tab");
@@ -116,7 +116,7 @@ class SolvingInBrowserIT extends PageInBrowser {
         showPage();
         awaitText("#editor", "is not written yet");
 
-        write(RecordedAnswers.of(workbook.book(), lesson).all().stream()
+        write(RecordedAnswers.of(workbook.content(), lesson).all().stream()
                 .filter(Answer::failsOnlyExtended)
                 .findFirst()
                 .orElseThrow()
@@ -132,15 +132,20 @@ class SolvingInBrowserIT extends PageInBrowser {
         await(element(".failure"));
         picture("extended", "light", 1366, 768);
         assertThat(workbook.solutions().of(lesson)).isPresent();
-        assertThat(workbook.standing().lesson(lesson.toString()).orElseThrow().mark())
-                .isEqualTo(Standing.Mark.PASSED);
-        assertThat(workbook.standing().hasPassedExtended(lesson.toString())).isFalse();
+        assertThat(workbook.progressSummary()
+                        .lesson(lesson.toString())
+                        .orElseThrow()
+                        .status())
+                .isEqualTo(ProgressSummary.LessonStatus.PASSED);
+        assertThat(workbook.progressSummary().hasPassedExtended(lesson.toString()))
+                .isFalse();
 
-        write(workbook.book().answer(lesson).orElseThrow());
+        write(workbook.content().answer(lesson).orElseThrow());
         clickOn("#check [data-line='/check extended']");
         assertThat(runClick()).isEqualTo("/check extended");
         awaitText(".outcome", "has passed too");
-        assertThat(workbook.standing().hasPassedExtended(lesson.toString())).isTrue();
+        assertThat(workbook.progressSummary().hasPassedExtended(lesson.toString()))
+                .isTrue();
     }
 
     @Test

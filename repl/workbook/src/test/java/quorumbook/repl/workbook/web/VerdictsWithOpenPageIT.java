@@ -65,6 +65,6 @@ class VerdictsWithOpenPageIT extends WorkbookWithPage {
     private void solve(String exercise) {
         workbook.navigator().open(LessonId.of(exercise));
         // A line of a right answer may fail, such as a watch on a znode that does not exist.
-        dialogue.submitAll(workbook.book().answer(LessonId.of(exercise)).orElseThrow());
+        dialogue.submitAll(workbook.content().answer(LessonId.of(exercise)).orElseThrow());
     }
 }

@@ -14,8 +14,8 @@ import quorumbook.repl.runtime.OwnLibraries;
 import quorumbook.repl.runtime.SandboxRestrictions;
 
 /** Warns about code that works on the learner's machine but not in the grader: newer Java, other libraries, and sandbox restrictions. */
-public final class GraderLevel {
-    private GraderLevel() {}
+public final class GraderWarnings {
+    private GraderWarnings() {}
 
     /** The warnings for a submission; an empty page if there are none. */
     public static Page warning(CourseContent content, LessonId exercise, String submission) {

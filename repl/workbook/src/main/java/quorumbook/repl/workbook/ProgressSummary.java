@@ -13,7 +13,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.workbook.quiz.QuizAnswer;
 
 /** A summary of the learner's progress, computed from the entries of the {@link Journal}. */
-public final class Standing {
+public final class ProgressSummary {
     static final String NOT_COMPILED = "not-compiled";
 
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
@@ -28,24 +28,24 @@ public final class Standing {
     private boolean followsCorePath;
 
     /** The progress in one lesson. */
-    public record Lesson(int step, long seed, Mark mark, int tries, int hints) {
+    public record Lesson(int step, long seed, LessonStatus status, int tries, int hints) {
         private static Lesson untouched() {
-            return new Lesson(0, 0, Mark.OPENED, 0, 0);
+            return new Lesson(0, 0, LessonStatus.OPENED, 0, 0);
         }
     }
 
     /** The best status that a lesson has reached, in ascending order. */
-    public enum Mark {
+    public enum LessonStatus {
         OPENED,
         TRIED,
         SKIPPED,
         PASSED
     }
 
-    public static Standing of(List<Journal.Entry> entries) {
-        Standing standing = new Standing();
-        entries.forEach(standing::add);
-        return standing;
+    public static ProgressSummary of(List<Journal.Entry> entries) {
+        ProgressSummary progressSummary = new ProgressSummary();
+        entries.forEach(progressSummary::add);
+        return progressSummary;
     }
 
     /** The lesson that was open last. */
@@ -70,14 +70,21 @@ public final class Standing {
     /** Whether the lesson's exercise has ever passed. */
     public boolean isSolved(LessonId id) {
         return lesson(id.toString())
-                .filter(lesson -> lesson.mark() == Mark.PASSED)
+                .filter(lesson -> lesson.status() == LessonStatus.PASSED)
                 .isPresent();
     }
 
     /** Marks a lesson as solved although the journal has no pass for it. */
     void markSolved(LessonId id) {
-        Lesson was = lessons.getOrDefault(id.toString(), Lesson.untouched());
-        lessons.put(id.toString(), new Lesson(was.step, was.seed, Mark.PASSED, Math.max(1, was.tries), was.hints));
+        Lesson previous = lessons.getOrDefault(id.toString(), Lesson.untouched());
+        lessons.put(
+                id.toString(),
+                new Lesson(
+                        previous.step,
+                        previous.seed,
+                        LessonStatus.PASSED,
+                        Math.max(1, previous.tries),
+                        previous.hints));
     }
 
     /** The seeds of the attempts that have passed. */
@@ -107,33 +114,33 @@ public final class Standing {
     }
 
     /** Creates a journal entry with the current time and these details. */
-    static Journal.Entry entry(String kind, String lesson, String words) {
-        return new Journal.Entry(Instant.now(), kind, lesson, words);
+    static Journal.Entry entry(String kind, String lesson, String details) {
+        return new Journal.Entry(Instant.now(), kind, lesson, details);
     }
 
     void add(Journal.Entry entry) {
         if (entry.kind().equals(QuizAnswer.KIND)) {
-            QuizAnswer.parse(entry.at(), entry.words()).ifPresent(quizAnswers::add);
+            QuizAnswer.parse(entry.at(), entry.details()).ifPresent(quizAnswers::add);
             return;
         }
-        Lesson was = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
-        lessons.put(entry.lesson(), after(was, entry));
-        if (!IdePasses.isOne(entry)) {
+        Lesson previous = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
+        lessons.put(entry.lesson(), after(previous, entry));
+        if (!IdePasses.isIdePass(entry)) {
             latest = Optional.of(entry.lesson());
         }
         if (entry.kind().equals("step")) {
             positions.remove(entry.lesson());
-            furthestSteps.merge(entry.lesson(), (int) number(entry.words(), 0), Math::max);
+            furthestSteps.merge(entry.lesson(), (int) number(entry.details(), 0), Math::max);
         } else if (entry.kind().equals("position")) {
-            positions.put(entry.lesson(), entry.words());
+            positions.put(entry.lesson(), entry.details());
         }
         if (entry.kind().equals("path")) {
-            followsCorePath = entry.words().equals("core");
+            followsCorePath = entry.details().equals("core");
         }
-        if (entry.kind().equals("checked") && entry.words().startsWith("pass")) {
-            passedSeeds.computeIfAbsent(entry.lesson(), any -> new HashSet<>()).add(was.seed());
+        if (entry.kind().equals("checked") && entry.details().startsWith("pass")) {
+            passedSeeds.computeIfAbsent(entry.lesson(), any -> new HashSet<>()).add(previous.seed());
         }
-        if (entry.kind().equals("extended") && entry.words().equals("pass")) {
+        if (entry.kind().equals("extended") && entry.details().equals("pass")) {
             extendedPasses.add(entry.lesson());
         }
         if (entry.kind().equals(NOT_COMPILED)) {
@@ -144,31 +151,48 @@ public final class Standing {
         }
     }
 
-    private static Lesson after(Lesson was, Journal.Entry entry) {
+    private static Lesson after(Lesson previous, Journal.Entry entry) {
         switch (entry.kind()) {
             case "opened":
-                return new Lesson(was.step, number(entry.words(), was.seed), was.mark, was.tries, was.hints);
+                return new Lesson(
+                        previous.step,
+                        number(entry.details(), previous.seed),
+                        previous.status,
+                        previous.tries,
+                        previous.hints);
             case "step":
-                return new Lesson((int) number(entry.words(), was.step), was.seed, was.mark, was.tries, was.hints);
+                return new Lesson(
+                        (int) number(entry.details(), previous.step),
+                        previous.seed,
+                        previous.status,
+                        previous.tries,
+                        previous.hints);
             case "checked":
-                Mark mark = entry.words().startsWith("pass") ? Mark.PASSED : better(was.mark, Mark.TRIED);
-                return new Lesson(was.step, was.seed, mark, was.tries + 1, was.hints);
+                LessonStatus status = entry.details().startsWith("pass")
+                        ? LessonStatus.PASSED
+                        : better(previous.status, LessonStatus.TRIED);
+                return new Lesson(previous.step, previous.seed, status, previous.tries + 1, previous.hints);
             case "skipped":
-                return new Lesson(was.step, was.seed, better(was.mark, Mark.SKIPPED), was.tries, was.hints);
+                return new Lesson(
+                        previous.step,
+                        previous.seed,
+                        better(previous.status, LessonStatus.SKIPPED),
+                        previous.tries,
+                        previous.hints);
             case "hint":
-                return new Lesson(was.step, was.seed, was.mark, was.tries, was.hints + 1);
+                return new Lesson(previous.step, previous.seed, previous.status, previous.tries, previous.hints + 1);
             default:
-                return was;
+                return previous;
         }
     }
 
-    private static Mark better(Mark one, Mark other) {
+    private static LessonStatus better(LessonStatus one, LessonStatus other) {
         return one.compareTo(other) >= 0 ? one : other;
     }
 
-    private static long number(String words, long otherwise) {
+    private static long number(String details, long otherwise) {
         try {
-            return Long.parseLong(words.trim());
+            return Long.parseLong(details.trim());
         } catch (NumberFormatException e) {
             return otherwise;
         }

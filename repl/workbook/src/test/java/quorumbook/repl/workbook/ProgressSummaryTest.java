@@ -1,0 +1,41 @@
+package quorumbook.repl.workbook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProgressSummaryTest {
+    private static Journal.Entry entry(String kind, String words) {
+        return ProgressSummary.entry(kind, "zookeeper/tree", words);
+    }
+
+    private static ProgressSummary.Lesson after(Journal.Entry... entries) {
+        return ProgressSummary.of(List.of(entries)).lesson("zookeeper/tree").orElseThrow();
+    }
+
+    @Test
+    void nobodyKnowsALessonThatWasNeverOpened() {
+        assertThat(ProgressSummary.of(List.of()).lesson("zookeeper/tree")).isEmpty();
+        assertThat(ProgressSummary.of(List.of()).latest()).isEmpty();
+    }
+
+    @Test
+    void aSolvedLessonStaysSolvedWhenItIsTriedAgain() {
+        ProgressSummary.Lesson lesson = after(entry("checked", "pass"), entry("checked", "fail"), entry("skipped", ""));
+        assertThat(lesson.status()).isEqualTo(ProgressSummary.LessonStatus.PASSED);
+        assertThat(lesson.tries()).isEqualTo(2);
+    }
+
+    @Test
+    void theLastSeedAndStepAreKept() {
+        ProgressSummary.Lesson lesson = after(entry("opened", "42"), entry("step", "3"), entry("opened", "-7"));
+        assertThat(lesson.seed()).isEqualTo(-7);
+        assertThat(lesson.step()).isEqualTo(3);
+    }
+
+    @Test
+    void wordsThatAreNoNumberChangeNothing() {
+        assertThat(after(entry("step", "2"), entry("step", "two")).step()).isEqualTo(2);
+    }
+}
