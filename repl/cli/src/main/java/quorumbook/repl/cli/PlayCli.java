@@ -30,15 +30,15 @@ final class PlayCli implements Callable<Integer> {
     @Option(
             names = PlayOptions.SERVERS,
             paramLabel = "N",
-            description =
-                    "ZooKeeper servers: 1 to " + PlayOptions.MOST + ", by default " + PlayOptions.DEFAULT_SERVERS + ".")
+            description = "ZooKeeper servers: 1 to " + PlayOptions.MAX_NODES + ", by default "
+                    + PlayOptions.DEFAULT_SERVERS + ".")
     private Optional<String> servers = Optional.empty();
 
     @Option(
             names = PlayOptions.BROKERS,
             paramLabel = "N",
-            description =
-                    "Kafka brokers: 1 to " + PlayOptions.MOST + ", by default " + PlayOptions.DEFAULT_BROKERS + ".")
+            description = "Kafka brokers: 1 to " + PlayOptions.MAX_NODES + ", by default " + PlayOptions.DEFAULT_BROKERS
+                    + ".")
     private Optional<String> brokers = Optional.empty();
 
     @Spec

@@ -15,7 +15,8 @@ final class CommandWords {
     private static final List<String> HELP = List.of("--help", "-h");
 
     /** These commands forward their arguments, so a {@code -h} among other arguments is not a request for help. */
-    private static final List<Command> PASSING_ON = List.of(Command.OPEN, Command.SYSTEM, Command.SEARCH, Command.ASK);
+    private static final List<Command> FORWARDING_ARGUMENTS =
+            List.of(Command.OPEN, Command.SYSTEM, Command.SEARCH, Command.ASK);
 
     private static final List<Command> ON_THE_OPEN_LESSON =
             List.of(Command.CHECK, Command.HINT, Command.ANSWER, Command.RESET, Command.RETRY, Command.SKIP);
@@ -52,7 +53,7 @@ final class CommandWords {
     }
 
     static boolean asksForHelp(Command command, CommandArguments arguments) {
-        return PASSING_ON.contains(command)
+        return FORWARDING_ARGUMENTS.contains(command)
                 ? HELP.contains(arguments.text())
                 : arguments.all().stream().anyMatch(HELP::contains);
     }

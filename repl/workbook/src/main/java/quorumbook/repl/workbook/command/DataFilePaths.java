@@ -13,11 +13,11 @@ final class DataFilePaths {
     private DataFilePaths() {}
 
     /** @param from where the path begins in the input */
-    static List<Suggestion> of(AttemptSession session, String begun, int from) {
+    static List<Suggestion> of(AttemptSession session, String prefix, int from) {
         return Nodes.names(session).stream()
-                .flatMap(server -> begun.startsWith(server + "/") ? files(session, server) : Stream.of(server + "/"))
-                .filter(path -> path.startsWith(begun))
-                .map(path -> begun + path.substring(begun.length()).replaceFirst("/.*", "/"))
+                .flatMap(server -> prefix.startsWith(server + "/") ? files(session, server) : Stream.of(server + "/"))
+                .filter(path -> path.startsWith(prefix))
+                .map(path -> prefix + path.substring(prefix.length()).replaceFirst("/.*", "/"))
                 .distinct()
                 .sorted()
                 .map(path -> new Suggestion(from, path, !path.endsWith("/"), "", ""))

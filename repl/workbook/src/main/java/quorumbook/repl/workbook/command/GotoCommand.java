@@ -19,7 +19,7 @@ import quorumbook.repl.workbook.search.SearchIndex;
 
 /** Opens a lesson by its name. */
 final class GotoCommand implements CommandHandler<Workbook> {
-    private static final int OFFERED = 4;
+    private static final int MAX_SUGGESTIONS = 4;
 
     @Override
     public List<String> choices(Workbook workbook, CommandArguments before) {
@@ -63,7 +63,7 @@ final class GotoCommand implements CommandHandler<Workbook> {
                         syllabus.nearest(text).stream().limit(1),
                         search.find(text).hits().stream().map(LessonSearch.Hit::lesson))
                 .distinct()
-                .limit(OFFERED)
+                .limit(MAX_SUGGESTIONS)
                 .map(id -> Texts.of("/goto {0}", syllabus.shortName(id)))
                 .toList();
         return commands.isEmpty()

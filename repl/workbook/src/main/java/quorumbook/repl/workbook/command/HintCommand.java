@@ -19,7 +19,7 @@ import quorumbook.repl.workbook.program.LearnerProgram;
 
 /** Shows the next hint for the check that failed. Each use of {@code /hint} reveals one more. */
 final class HintCommand implements CommandHandler<Workbook> {
-    private final Map<String, Integer> climbed = new HashMap<>();
+    private final Map<String, Integer> hintsShown = new HashMap<>();
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
@@ -50,27 +50,27 @@ final class HintCommand implements CommandHandler<Workbook> {
                             Span.plain(
                                     "The last check could not call your program. Correct the error that it showed, then type /check.")));
         }
-        List<String> ladder = workbook.lesson().content().hints(check.get());
+        List<String> hints = workbook.lesson().content().hints(check.get());
         String key = workbook.lesson().id() + " " + workbook.session().given().seed() + " " + check.get();
-        int rung = climbed.getOrDefault(key, 0);
-        if (rung >= ladder.size()) {
+        int index = hintsShown.getOrDefault(key, 0);
+        if (index >= hints.size()) {
             return Reply.done(Page.of(Span.plain("There are no more hints for this check. /answer shows a solution.")));
         }
-        climbed.put(key, rung + 1);
-        workbook.lesson().note("hint", check.get() + " " + (rung + 1));
+        hintsShown.put(key, index + 1);
+        workbook.lesson().note("hint", check.get() + " " + (index + 1));
         workbook.classroom().progress().hinted(workbook.lesson().id());
-        String which = workbook.screen().isInPage()
-                ? Message.of("hint {0} of {1}", rung + 1, ladder.size())
-                : Message.of("hint {0} of {1}, {2}", rung + 1, ladder.size(), check.get());
+        String heading = workbook.screen().isInPage()
+                ? Message.of("hint {0} of {1}", index + 1, hints.size())
+                : Message.of("hint {0} of {1}, {2}", index + 1, hints.size(), check.get());
         return Reply.done(Page.builder()
-                .page(rung == 0 ? aboutAnException(workbook, check.get()) : Page.empty())
-                .line(Span.faint(which))
-                .markdown(ladder.get(rung))
+                .page(index == 0 ? exceptionNote(workbook, check.get()) : Page.empty())
+                .line(Span.faint(heading))
+                .markdown(hints.get(index))
                 .build());
     }
 
     /** A note if the program threw an exception. The lesson's hints are about the check's claim, and do not explain that failure. */
-    private static Page aboutAnException(Workbook workbook, String check) {
+    private static Page exceptionNote(Workbook workbook, String check) {
         return workbook.session().latestReport().stream()
                 .flatMap(report -> report.judged().stream()
                         .filter(judged -> judged.check().id().equals(check))

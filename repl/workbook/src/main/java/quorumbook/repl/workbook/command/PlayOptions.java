@@ -18,7 +18,7 @@ public record PlayOptions(Optional<String> kind, Optional<String> servers, Optio
     public static final String BROKERS = "--brokers";
     public static final int DEFAULT_SERVERS = 3;
     public static final int DEFAULT_BROKERS = 1;
-    public static final int MOST = 5;
+    public static final int MAX_NODES = 5;
 
     /** @throws IllegalArgumentException for a word that {@code /play} does not take */
     static PlayOptions parse(CommandArguments arguments) {
@@ -71,13 +71,13 @@ public record PlayOptions(Optional<String> kind, Optional<String> servers, Optio
     }
 
     private static int count(String option, Optional<String> typed, int otherwise) {
-        if (typed.isPresent() && !typed.get().matches("[1-" + MOST + "]")) {
+        if (typed.isPresent() && !typed.get().matches("[1-" + MAX_NODES + "]")) {
             throw new IllegalArgumentException(Texts.of(
                     typed.get().isEmpty()
                             ? "{0} takes a number from 1 to {1}."
                             : "{0} takes a number from 1 to {1}, not '{2}'.",
                     option,
-                    MOST,
+                    MAX_NODES,
                     typed.get()));
         }
         return typed.map(Integer::parseInt).orElse(otherwise);

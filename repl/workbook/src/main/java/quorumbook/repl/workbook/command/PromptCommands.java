@@ -23,12 +23,12 @@ import quorumbook.repl.workbook.Workbook;
 final class PromptCommands implements CommandSet, AutoCloseable {
     private final Workbook workbook;
     private final Map<Command, CommandHandler<Workbook>> handlers = new EnumMap<>(Command.class);
-    private final RemoteCommands clicks = new RemoteCommands();
+    private final RemoteCommands pageCommands = new RemoteCommands();
     private final WebCommand web;
     private final ResetAdvice advice = new ResetAdvice();
 
     PromptCommands(Workbook workbook, Conversation conversation) {
-        this.web = new WebCommand(clicks, conversation);
+        this.web = new WebCommand(pageCommands, conversation);
         this.workbook = workbook;
     }
 
@@ -148,8 +148,8 @@ final class PromptCommands implements CommandSet, AutoCloseable {
     }
 
     /** Present while the live page is open. */
-    Optional<RemoteCommands> clicks() {
-        return web.isOpen() ? Optional.of(clicks) : Optional.empty();
+    Optional<RemoteCommands> pageCommands() {
+        return web.isOpen() ? Optional.of(pageCommands) : Optional.empty();
     }
 
     @Override

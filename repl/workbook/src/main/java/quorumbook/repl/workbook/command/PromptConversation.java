@@ -166,13 +166,13 @@ public final class PromptConversation implements Conversation, AutoCloseable {
             workbook.screen().show(Page.of(Span.bad(refusal.get())));
             return Turn.FAILED;
         }
-        String writtenOut = Shorthand.writtenOut(command, line, workbook.session());
-        Optional<String> meant = JobOrServer.choose(command, arguments, writtenOut, workbook.session());
+        String expanded = Shorthand.expand(command, line, workbook.session());
+        Optional<String> meant = JobOrServer.choose(command, arguments, expanded, workbook.session());
         if (meant.isEmpty()) {
             workbook.screen().show(Page.of(Span.plain("Nothing was stopped.")));
             return Turn.FAILED;
         }
-        return meant.get().equals(writtenOut) ? dispatcher.submit(writtenOut) : dispatcher.submitAll(meant.get());
+        return meant.get().equals(expanded) ? dispatcher.submit(expanded) : dispatcher.submitAll(meant.get());
     }
 
     private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {
@@ -197,7 +197,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
 
     @Override
     public List<Suggestion> complete(String input, int cursor) {
-        return new Completing(workbook, commands).of(input, cursor, Language.of(input));
+        return new PromptCompleter(workbook, commands).of(input, cursor, Language.of(input));
     }
 
     @Override
@@ -209,7 +209,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
 
     @Override
     public Optional<RemoteCommands> remoteCommands() {
-        return commands.clicks();
+        return commands.pageCommands();
     }
 
     @Override

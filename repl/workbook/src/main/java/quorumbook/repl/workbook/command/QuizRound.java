@@ -158,7 +158,7 @@ final class QuizRound {
         return Page.builder()
                 .gap()
                 .line(Span.strong(Message.of("You got {0} of {1} right.", right, answered)))
-                .page(ReviewCommand.outlook(workbook.quizzes()))
+                .page(ReviewCommand.nextReviewNote(workbook.quizzes()))
                 .build();
     }
 }

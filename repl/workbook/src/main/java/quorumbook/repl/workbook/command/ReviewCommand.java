@@ -29,7 +29,7 @@ final class ReviewCommand implements CommandHandler<Workbook> {
             return QuizRound.run(workbook, due);
         }
         Page.Builder page = Page.builder().line(Span.plain("No question is due."));
-        page.page(outlook(quizzes));
+        page.page(nextReviewNote(quizzes));
         quizzes.firstUnanswered()
                 .ifPresent(lesson -> page.line(Span.plain(Message.of(
                         "/quiz {0} has questions that you have not answered yet.",
@@ -38,7 +38,7 @@ final class ReviewCommand implements CommandHandler<Workbook> {
     }
 
     /** A line that says when the next review is due. */
-    static Page outlook(Quizzes quizzes) {
+    static Page nextReviewNote(Quizzes quizzes) {
         return quizzes.daysUntilNext()
                 .map(days -> days <= 0
                         ? quizzes.reminder()

@@ -21,7 +21,7 @@ import quorumbook.repl.workbook.search.SearchIndex;
  */
 final class SearchCommand implements CommandHandler<Workbook> {
     /** The number of hits with an excerpt that fit on a screen of 24 rows. */
-    private static final int WITH_EXCERPT = 5;
+    private static final int MAX_EXCERPTS = 5;
 
     /** One glossary entry takes as many rows as this number of excerpts. */
     private static final int EXPLANATION_SIZE = 2;
@@ -48,7 +48,7 @@ final class SearchCommand implements CommandHandler<Workbook> {
                                     "This error is not in the glossary. Try its last 'Caused by' line, if it has one, or a few words about the subject.")));
         }
         entries.forEach(entry -> explain(entry, workbook.content(), page));
-        int excerpts = WITH_EXCERPT - EXPLANATION_SIZE * entries.size();
+        int excerpts = MAX_EXCERPTS - EXPLANATION_SIZE * entries.size();
         for (LessonSearch.Hit hit : hits.subList(0, Math.min(hits.size(), excerpts))) {
             String command = "/goto " + syllabus.shortName(hit.lesson()) + " "
                     + hit.passage().part();

@@ -17,7 +17,7 @@ import quorumbook.repl.attempt.command.PredictCommand;
 final class Shorthand {
     private Shorthand() {}
 
-    static String writtenOut(Command command, CommandArguments line, AttemptSession session) {
+    static String expand(Command command, CommandArguments line, AttemptSession session) {
         CommandArguments arguments = new CommandArguments(line.rest());
         if (arguments.isEmpty() || !session.hasLab()) {
             return line.text();

@@ -25,21 +25,22 @@ final class StatusLine {
         Optional<String> preparing = session.preparing();
         preparing.ifPresent(phase -> servers.add(Span.warning(phase)));
         if (session.hasLab() && preparing.isEmpty()) {
-            session.observation().ifPresent(seen -> seen.servers().forEach(sight -> servers.add(span(sight))));
+            session.observation().ifPresent(seen -> seen.servers().forEach(server -> servers.add(span(server))));
         }
         return new Status(name, servers);
     }
 
-    private static Span span(ServerSight sight) {
-        return new Span(ServerStateText.role(sight).tone(), Texts.of("{0} {1}", sight.node(), word(sight)));
+    private static Span span(ServerSight server) {
+        return new Span(ServerStateText.role(server).tone(), Texts.of("{0} {1}", server.node(), word(server)));
     }
 
     /** Short, so that five servers fit in 80 columns. */
-    private static String word(ServerSight sight) {
-        return switch (sight.role()) {
-            case ACTIVE_CONTROLLER -> sight.node().kind() == NodeId.Kind.CONTROLLER ? Texts.of("active") : "controller";
+    private static String word(ServerSight server) {
+        return switch (server.role()) {
+            case ACTIVE_CONTROLLER ->
+                server.node().kind() == NodeId.Kind.CONTROLLER ? Texts.of("active") : "controller";
             case CONTROLLER -> Texts.of("standby");
-            default -> ServerStateText.word(sight.role());
+            default -> ServerStateText.word(server.role());
         };
     }
 }

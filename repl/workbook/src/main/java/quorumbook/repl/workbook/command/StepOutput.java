@@ -17,16 +17,16 @@ final class StepOutput implements Consumer<String> {
 
     private static final Pattern ELEMENTS = Pattern.compile("(?<=[\\[{])[^\\[\\]{}\\n]+(?=[\\]}])");
 
-    private final List<String> promised;
+    private final List<String> expected;
     private final Set<String> missing;
     private final Pattern stackFrame;
     private String latest = "";
     private OptionalInt failingLine = OptionalInt.empty();
 
     /** @param fileName the name of the program's file */
-    StepOutput(List<String> promised, String fileName) {
-        this.promised = promised;
-        this.missing = new LinkedHashSet<>(promised);
+    StepOutput(List<String> expected, String fileName) {
+        this.expected = expected;
+        this.missing = new LinkedHashSet<>(expected);
         this.stackFrame = Pattern.compile("(?m)\\bat .*\\(" + Pattern.quote(fileName) + ":(\\d{1,9})\\)$");
     }
 
@@ -54,8 +54,8 @@ final class StepOutput implements Consumer<String> {
                         Stream.of(found.group().split(", ", -1)).sorted().collect(Collectors.joining(", "))));
     }
 
-    List<String> promised() {
-        return promised;
+    List<String> expected() {
+        return expected;
     }
 
     synchronized List<String> missing() {

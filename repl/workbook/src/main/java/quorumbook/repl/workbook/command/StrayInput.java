@@ -43,7 +43,7 @@ final class StrayInput {
             return Optional.empty();
         }
         if (line.matches("[?？!！]+")) {
-            return Optional.of(whatWorks());
+            return Optional.of(generalAdvice());
         }
         if (!hasWords || isJava(words) || isDeclared.test(words.group("first"))) {
             return Optional.empty();
@@ -55,7 +55,7 @@ final class StrayInput {
         // For a single unknown name, the compiler's error message is good enough.
         return words.group("more").isEmpty() && words.group("end").isEmpty() && !line.matches(".*['’].*")
                 ? Optional.empty()
-                : Optional.of(whatWorks());
+                : Optional.of(generalAdvice());
     }
 
     /** Whether the text is a list of words or numbers that means nothing else, such as {@code yes yes no}. */
@@ -63,7 +63,7 @@ final class StrayInput {
         String line = text.replaceAll("[,，、]", ", ").strip();
         return line.matches("\\d+[, ][\\d, ]+")
                 || (line.matches("(?i)yes|no") && !isDeclared.test(line))
-                || (line.matches("[\\p{L}\\d, -]+") && advice(line, isDeclared).equals(Optional.of(whatWorks())));
+                || (line.matches("[\\p{L}\\d, -]+") && advice(line, isDeclared).equals(Optional.of(generalAdvice())));
     }
 
     /** Whether the words may begin a statement or a declaration, as {@code int x} or {@code Map} do. Never true after a "?" or "!". */
@@ -80,7 +80,7 @@ final class StrayInput {
                                 && words.group("more").matches("(?:\\h+\\w+(?:,\\h*\\w+)*)?")));
     }
 
-    private static String whatWorks() {
+    private static String generalAdvice() {
         return Message.of(
                 "That is neither a command nor Java. /help lists the commands, and /hint helps with the exercise.");
     }

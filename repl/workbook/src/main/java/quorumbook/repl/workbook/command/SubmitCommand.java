@@ -182,7 +182,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
     }
 
     /** Copies an existing file with different content to a numbered name, so that a new attempt does not destroy the earlier one. */
-    private static Optional<Path> keepOlder(Path file, String submission) throws IOException {
+    private static Optional<Path> backUpExisting(Path file, String submission) throws IOException {
         if (!differs(file, submission)) {
             return Optional.empty();
         }
@@ -201,7 +201,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
     }
 
     private static void write(Path file, String submission, Page.Builder page) throws IOException {
-        Optional<Path> older = keepOlder(file, submission);
+        Optional<Path> older = backUpExisting(file, submission);
         Submission.write(file, submission);
         page.aboutFile(
                 file,

@@ -10,7 +10,7 @@ import quorumbook.repl.attempt.AttemptSession;
 
 /** Lists the cluster's topics for tab completion. */
 final class Topics {
-    private static final long PATIENCE_MILLIS = 400;
+    private static final long TIMEOUT_MILLIS = 400;
 
     private Topics() {}
 
@@ -24,7 +24,7 @@ final class Topics {
 
     private static List<String> of(Attempt attempt) {
         try {
-            return attempt.bench().admin().listTopics().names().get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).stream()
+            return attempt.bench().admin().listTopics().names().get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).stream()
                     .sorted()
                     .toList();
         } catch (InterruptedException e) {

@@ -161,8 +161,8 @@ final class TryRun implements Reply.Scripts {
         } else if (!hasFailed && !step.missing().isEmpty()) {
             screen.show(Page.of(
                     Span.warning(Message.of("The lesson expects this, and it has not appeared: {0}", step.missing()))));
-        } else if (!hasFailed && !step.promised().isEmpty()) {
-            screen.show(Page.of(Span.good(Message.of("The output has what the lesson expects: {0}", step.promised()))));
+        } else if (!hasFailed && !step.expected().isEmpty()) {
+            screen.show(Page.of(Span.good(Message.of("The output has what the lesson expects: {0}", step.expected()))));
         }
         hasFailed |= step.failingLine().isPresent() || !step.missing().isEmpty();
     }

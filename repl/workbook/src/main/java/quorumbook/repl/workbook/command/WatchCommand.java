@@ -28,8 +28,8 @@ import quorumbook.repl.workbook.program.LearnerProgram;
 
 /** Checks a file each time it is saved. Unless it is the exercise's program, the exercise is reset and the file is run first. */
 final class WatchCommand implements CommandHandler<Workbook> {
-    private static final Duration A_WHILE = Duration.ofHours(1);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+    private static final Duration POLL_TIMEOUT = Duration.ofHours(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Override
     public Reply run(Workbook workbook, CommandArguments all) throws Exception {
@@ -45,29 +45,29 @@ final class WatchCommand implements CommandHandler<Workbook> {
         if (Files.isDirectory(file)) {
             return Reply.refused(Message.of("{0} is a folder. /watch takes one file.", file));
         }
-        Saved saved = new Saved(
+        WatchedFile watched = new WatchedFile(
                 workbook,
                 file,
                 arguments.isEmpty() || OpenCommand.isProgram(workbook, file),
                 extended ? "/check extended" : "/check");
         try {
-            if (saved.isProgram) {
+            if (watched.isProgram) {
                 Page summary = workbook.lesson().programSummary();
-                String first = saved.text();
-                saved.latest = program.orElseThrow().hasOwnCode() ? "" : first;
+                String first = watched.text();
+                watched.latest = program.orElseThrow().hasOwnCode() ? "" : first;
                 workbook.screen().show(summary);
             } else if (program.isPresent() && EditCommand.createIfMissing(workbook, file)) {
                 workbook.screen().show(Page.of(Span.plain(Message.of("Created {0}. Write your program there.", file))));
-                saved.latest = saved.text();
+                watched.latest = watched.text();
             }
         } catch (IOException e) {
             return Reply.refused(Message.of("Cannot write {0} ({1}).", file, Submission.describeFailure(e)));
         }
-        return Reply.runAll(saved::next);
+        return Reply.runAll(watched::next);
     }
 
     /** Waits for each saved version of a file, and returns the script that checks it. */
-    private static final class Saved {
+    private static final class WatchedFile {
         private final Workbook workbook;
         private final Path file;
         private final boolean isProgram;
@@ -75,7 +75,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
         private String latest = "";
         private boolean unreadable;
 
-        Saved(Workbook workbook, Path file, boolean isProgram, String check) {
+        WatchedFile(Workbook workbook, Path file, boolean isProgram, String check) {
             this.check = check;
             this.isProgram = isProgram;
             this.workbook = workbook;
@@ -144,7 +144,8 @@ final class WatchCommand implements CommandHandler<Workbook> {
             Optional<String> unchanged = Optional.of(latest);
             Optional<String> seen = unchanged;
             while (seen.equals(unchanged)) {
-                seen = Eventually.look(A_WHILE, BETWEEN_LOOKS, this::textUnlessEnter, now -> !now.equals(unchanged))
+                seen = Eventually.look(
+                                POLL_TIMEOUT, POLL_INTERVAL, this::textUnlessEnter, now -> !now.equals(unchanged))
                         .value();
             }
             latest = seen.orElse(latest);

@@ -24,14 +24,14 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
     private static final String PORT = "--port";
     private static final String PORT_VARIABLE = "QUORUMBOOK_PORT";
 
-    private final RemoteCommands clicks;
+    private final RemoteCommands pageCommands;
     private final Conversation conversation;
     private volatile Optional<LivePage> page = Optional.empty();
     private boolean hasTerminal = true;
 
-    WebCommand(RemoteCommands clicks, Conversation conversation) {
+    WebCommand(RemoteCommands pageCommands, Conversation conversation) {
         this.conversation = conversation;
-        this.clicks = clicks;
+        this.pageCommands = pageCommands;
     }
 
     void noteNoTerminal() {
@@ -44,11 +44,11 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
 
     /** Runs an entered text, and sends its output to the live page. Commands from the page cannot run between its inputs. */
     Turn around(String text, Supplier<Turn> run) {
-        clicks.inputStarted(text.strip());
+        pageCommands.inputStarted(text.strip());
         try {
             return page.isPresent() ? page.get().recording(text, run) : run.get();
         } finally {
-            clicks.inputEnded();
+            pageCommands.inputEnded();
         }
     }
 
@@ -77,7 +77,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
                 workbook.playground().isEmpty() && workbook.lesson().offer().take(FailureOffer.COMMAND);
         if (page.isEmpty()) {
             workbook.screen().busy("starting the page");
-            page = Optional.of(LivePage.start(workbook, clicks, conversation, port));
+            page = Optional.of(LivePage.start(workbook, pageCommands, conversation, port));
         }
         boolean opening = mayOpen
                 && workbook.screen().isAttended()

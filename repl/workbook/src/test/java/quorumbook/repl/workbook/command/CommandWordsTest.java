@@ -91,8 +91,7 @@ class CommandWordsTest extends AtThePrompt {
             """)
     void shortFormsAreWrittenOut(String lesson, String typed, String saved) {
         open(lesson, screen);
-        assertThat(Shorthand.writtenOut(
-                        Command.in(typed).orElseThrow(), new CommandArguments(typed), workbook.session()))
+        assertThat(Shorthand.expand(Command.in(typed).orElseThrow(), new CommandArguments(typed), workbook.session()))
                 .isEqualTo(saved);
     }
 

@@ -140,6 +140,6 @@ class LookingUpTest extends AtThePrompt {
                         "last " + Limits.SHARED_LINES + " lines",
                         "servers (default " + PlayOptions.DEFAULT_SERVERS,
                         "brokers (default " + PlayOptions.DEFAULT_BROKERS,
-                        "up to " + PlayOptions.MOST);
+                        "up to " + PlayOptions.MAX_NODES);
     }
 }

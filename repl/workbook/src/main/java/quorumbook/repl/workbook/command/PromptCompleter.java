@@ -18,7 +18,7 @@ import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.workbook.Workbook;
 
 /** Computes tab completions: commands and their arguments, given values, and the names of ZooKeeper's shell, Kafka's tools and Java. */
-final class Completing {
+final class PromptCompleter {
     /** Matches the beginning of a given value's name before the cursor, such as {@code $ro} or <code>${ro</code>, even inside a word. */
     private static final Pattern NAME = Pattern.compile("\\$(\\{?)([A-Za-z][A-Za-z0-9]*)?$");
 
@@ -29,7 +29,7 @@ final class Completing {
 
     private final PromptCommands commands;
 
-    Completing(Workbook workbook, PromptCommands commands) {
+    PromptCompleter(Workbook workbook, PromptCommands commands) {
         this.commands = commands;
         this.workbook = workbook;
     }
@@ -39,34 +39,34 @@ final class Completing {
         if (language == Language.COMMAND) {
             return command(before);
         }
-        int word = wordStart(before);
+        int wordStart = wordStart(before);
         Matcher name = NAME.matcher(before);
         if (language != Language.JAVA && name.find()) {
             return given(name);
         }
         if (language == Language.ZK) {
-            return zk(before, word);
+            return zk(before, wordStart);
         }
         if (language == Language.KAFKA) {
-            return kafka(before, word);
+            return kafka(before, wordStart);
         }
         boolean namesDataFile =
                 ZkFileLine.matches(before) || (language == Language.SHELL && before.matches("\\s*(?:cat|ls|ll)\\s.*"));
         if (namesDataFile) {
-            return DataFilePaths.of(workbook.session(), before.substring(word), word);
+            return DataFilePaths.of(workbook.session(), before.substring(wordStart), wordStart);
         }
         if (language == Language.ZK_SERVER) {
-            return zkServer(before, word);
+            return zkServer(before, wordStart);
         }
         List<Suggestion> java = new ArrayList<>(vocabulary().java(input, cursor));
         if (before.strip().length() <= 6
-                && word == before.length() - before.stripLeading().length()) {
+                && wordStart == before.length() - before.stripLeading().length()) {
             vocabulary().tools().stream()
                     .filter(tool -> tool.startsWith(before.strip()))
-                    .forEach(tool -> java.add(Suggestion.of(word, tool)));
+                    .forEach(tool -> java.add(Suggestion.of(wordStart, tool)));
         }
         if (before.matches("zk[A-Z]\\w*")) {
-            java.addAll(beginningWith(ZK_SCRIPTS.stream(), before, word));
+            java.addAll(beginningWith(ZK_SCRIPTS.stream(), before, wordStart));
         }
         return java;
     }
@@ -77,30 +77,30 @@ final class Completing {
 
     private List<Suggestion> command(String before) {
         int slash = before.indexOf('/');
-        int word = wordStart(before);
-        if (word <= slash) {
+        int wordStart = wordStart(before);
+        if (wordStart <= slash) {
             return Command.beginningWith(before.substring(slash + 1)).stream()
                     .map(command -> new Suggestion(slash, "/" + command.word(), true, "", command.about()))
                     .toList();
         }
-        CommandArguments typed = new CommandArguments(before.substring(slash + 1, word));
+        CommandArguments typed = new CommandArguments(before.substring(slash + 1, wordStart));
         return Command.find(typed.first())
                 .map(command -> commands.choices(command, new CommandArguments(typed.rest())))
                 .orElse(List.of())
                 .stream()
-                .filter(choice -> choice.startsWith(before.substring(word)))
-                .map(choice -> Suggestion.of(word, choice))
+                .filter(choice -> choice.startsWith(before.substring(wordStart)))
+                .map(choice -> Suggestion.of(wordStart, choice))
                 .toList();
     }
 
-    private List<Suggestion> given(Matcher begun) {
-        String name = begun.group(2) == null ? "" : begun.group(2);
-        String end = begun.group(1).isEmpty() ? "" : "}";
+    private List<Suggestion> given(Matcher prefix) {
+        String name = prefix.group(2) == null ? "" : prefix.group(2);
+        String end = prefix.group(1).isEmpty() ? "" : "}";
         return workbook.session().given().values().entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(name))
                 .map(entry -> new Suggestion(
-                        begun.start(),
-                        "$" + begun.group(1) + entry.getKey() + end,
+                        prefix.start(),
+                        "$" + prefix.group(1) + entry.getKey() + end,
                         // A path is not complete, because the learner may append a child's name.
                         !entry.getValue().startsWith("/"),
                         "",
@@ -108,78 +108,78 @@ final class Completing {
                 .toList();
     }
 
-    private List<Suggestion> zk(String before, int word) {
-        List<String> typed = new CommandArguments(before.substring(0, word)).all();
-        String begun = before.substring(word);
+    private List<Suggestion> zk(String before, int wordStart) {
+        List<String> typed = new CommandArguments(before.substring(0, wordStart)).all();
+        String prefix = before.substring(wordStart);
         if (typed.size() <= 1) {
-            return beginningWith(vocabulary().zkCommands().stream(), begun, word);
+            return beginningWith(vocabulary().zkCommands().stream(), prefix, wordStart);
         }
-        if (begun.startsWith("-")) {
-            return beginningWith(vocabulary().zkFlags(typed.get(1)).stream(), begun, word);
+        if (prefix.startsWith("-")) {
+            return beginningWith(vocabulary().zkFlags(typed.get(1)).stream(), prefix, wordStart);
         }
-        return paths(begun, word);
+        return paths(prefix, wordStart);
     }
 
     /** Suggests the children of the typed znode. A given value in the typed path, such as {@code $root}, stays unexpanded. */
-    private List<Suggestion> paths(String begun, int word) {
-        int slash = begun.lastIndexOf('/');
+    private List<Suggestion> paths(String prefix, int wordStart) {
+        int slash = prefix.lastIndexOf('/');
         if (slash < 0) {
             return List.of();
         }
         String parent = Submission.withGivenValues(
-                begun.substring(0, slash), workbook.session().given().values());
+                prefix.substring(0, slash), workbook.session().given().values());
         return vocabulary().children(parent.isEmpty() ? "/" : parent).stream()
-                .filter(child -> child.startsWith(begun.substring(slash + 1)))
-                .map(child -> new Suggestion(word, begun.substring(0, slash + 1) + child, false, "", ""))
+                .filter(child -> child.startsWith(prefix.substring(slash + 1)))
+                .map(child -> new Suggestion(wordStart, prefix.substring(0, slash + 1) + child, false, "", ""))
                 .toList();
     }
 
-    private List<Suggestion> zkServer(String before, int word) {
-        List<String> typed = new CommandArguments(before.substring(0, word)).all();
+    private List<Suggestion> zkServer(String before, int wordStart) {
+        List<String> typed = new CommandArguments(before.substring(0, wordStart)).all();
         if (typed.isEmpty()) {
-            return beginningWith(Stream.of("zkServer.sh"), before.substring(word), word);
+            return beginningWith(Stream.of("zkServer.sh"), before.substring(wordStart), wordStart);
         }
         Stream<String> choices = typed.stream().anyMatch(ZkServerScript.ACTIONS::contains)
                 ? Nodes.names(workbook.session()).stream().filter(node -> node.startsWith("zk"))
                 : ZkServerScript.ACTIONS.stream();
-        return beginningWith(choices, before.substring(word), word);
+        return beginningWith(choices, before.substring(wordStart), wordStart);
     }
 
-    private List<Suggestion> kafka(String before, int word) {
-        List<String> typed = new CommandArguments(before.substring(0, word)).all();
-        String begun = before.substring(word);
+    private List<Suggestion> kafka(String before, int wordStart) {
+        List<String> typed = new CommandArguments(before.substring(0, wordStart)).all();
+        String prefix = before.substring(wordStart);
         if (typed.isEmpty()) {
-            return beginningWith(vocabulary().tools().stream(), begun, word);
+            return beginningWith(vocabulary().tools().stream(), prefix, wordStart);
         }
         List<String> options = vocabulary().toolOptions(typed.get(0));
-        if (begun.startsWith("-")) {
-            return beginningWith(options.stream(), begun, word);
+        if (prefix.startsWith("-")) {
+            return beginningWith(options.stream(), prefix, wordStart);
         }
         if (typed.get(typed.size() - 1).equals("--files")) {
-            return partitions(begun, word);
+            return partitions(prefix, wordStart);
         }
         if (wantsTopic(typed)) {
-            return beginningWith(Topics.of(workbook.session()).stream(), begun, word);
+            return beginningWith(Topics.of(workbook.session()).stream(), prefix, wordStart);
         }
         // Some tools take a single subcommand, such as kafka-metadata-quorum describe.
-        List<String> verbs =
+        List<String> subcommands =
                 options.stream().filter(option -> !option.startsWith("-")).toList();
         boolean isValue = typed.get(typed.size() - 1).startsWith("-");
-        return isValue || typed.stream().anyMatch(verbs::contains)
+        return isValue || typed.stream().anyMatch(subcommands::contains)
                 ? List.of()
-                : beginningWith(verbs.stream(), begun, word);
+                : beginningWith(subcommands.stream(), prefix, wordStart);
     }
 
     /** For kafka-dump-log: first a broker, then a topic on it, up to the number of the partition. */
-    private List<Suggestion> partitions(String begun, int word) {
-        Stream<String> names = begun.contains("/")
+    private List<Suggestion> partitions(String prefix, int wordStart) {
+        Stream<String> names = prefix.contains("/")
                 ? Topics.of(workbook.session()).stream()
-                        .map(topic -> begun.substring(0, begun.indexOf('/') + 1) + topic + "-")
+                        .map(topic -> prefix.substring(0, prefix.indexOf('/') + 1) + topic + "-")
                 : Nodes.names(workbook.session()).stream()
                         .filter(node -> node.startsWith("kafka"))
                         .map(node -> node + "/");
-        return names.filter(each -> each.startsWith(begun))
-                .map(each -> new Suggestion(word, each, false, "", ""))
+        return names.filter(each -> each.startsWith(prefix))
+                .map(each -> new Suggestion(wordStart, each, false, "", ""))
                 .toList();
     }
 
@@ -192,8 +192,8 @@ final class Completing {
                         && typed.get(type + 1).equals("topics");
     }
 
-    private static List<Suggestion> beginningWith(Stream<String> words, String begun, int from) {
-        return words.filter(each -> each.startsWith(begun))
+    private static List<Suggestion> beginningWith(Stream<String> words, String prefix, int from) {
+        return words.filter(each -> each.startsWith(prefix))
                 .map(each -> Suggestion.of(from, each))
                 .toList();
     }

@@ -11,7 +11,7 @@ import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Suggestion;
 
 /** Tab where real servers know how to go on. */
-class CompletingIT extends AtThePrompt {
+class PromptCompleterIT extends AtThePrompt {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
