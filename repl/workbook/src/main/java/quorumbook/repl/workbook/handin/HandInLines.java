@@ -31,7 +31,7 @@ import quorumbook.repl.input.RequiredConstants;
  */
 public final class HandInLines {
     /** Shorter given values are not replaced by their names, because they may occur by chance. */
-    private static final int SHORTEST = 4;
+    private static final int MIN_VALUE_LENGTH = 4;
 
     private static final Duration LATEST_STOP = Duration.ofSeconds(30);
 
@@ -50,8 +50,8 @@ public final class HandInLines {
     }
 
     static List<Typed> lines(List<Typed> typed, ServerNames servers) {
-        return Waits.between(ScratchVariables.declared(typed)).stream()
-                .map(servers::in)
+        return Waits.insertInto(ScratchVariables.declared(typed)).stream()
+                .map(servers::rewrite)
                 .map(HandInLines::withStop)
                 .toList();
     }
@@ -69,7 +69,7 @@ public final class HandInLines {
 
     /** Applies {@link ServerNames} to a definition that the attempt uses, but that is not among its lines. */
     public static String withServerNames(String java, TypedLines typed) {
-        return new ServerNames(typed.addresses()).in(new Typed(java)).text();
+        return new ServerNames(typed.addresses()).rewrite(new Typed(java)).text();
     }
 
     /**
@@ -105,7 +105,7 @@ public final class HandInLines {
                 .toList());
         Map<String, String> names = new LinkedHashMap<>();
         given.entrySet().stream()
-                .filter(entry -> entry.getValue().length() >= SHORTEST)
+                .filter(entry -> entry.getValue().length() >= MIN_VALUE_LENGTH)
                 .sorted(Comparator.comparing((Map.Entry<String, String> entry) ->
                                 entry.getValue().length())
                         .reversed())
@@ -115,19 +115,19 @@ public final class HandInLines {
         JavaLiterals java = new JavaLiterals(calls, Map.of());
         return typed.stream()
                 .map(input -> switch (Language.of(input)) {
-                    case ZK, KAFKA -> general(input, names);
-                    case JAVA -> java.general(input, constants);
-                    case COMMAND -> input.startsWith(Waits.FOR_DELETION) ? general(input, names) : input;
+                    case ZK, KAFKA -> replaceValues(input, names);
+                    case JAVA -> java.rewrite(input, constants);
+                    case COMMAND -> input.startsWith(Waits.FOR_DELETION) ? replaceValues(input, names) : input;
                     case ZK_SERVER, SHELL -> input;
                 })
                 .toList();
     }
 
-    private static String general(String line, Map<String, String> names) {
-        String general = line;
+    private static String replaceValues(String line, Map<String, String> names) {
+        String result = line;
         for (Map.Entry<String, String> each : names.entrySet()) {
-            general = general.replace(each.getKey(), "${" + each.getValue() + "}");
+            result = result.replace(each.getKey(), "${" + each.getValue() + "}");
         }
-        return general;
+        return result;
     }
 }

@@ -34,22 +34,22 @@ final class JavaLiterals {
         // Match escape sequences first, so that the t of an escaped tab is not taken as the start of a value.
         this.value = Pattern.compile(texts.keySet().stream()
                 .sorted(Comparator.comparing(String::length).reversed())
-                .map(JavaLiterals::whole)
+                .map(JavaLiterals::patternFor)
                 .collect(Collectors.joining("|", "\\\\.|", "")));
     }
 
     /** The pattern for a value. A number does not match inside a longer number. */
-    private static String whole(String value) {
+    private static String patternFor(String value) {
         return value.matches("\\d+") ? "(?<!\\d)" + value + "(?!\\d)" : Pattern.quote(value);
     }
 
-    String general(String java, RequiredConstants constants) {
+    String rewrite(String java, RequiredConstants constants) {
         BitSet constant = constants.positionsIn(java);
-        StringBuilder general = new StringBuilder();
+        StringBuilder result = new StringBuilder();
         for (JavaScanner.Region region : JavaScanner.regions(java)) {
             String text = region.in(java);
             boolean mayChange = region.isClosed() && !constant.get(region.start());
-            general.append(
+            result.append(
                     switch (region.kind()) {
                         case CODE -> code(region, java, constant);
                         case STRING -> mayChange ? expression(text) : text;
@@ -57,7 +57,7 @@ final class JavaLiterals {
                         case COMMENT, CHARACTER -> text;
                     });
         }
-        return general.toString();
+        return result.toString();
     }
 
     private String code(JavaScanner.Region region, String java, BitSet constant) {

@@ -26,7 +26,7 @@ record ServerNames(Map<NodeId, Endpoint> addresses) {
     private static final Pattern KAFKA_ADDRESSES =
             Pattern.compile("(?:\\s--?b[a-z-]*|\\s-C|bootstrap\\.(?:servers|controllers))[\\s=]+\\S+");
 
-    Typed in(Typed line) {
+    Typed rewrite(Typed line) {
         String text = line.text();
         return line.withText(
                 switch (Language.of(text)) {
@@ -40,8 +40,8 @@ record ServerNames(Map<NodeId, Endpoint> addresses) {
                 });
     }
 
-    private String replace(String line, Pattern place, boolean ofZooKeeper, Function<NodeId, String> name) {
-        return place.matcher(line).replaceAll(found -> {
+    private String replace(String line, Pattern argument, boolean ofZooKeeper, Function<NodeId, String> name) {
+        return argument.matcher(line).replaceAll(found -> {
             String text = found.group();
             for (Map.Entry<NodeId, Endpoint> server : addresses.entrySet()) {
                 if ((server.getKey().kind() == NodeId.Kind.ZK) == ofZooKeeper) {
@@ -79,6 +79,6 @@ record ServerNames(Map<NodeId, Endpoint> addresses) {
         line.facts(Fact.InSession.class)
                 .flatMap(session -> Stream.of(session.id() + "l", "0x" + Long.toHexString(session.id()) + "l"))
                 .forEach(id -> numbers.put(id, "zk.getSessionId()"));
-        return new JavaLiterals(texts, numbers).general(line.text(), RequiredConstants.of(List.of(line.text())));
+        return new JavaLiterals(texts, numbers).rewrite(line.text(), RequiredConstants.of(List.of(line.text())));
     }
 }

@@ -21,9 +21,9 @@ final class Waits {
 
     /** The effect of a line on the servers. */
     private enum Kind {
-        ACTS,
+        CONTROLS_SERVERS,
         WAITS,
-        ONLY_SAYS,
+        NO_EFFECT,
         MAY_WRITE
     }
 
@@ -34,17 +34,17 @@ final class Waits {
         // A stored attempt may have been edited, so its command may be unknown.
         Optional<Command> command = Command.in(line.text());
         if (command.filter(Command::controlsServers).isPresent()) {
-            return Kind.ACTS;
+            return Kind.CONTROLS_SERVERS;
         }
         return command.equals(Optional.of(Command.AWAIT)) && !line.text().startsWith(FOR_DELETION)
                 ? Kind.WAITS
-                : Kind.ONLY_SAYS;
+                : Kind.NO_EFFECT;
     }
 
     /**
      * The lines, with a wait for everything that the learner has waited for, and with commands for the servers that a check has restored.
      */
-    static List<Typed> between(List<Typed> typed) {
+    static List<Typed> insertInto(List<Typed> typed) {
         List<Typed> lines = new ArrayList<>();
         for (Typed line : typed) {
             line.facts(Fact.AfterRepair.class).map(Waits::repair).forEach(lines::add);
@@ -57,7 +57,7 @@ final class Waits {
                     .forEachOrdered(wait -> lines.add(new Typed(wait)));
             lines.add(line);
         }
-        return untilSettled(lines);
+        return withSettleWaits(lines);
     }
 
     /** Avoids a duplicate, because a restored attempt already has its waits. */
@@ -75,25 +75,25 @@ final class Waits {
     }
 
     /** Adds a wait wherever the learner continued after the servers had settled, and at the end. */
-    private static List<Typed> untilSettled(List<Typed> typed) {
-        if (typed.stream().noneMatch(each -> kind(each) == Kind.ACTS)) {
+    private static List<Typed> withSettleWaits(List<Typed> typed) {
+        if (typed.stream().noneMatch(each -> kind(each) == Kind.CONTROLS_SERVERS)) {
             return typed;
         }
         List<Typed> inputs = new ArrayList<>();
-        boolean moved = false;
+        boolean mayBeUnsettled = false;
         for (Typed each : typed) {
-            if (moved && each.has(Fact.AfterRest.class)) {
+            if (mayBeUnsettled && each.has(Fact.AfterRest.class)) {
                 inputs.add(new Typed(WAIT));
-                moved = false;
+                mayBeUnsettled = false;
             }
             inputs.add(each);
-            moved = switch (kind(each)) {
-                case ACTS, MAY_WRITE -> true;
+            mayBeUnsettled = switch (kind(each)) {
+                case CONTROLS_SERVERS, MAY_WRITE -> true;
                 case WAITS -> false;
-                case ONLY_SAYS -> moved;
+                case NO_EFFECT -> mayBeUnsettled;
             };
         }
-        if (moved) {
+        if (mayBeUnsettled) {
             inputs.add(new Typed(WAIT));
         }
         return inputs;

@@ -11,7 +11,7 @@ import quorumbook.repl.attempt.Typed;
 final class WaitsTest {
     /** @param lines those that begin with a star were typed when the servers had settled */
     private static List<String> handedIn(String... lines) {
-        return Waits.between(Stream.of(lines)
+        return Waits.insertInto(Stream.of(lines)
                         .map(line -> line.startsWith("*")
                                 ? new Typed(line.substring(1), new Fact.AfterRest())
                                 : new Typed(line))
