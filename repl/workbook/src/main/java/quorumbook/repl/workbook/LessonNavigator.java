@@ -99,7 +99,7 @@ public final class LessonNavigator {
         boolean begun = current.session().hasLab()
                 && (saved.step() > 0
                         || data.programs().origin(last.get()).isPresent()
-                        || data.definitions().areWaiting(last.get()));
+                        || data.definitions().needRestoring(last.get()));
         return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
     }
 

@@ -172,7 +172,7 @@ public final class OpenLesson {
 
     /** This lesson's Java definitions. If the session has started, this first waits until those of an earlier start are restored. */
     List<String> definitions() throws InterruptedException {
-        if (session.isStarted() && data.definitions().areWaiting(id())) {
+        if (session.isStarted() && data.definitions().needRestoring(id())) {
             session.awaitReady();
         }
         return data.definitions().of(id());

@@ -57,7 +57,7 @@ public final class LessonDefinitions {
     }
 
     /** Whether the lesson has stored definitions that {@link #restore} has not yet processed. */
-    public boolean areWaiting(LessonId lesson) {
+    public boolean needRestoring(LessonId lesson) {
         return !restored.equals(Optional.of(lesson)) && origin(lesson).isPresent();
     }
 
@@ -75,7 +75,7 @@ public final class LessonDefinitions {
             return;
         }
         List<String> own = stored(lesson);
-        if (areWaiting(lesson)) {
+        if (needRestoring(lesson)) {
             List<String> known = interpreters.definitions();
 
             own.stream().filter(each -> !known.contains(each)).forEach(interpreters::define);

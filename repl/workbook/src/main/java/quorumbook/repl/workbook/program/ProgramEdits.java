@@ -36,7 +36,7 @@ public final class ProgramEdits {
     private final TypedScript script;
 
     /** The file's statements and commands that this attempt has run. */
-    private final Set<ParsedInput> run = new HashSet<>();
+    private final Set<ParsedInput> executed = new HashSet<>();
 
     /** The class members in the typed or pasted text that the current inputs come from. */
     private TypedMembers typedMembers;
@@ -77,12 +77,12 @@ public final class ProgramEdits {
     /** The file's actions that have not run. An action that was removed from the file and added again runs again. */
     public List<ParsedInput> dueActions(ProgramSource saved) {
         List<ParsedInput> actions = program.layout(saved).actions();
-        run.retainAll(actions);
-        return actions.stream().filter(each -> !run.contains(each)).toList();
+        executed.retainAll(actions);
+        return actions.stream().filter(each -> !executed.contains(each)).toList();
     }
 
     public void noteRun(ParsedInput action) {
-        run.add(action);
+        executed.add(action);
     }
 
     /** Drops the inputs that belong in the program's file, because running them again would undo the learner's edits. */
@@ -106,7 +106,7 @@ public final class ProgramEdits {
     }
 
     private boolean isTypedMember(ParsedInput input) {
-        return !program.loader().isOpening() && !run.contains(input) && typedMembers.contains(input);
+        return !program.loader().isOpening() && !executed.contains(input) && typedMembers.contains(input);
     }
 
     /** Empty unless the input is a member for the program's class. {@link #afterJava} then writes it to the file, if it is accepted. */
@@ -167,13 +167,13 @@ public final class ProgramEdits {
         }
         if (program.loader().noteOpened(lesson, input, evaluation)) {
             notices.noteChanged();
-        } else if (!examples.contain(source) && !run.contains(input)) {
+        } else if (!examples.contain(source) && !executed.contains(input)) {
             snippetsOf(input, evaluation).forEach(this::afterTyped);
         } else if (evaluation.succeeded()) {
             program.loader().noteReplaced(lesson, input);
             script.forget(input.names());
             // The learner's own set-up may contain the same line as an example.
-            if (!input.isDeclaration() && !run.contains(input) && script.isUsedBy(input)) {
+            if (!input.isDeclaration() && !executed.contains(input) && script.isUsedBy(input)) {
                 afterTyped(input, true);
             }
         }
@@ -340,7 +340,7 @@ public final class ProgramEdits {
         script.noteTask();
         session.awaitReady();
         writer.replaceAll(copy);
-        run.addAll(program.layout(copy).actions());
+        executed.addAll(program.layout(copy).actions());
         program.beginOpening(session, copy);
         session.interpreters().files().add(program.file().name(), copy.text());
     }

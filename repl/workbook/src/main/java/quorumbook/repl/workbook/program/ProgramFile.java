@@ -180,8 +180,8 @@ public final class ProgramFile implements EditedFile {
 
     /** Resolves the bare name of this file or of a copy, as messages show it. A file of that name in the current folder has priority. */
     public Path resolve(Path typed) {
-        boolean isOurs = typed.toString().equals(name()) || isNameOfCopy(typed.toString());
-        return isOurs && !Files.exists(typed) ? path().resolveSibling(typed) : typed;
+        boolean isOwnName = typed.toString().equals(name()) || isNameOfCopy(typed.toString());
+        return isOwnName && !Files.exists(typed) ? path().resolveSibling(typed) : typed;
     }
 
     public boolean isCopy(Path other) throws IOException {

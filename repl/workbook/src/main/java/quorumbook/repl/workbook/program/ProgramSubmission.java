@@ -55,11 +55,13 @@ public record ProgramSubmission(
         String marks = leftOut.stream().map(each -> "\n" + asLeftOut(each)).collect(Collectors.joining());
         String all = new SubmittedProgram(
                         body + marks,
-                        InputReader.write(general(helpers, everything)),
-                        InputReader.write(general(typed, everything)))
+                        InputReader.write(withGivenNames(helpers, everything)),
+                        InputReader.write(withGivenNames(typed, everything)))
                 .text();
-        String free = "//\n//\n";
-        return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;
+        String headerPlaceholder = "//\n//\n";
+        return all.startsWith(headerPlaceholder)
+                ? header + all.substring(headerPlaceholder.length())
+                : all + "\n" + header;
     }
 
     /** Such inputs are not handed in as typed lines: set-up is already in the file, and a typed static block may be an earlier version. */
@@ -84,10 +86,10 @@ public record ProgramSubmission(
                         typed.text().equals(input.text()) || typed.text().startsWith(input.text() + " //"));
         return hasRun && isAction
                 ? input.text().replaceAll("(?m)^", "// ")
-                : general(List.of(input), everything).get(0);
+                : withGivenNames(List.of(input), everything).get(0);
     }
 
-    private List<String> general(List<ParsedInput> inputs, List<String> everything) {
+    private List<String> withGivenNames(List<ParsedInput> inputs, List<String> everything) {
         return HandInLines.withGivenNames(
                 ParsedInput.texts(inputs), session.given().values(), everything);
     }

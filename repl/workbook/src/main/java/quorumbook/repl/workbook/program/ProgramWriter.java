@@ -63,9 +63,9 @@ record ProgramWriter(
                                                 .filter(old -> superseded.test(each) || typed.replaces(old))));
                         return Texts.of("Replaced {0} in {1}. To undo: {2}", replaced, file.name(), undo(before));
                     }
-                    String namesakes =
+                    String sameNamed =
                             labels(declared(before).filter(each -> typed.names().contains(each.name())));
-                    return namesakes.isEmpty()
+                    return sameNamed.isEmpty()
                             ? Texts.of(
                                     "Added {0} to {1}. To undo: {2}",
                                     names(before, typed.declarations().stream()),
@@ -73,7 +73,7 @@ record ProgramWriter(
                                     "/drop " + String.join(" ", typed.names()))
                             : Texts.of(
                                     "Added {0} to {1}, which still has {2} too. To undo: {3}",
-                                    labels(typed.declarations().stream()), file.name(), namesakes, undo(before));
+                                    labels(typed.declarations().stream()), file.name(), sameNamed, undo(before));
                 });
     }
 

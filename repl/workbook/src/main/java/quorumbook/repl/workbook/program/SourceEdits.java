@@ -212,13 +212,13 @@ public final class SourceEdits {
     private static List<ParsedInput> prerequisites(ParsedInput user, List<ParsedInput> all) {
         List<ParsedInput> needed = user.isVariable() ? ParsedInput.neededBy(List.of(user), all) : List.of();
         return all.stream()
-                .filter(each -> areRivals(user, each, all)
+                .filter(each -> haveSameCallableMethod(user, each, all)
                         || (each.isVariable() && needed.contains(each) && !reaches(each, user, all)))
                 .toList();
     }
 
     /** Whether both inputs have a method that a check could call. A check uses the lower one, and never a class that other code uses. */
-    private static boolean areRivals(ParsedInput one, ParsedInput other, List<ParsedInput> all) {
+    private static boolean haveSameCallableMethod(ParsedInput one, ParsedInput other, List<ParsedInput> all) {
         Predicate<ParsedInput> isCallable =
                 input -> input.isMethod() || all.stream().noneMatch(each -> !each.equals(input) && each.needs(input));
         return !one.equals(other)

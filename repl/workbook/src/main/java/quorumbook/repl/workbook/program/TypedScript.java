@@ -168,10 +168,10 @@ final class TypedScript {
         List<ParsedInput> above = savedFieldsBefore(related);
         ProgramLayout layout = layoutOf(above, inputs(related), savedMethods());
         Map<Line, Set<String>> setUp = new HashMap<>();
-        int start = above.stream().mapToInt(TypedScript::height).sum();
+        int start = above.stream().mapToInt(TypedScript::lineCount).sum();
         for (Line each : related) {
-            setUp.put(each, layout.setUpBy(new Placed(each.input, start, start + height(each.input))));
-            start += height(each.input);
+            setUp.put(each, layout.setUpBy(new Placed(each.input, start, start + lineCount(each.input))));
+            start += lineCount(each.input);
         }
         setUp.values().removeIf(Set::isEmpty);
         List<ParsedInput> users =
@@ -266,7 +266,7 @@ final class TypedScript {
         return some.stream().map(each -> each.input).toList();
     }
 
-    private static int height(ParsedInput input) {
+    private static int lineCount(ParsedInput input) {
         return (int) input.text().lines().count();
     }
 }
