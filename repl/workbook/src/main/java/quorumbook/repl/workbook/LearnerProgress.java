@@ -106,7 +106,7 @@ final class LearnerProgress {
                 answer.at(),
                 QuizAnswer.KIND,
                 openLesson.or(progressSummary::latest).orElse(""),
-                answer.words()));
+                answer.details()));
     }
 
     void write(String kind, LessonId lesson, String details) {

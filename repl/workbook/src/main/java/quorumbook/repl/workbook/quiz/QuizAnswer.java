@@ -15,15 +15,15 @@ public record QuizAnswer(Instant at, LessonId lesson, String question, int optio
     /** The kind of its line in the journal. */
     public static final String KIND = "quiz";
 
-    private static final Pattern WORDS = Pattern.compile("(\\S+) (\\S+) (\\d{1,2}) (right|wrong)( .*)?");
+    private static final Pattern DETAILS = Pattern.compile("(\\S+) (\\S+) (\\d{1,2}) (right|wrong)( .*)?");
 
-    public String words() {
+    public String details() {
         return lesson + " " + question + " " + option + (isRight ? " right" : " wrong");
     }
 
     /** Parses the details of a journal entry. Empty if they are not a quiz answer. */
-    public static Optional<QuizAnswer> parse(Instant at, String words) {
-        Matcher found = WORDS.matcher(words);
+    public static Optional<QuizAnswer> parse(Instant at, String details) {
+        Matcher found = DETAILS.matcher(details);
         return found.matches()
                 ? LessonId.parse(found.group(1))
                         .map(lesson -> new QuizAnswer(
