@@ -58,7 +58,7 @@ final class QueryParser {
 
     private Stream<Term> token(MatchResult token) {
         if (token.group(1) == null) {
-            return token.group(2) == null ? unspaced(token.group()) : word(token.group());
+            return token.group(2) == null ? splitUnspacedText(token.group()) : word(token.group());
         }
         String name = token.group().replaceAll("[ -]", "");
         return Stream.of(name, name.replaceFirst("s$", ""), name.replaceFirst("es$", ""))
@@ -84,7 +84,7 @@ final class QueryParser {
     /**
      * Splits text without spaces, such as Chinese, into the longest pieces that occur in the lessons. Single characters are too unspecific.
      */
-    private Stream<Term> unspaced(String text) {
+    private Stream<Term> splitUnspacedText(String text) {
         List<Term> pieces = new ArrayList<>();
         int start = 0;
         for (int end = 1; end <= text.length(); end++) {

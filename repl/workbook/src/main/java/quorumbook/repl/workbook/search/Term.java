@@ -38,7 +38,7 @@ record Term(List<String> spellings, List<String> lessons) {
         return -1;
     }
 
-    private static boolean isLatin(char letter) {
-        return letter >= 'a' && letter <= 'z';
+    private static boolean isLatin(char character) {
+        return character >= 'a' && character <= 'z';
     }
 }
