@@ -6,7 +6,7 @@
     <thead><tr>
         <td></td>
         @for(PartitionTable.Broker broker : table.brokers())
-            <th scope="col" class="${broker.isAway() ? "lagging" : null}">@if(broker.isAway())✕ @endif${broker.name()}</th>
+            <th scope="col" class="${broker.isUnavailable() ? "lagging" : null}">@if(broker.isUnavailable())✕ @endif${broker.name()}</th>
         @endfor
         <th scope="col"><abbr title="${Texts.of("The number of in-sync replicas")}">ISR</abbr></th>
         <th scope="col"><abbr title="min.insync.replicas">${Texts.of("min.")}</abbr></th>

@@ -6,7 +6,7 @@ import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
 /** Describes how old an observation was at the moment that the page shows. The text is empty for a fresh observation. */
-record Ages(Instant drawn, StageView.Mode mode) {
+record Ages(Instant shownAt, StageView.Mode mode) {
     private static final long STALE_SECONDS = 3;
 
     Age of(Optional<? extends Seen<?>> seen) {
@@ -14,7 +14,7 @@ record Ages(Instant drawn, StageView.Mode mode) {
     }
 
     Age of(Instant observed) {
-        long seconds = Duration.between(observed, drawn).toSeconds();
+        long seconds = Duration.between(observed, shownAt).toSeconds();
         String amount = seconds < 120 ? seconds + " s" : Texts.of("{0} min", seconds / 60);
         if (seconds < STALE_SECONDS) {
             return new Age("", false);

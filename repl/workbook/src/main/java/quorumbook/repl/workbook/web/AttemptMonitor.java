@@ -26,7 +26,8 @@ import quorumbook.repl.course.PracticeCluster;
 /** Polls one attempt's cluster and history, and feeds its {@link Recording}. Each {@code poll} method is called by one thread only. */
 final class AttemptMonitor {
     private static final Duration FOUR_LETTER_TIMEOUT = Duration.ofMillis(500);
-    private static final Set<LabId> BEFORE_ZXIDS = Set.of(PracticeCluster.WELCOME, LabId.of("zookeeper/introduction"));
+    private static final Set<LabId> LESSONS_WITHOUT_ZXIDS =
+            Set.of(PracticeCluster.WELCOME, LabId.of("zookeeper/introduction"));
 
     private final long id;
     private final AttemptSession session;
@@ -43,7 +44,7 @@ final class AttemptMonitor {
         this.id = id;
         this.session = session;
         this.attempt = attempt;
-        if (BEFORE_ZXIDS.contains(attempt.lab().id())) {
+        if (LESSONS_WITHOUT_ZXIDS.contains(attempt.lab().id())) {
             recording.hideZxids();
         }
         files = new ZooKeeperFilePoller(attempt.cluster(), recording, Instant.now());
@@ -86,7 +87,7 @@ final class AttemptMonitor {
             lastObserved = observation;
             observation.ifPresent(recording::observed);
         }
-        recording.copiesRead(RunningSystem.status(attempt.bench()), Instant.now());
+        recording.workersRead(RunningSystem.status(attempt.bench()), Instant.now());
         History history = attempt.history();
         List<Event> events = history.events();
         if (events.size() > eventsRead) {
@@ -114,13 +115,14 @@ final class AttemptMonitor {
         if (cluster().spec() instanceof HandInstalled) {
             return;
         }
-        Instant asked = Instant.now();
+        Instant requestedAt = Instant.now();
         Map<NodeId, Endpoint> serving = observation().stream()
                 .flatMap(seen -> seen.servers().stream())
-                .filter(sight -> sight.lastZxid().isPresent())
-                .collect(Collectors.toMap(ServerSight::node, sight -> cluster().client(sight.node())));
+                .filter(server -> server.lastZxid().isPresent())
+                .collect(Collectors.toMap(ServerSight::node, server -> cluster().client(server.node())));
         if (!serving.isEmpty()) {
-            WatchList.ask(serving, FOUR_LETTER_TIMEOUT).ifPresent(watches -> recording.watchesRead(watches, asked));
+            WatchList.ask(serving, FOUR_LETTER_TIMEOUT)
+                    .ifPresent(watches -> recording.watchesRead(watches, requestedAt));
         }
     }
 

@@ -20,7 +20,7 @@ record ClusterState(
         Optional<Seen<Partitions>> partitions,
         DrawnLogs logs,
         Optional<Seen<List<GroupOffset>>> groups,
-        List<RunningSystem.Status> copies,
+        List<RunningSystem.Status> workers,
         Map<String, Integer> minInSync,
         boolean showsZxids) {
 
@@ -38,7 +38,7 @@ record ClusterState(
                 partitions.map(Seen::value),
                 logs,
                 groups.map(Seen::value),
-                copies,
+                workers,
                 minInSync);
     }
 }

@@ -13,10 +13,10 @@ final class CommandOutput {
     static final int MAX_LINES = 500;
     private static final int MAX_LINE_LENGTH = 1000;
     /** While a command floods its output, only this many lines are shown. Rendering more would keep the browser too busy for Stop. */
-    private static final int LINES_OF_FLOOD = 40;
+    private static final int LINES_WHILE_FLOODING = 40;
 
     private final List<OutputLine> lines = new ArrayList<>();
-    private final EscapeFilter harmless = new EscapeFilter(DisplayMode.Colours.OFF);
+    private final EscapeFilter sanitizer = new EscapeFilter(DisplayMode.Colours.OFF);
     private final StringBuilder unfinished = new StringBuilder();
     private TextStyle style = TextStyle.PLAIN;
     private boolean isCut;
@@ -29,15 +29,15 @@ final class CommandOutput {
             OutputLine asked = new OutputLine.Options(answered.html(), Optional.empty());
             Collections.replaceAll(lines, asked, answered);
         } else {
-            keep(line);
+            append(line);
         }
     }
 
     void print(TextStyle style, String text) {
         this.style = style;
-        harmless.filter(text).chars().forEach(character -> {
+        sanitizer.filter(text).chars().forEach(character -> {
             if (character == '\n') {
-                keep(OutputLine.printed(style, unfinished.toString()));
+                append(OutputLine.printed(style, unfinished.toString()));
                 unfinished.setLength(0);
             } else if (unfinished.length() <= MAX_LINE_LENGTH) {
                 unfinished.append(unfinished.length() < MAX_LINE_LENGTH ? (char) character : '…');
@@ -45,7 +45,7 @@ final class CommandOutput {
         });
     }
 
-    private void keep(OutputLine line) {
+    private void append(OutputLine line) {
         lines.add(line);
         cutTo(MAX_LINES);
     }
@@ -66,7 +66,7 @@ final class CommandOutput {
     List<OutputLine> lines(boolean isRunning) {
         List<OutputLine> all = new ArrayList<>(lines);
         if (isCut && isRunning) {
-            all.subList(0, Math.max(0, all.size() - LINES_OF_FLOOD)).clear();
+            all.subList(0, Math.max(0, all.size() - LINES_WHILE_FLOODING)).clear();
         }
         if (isCut) {
             all.add(0, OutputLine.printed(TextStyle.FAINT, "The earlier lines are in the terminal."));

@@ -15,7 +15,7 @@ import quorumbook.labs.observe.replica.LogGrid;
 record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, String followed) {
     static final DrawnLogs NONE = new DrawnLogs(Map.of(), Map.of(), "");
     /** Keeps the view from jumping between partitions that are written all the time. */
-    private static final Duration QUIET = Duration.ofSeconds(2);
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
     /** Prefers a partition whose replicas differ: a restarted broker changes many, and the one that loses records matters most. */
     private static final Duration PRIORITY_OF_DIFFERENCES = Duration.ofSeconds(15);
 
@@ -29,7 +29,7 @@ record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, Str
             Instant rank = grid.hasDifferences() ? at.plus(PRIORITY_OF_DIFFERENCES) : at;
             changes.put(name, hasChanged ? rank : changedAt.getOrDefault(name, Instant.EPOCH));
         });
-        boolean isBusy = changes.getOrDefault(followed, Instant.EPOCH).isAfter(at.minus(QUIET));
+        boolean isBusy = changes.getOrDefault(followed, Instant.EPOCH).isAfter(at.minus(QUIET_PERIOD));
         String next = changes.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .filter(latest -> !isBusy || latest.getValue().isAfter(at))

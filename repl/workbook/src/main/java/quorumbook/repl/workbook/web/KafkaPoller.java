@@ -29,7 +29,7 @@ final class KafkaPoller {
     private final Cluster cluster;
     private final Recording recording;
     private Optional<Admin> admin = Optional.empty();
-    private List<Discard> told = List.of();
+    private List<Discard> reportedDiscards = List.of();
 
     KafkaPoller(Cluster cluster, Recording recording) {
         this.cluster = cluster;
@@ -37,13 +37,13 @@ final class KafkaPoller {
     }
 
     void pollPartitions(SessionReplicas replicas) {
-        Instant asked = Instant.now();
-        replicas.read(any -> true, READING_BUDGET).ifPresent(poll -> recording.replicasRead(poll, asked));
+        Instant requestedAt = Instant.now();
+        replicas.read(any -> true, READING_BUDGET).ifPresent(poll -> recording.replicasRead(poll, requestedAt));
         List<Discard> discards = replicas.discards();
         discards.stream()
-                .filter(each -> !told.contains(each))
+                .filter(each -> !reportedDiscards.contains(each))
                 .forEach(each -> recording.note(each.at(), Caption.Kind.FAULT, each.sentence()));
-        told = discards;
+        reportedDiscards = discards;
     }
 
     void pollMinInSync(Observation observation) throws ExecutionException, InterruptedException {
@@ -56,7 +56,7 @@ final class KafkaPoller {
                 || PartitionLook.runningBrokers(cluster, observation).isEmpty()) {
             return;
         }
-        Instant asked = Instant.now();
+        Instant requestedAt = Instant.now();
         Map<String, Integer> byTopic = new HashMap<>();
         admin().describeConfigs(topics)
                 .all()
@@ -64,14 +64,14 @@ final class KafkaPoller {
                 .forEach((topic, settings) -> byTopic.put(
                         topic.name(),
                         Integer.valueOf(settings.get("min.insync.replicas").value())));
-        recording.minInSyncRead(byTopic, asked);
+        recording.minInSyncRead(byTopic, requestedAt);
     }
 
     void pollGroups(Observation observation) throws ExecutionException, InterruptedException {
         if (PartitionLook.runningBrokers(cluster, observation).isEmpty()) {
             return;
         }
-        Instant asked = Instant.now();
+        Instant requestedAt = Instant.now();
         Admin client = admin();
         // Asking for a group that does not exist would create the topic __consumer_offsets.
         List<String> groups = client.listGroups().all().get().stream()
@@ -92,7 +92,7 @@ final class KafkaPoller {
                     });
         }
         offsets.sort(Comparator.comparing(GroupOffset::partition).thenComparing(GroupOffset::group));
-        recording.groupsRead(offsets.stream().limit(MAX_OFFSETS).toList(), asked);
+        recording.groupsRead(offsets.stream().limit(MAX_OFFSETS).toList(), requestedAt);
     }
 
     private synchronized Admin admin() {

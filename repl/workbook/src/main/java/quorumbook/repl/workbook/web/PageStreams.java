@@ -11,7 +11,7 @@ import quorumbook.repl.net.http.Secrets;
 /** The event streams of the open tabs. Each ends with an event that says whether the page or the workbook ended, even on a signal. */
 final class PageStreams implements AutoCloseable {
     private static final Duration UPDATE_GAP = Duration.ofMillis(60);
-    private static final Duration LAST_EVENT = Duration.ofSeconds(1);
+    private static final Duration LAST_EVENT_TIMEOUT = Duration.ofSeconds(1);
 
     private final PageUpdates updates = new PageUpdates(UPDATE_GAP);
     private final String identity = Secrets.create();
@@ -52,7 +52,7 @@ final class PageStreams implements AutoCloseable {
     public void close() {
         updates.close();
         try {
-            boolean unused = Eventually.holds(LAST_EVENT, () -> open.get() == 0);
+            boolean unused = Eventually.holds(LAST_EVENT_TIMEOUT, () -> open.get() == 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -21,7 +21,7 @@ record PartitionSummary(Partitions partitions, Map<String, Integer> minInSync, L
     /** A warning if a broker that is not running is still in an ISR. Until the controller notices, the metadata looks healthy. */
     private Optional<Cell> outdatedIsr() {
         List<String> listed = brokers.stream()
-                .filter(Broker::isAway)
+                .filter(Broker::isUnavailable)
                 .filter(broker ->
                         partitions.shown().stream().anyMatch(each -> each.isr().contains(broker.id())))
                 .map(Broker::name)

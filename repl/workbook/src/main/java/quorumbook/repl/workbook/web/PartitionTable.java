@@ -18,8 +18,8 @@ public record PartitionTable(List<Cell> summary, List<Broker> brokers, List<Row>
     /** @param style CSS classes */
     public record Cell(String text, String style) {}
 
-    /** @param isAway whether it is down or paused, which the ISRs show only after a timeout */
-    public record Broker(int id, boolean isAway) {
+    /** @param isUnavailable whether it is down or paused, which the ISRs show only after a timeout */
+    public record Broker(int id, boolean isUnavailable) {
         public String name() {
             return Partitions.broker(id);
         }
@@ -82,7 +82,7 @@ public record PartitionTable(List<Cell> summary, List<Broker> brokers, List<Row>
         }
         boolean leads = partition.leader().equals(OptionalInt.of(broker.id()));
         String text = leads ? Texts.of("★ leader") : Texts.of("in sync");
-        if (broker.isAway()) {
+        if (broker.isUnavailable()) {
             return new Cell(Texts.of("{0}?", text), "waiting");
         }
         return new Cell(text, leads ? "leading" : "serving");

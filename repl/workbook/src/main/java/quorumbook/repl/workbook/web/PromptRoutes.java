@@ -19,7 +19,7 @@ import quorumbook.repl.page.Suggestion;
 
 /** Passes what is typed or clicked in the page to the terminal's prompt, which runs it like a line typed there. */
 final class PromptRoutes {
-    private static final Duration HANDOVER = Duration.ofSeconds(2);
+    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_QUOTED = 40;
     /** These are refused, because the terminal echoes the text, and would interpret them as keys or escape sequences. */
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\n\t]]");
@@ -47,7 +47,7 @@ final class PromptRoutes {
     void addTo(JavalinConfig config, PageGuard guard) {
         config.routes.post(guard.path("input"), request -> Requests.sendJson(request, input(request, text(request))));
         config.routes.post(guard.path("input-completions"), request -> Requests.sendJson(request, complete(request)));
-        config.routes.post(guard.path("end-input"), request -> commands.answer(RemoteCommands.END, HANDOVER));
+        config.routes.post(guard.path("end-input"), request -> commands.answer(RemoteCommands.END, HANDOVER_TIMEOUT));
         config.routes.post(guard.path("stop"), request -> stop());
         config.routes.post(guard.path("action"), this::actOnServer);
     }
@@ -83,9 +83,9 @@ final class PromptRoutes {
         }
         boolean leavesQuiz = screen.transcript().isInQuiz();
         if (leavesQuiz) {
-            commands.answer(RemoteCommands.END, HANDOVER);
+            commands.answer(RemoteCommands.END, HANDOVER_TIMEOUT);
         }
-        if ((!isTyped && !leavesQuiz && isBusy()) || !commands.awaitIdle(HANDOVER)) {
+        if ((!isTyped && !leavesQuiz && isBusy()) || !commands.awaitIdle(HANDOVER_TIMEOUT)) {
             throw notRun(text);
         }
         String place = Requests.parameter(request, "place");
@@ -106,7 +106,7 @@ final class PromptRoutes {
     /** Gives the running input one line each time it asks. A line that it does not read never runs as a command. */
     private Taken answer(String text) throws Refusal, InterruptedException {
         List<String> lines = text.isEmpty() ? List.of("") : text.lines().toList();
-        int read = commands.answer(lines, HANDOVER);
+        int read = commands.answer(lines, HANDOVER_TIMEOUT);
         if (read == 0) {
             throw new Refusal(HttpStatus.CONFLICT, "That question is no longer open.");
         }
@@ -137,7 +137,7 @@ final class PromptRoutes {
 
     private void stop() throws Refusal {
         prompt.noteStop();
-        if (!commands.stop(HANDOVER) && commands.running().isPresent()) {
+        if (!commands.stop(HANDOVER_TIMEOUT) && commands.running().isPresent()) {
             throw new Refusal(HttpStatus.CONFLICT, "This can be stopped only in the terminal.");
         }
     }
@@ -160,7 +160,7 @@ final class PromptRoutes {
     }
 
     private void send(String text) throws Refusal {
-        if (!screen.workbook().screen().isAttended() || !commands.send(text, HANDOVER)) {
+        if (!screen.workbook().screen().isAttended() || !commands.send(text, HANDOVER_TIMEOUT)) {
             throw notRun(text);
         }
     }

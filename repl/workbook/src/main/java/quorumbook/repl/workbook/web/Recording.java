@@ -43,7 +43,7 @@ final class Recording {
     private Optional<Seen<WatchList>> watches = Optional.empty();
     private Optional<Seen<Partitions>> partitions = Optional.empty();
     private Optional<Seen<List<GroupOffset>>> groups = Optional.empty();
-    private List<RunningSystem.Status> copies = List.of();
+    private List<RunningSystem.Status> workers = List.of();
     private Map<String, Integer> minInSync = Map.of();
     private DrawnLogs logs = DrawnLogs.NONE;
     private boolean showsZxids = true;
@@ -63,7 +63,7 @@ final class Recording {
                 // No files are read during a check, so its offsets are newer than our records.
                 seenByCheck.isEmpty() ? logs : DrawnLogs.NONE,
                 groups,
-                copies,
+                workers,
                 minInSync,
                 showsZxids);
     }
@@ -83,7 +83,7 @@ final class Recording {
                 captions.add(0, down(now.node()));
             }
             servers.put(now.node(), before == null ? ServerState.of(now) : before.observed(now, observation.at()));
-            if (before != null && isNews(before, now)) {
+            if (before != null && deservesCaption(before, now)) {
                 observation
                         .changesSince(new Observation(serversSeen, List.of(before.sight())))
                         .forEach(change -> captions.add(new Caption(Caption.Kind.ROLE, change)));
@@ -94,7 +94,7 @@ final class Recording {
     }
 
     /** Whether a role deserves a caption. Not SILENT just after a start, nor LOOKING for a server that has voted or has no peers. */
-    private boolean isNews(ServerState before, ServerSight now) {
+    private boolean deservesCaption(ServerState before, ServerSight now) {
         boolean hasPeers = servers.keySet().stream()
                         .filter(node -> node.kind() == NodeId.Kind.ZK)
                         .count()
@@ -256,17 +256,17 @@ final class Recording {
         addFrame(at, List.of());
     }
 
-    synchronized void copiesRead(List<RunningSystem.Status> now, Instant at) {
-        if (now.equals(copies)) {
+    synchronized void workersRead(List<RunningSystem.Status> now, Instant at) {
+        if (now.equals(workers)) {
             return;
         }
         List<Caption> changes = now.stream()
-                .filter(copy -> copies.stream()
+                .filter(worker -> workers.stream()
                         .noneMatch(old ->
-                                old.name().equals(copy.name()) && old.state().equals(copy.state())))
-                .map(copy -> new Caption(Caption.Kind.ROLE, Texts.of("{0}: {1}", copy.name(), copy.state())))
+                                old.name().equals(worker.name()) && old.state().equals(worker.state())))
+                .map(worker -> new Caption(Caption.Kind.ROLE, Texts.of("{0}: {1}", worker.name(), worker.state())))
                 .toList();
-        copies = now;
+        workers = now;
         addFrame(at, changes);
     }
 

@@ -47,9 +47,9 @@ final class ServerLogReader {
         }
         for (String line : hasGap ? cluster.serverLog(server.id()) : tail) {
             if (electionMarks.stream().anyMatch(line::contains)) {
-                keep(electionLines, line);
+                addBounded(electionLines, line);
             } else if (line.contains("log.") || line.contains("snapshot.")) {
-                StoredTree.fileNamedIn(line).ifPresent(file -> keep(dataFiles, file));
+                StoredTree.fileNamedIn(line).ifPresent(file -> addBounded(dataFiles, file));
             }
         }
         return newVotes();
@@ -71,7 +71,7 @@ final class ServerLogReader {
                 .toList();
     }
 
-    private static void keep(Set<String> kept, String value) {
+    private static void addBounded(Set<String> kept, String value) {
         if (kept.add(value) && kept.size() > MAX_KEPT) {
             kept.remove(kept.iterator().next());
         }

@@ -74,7 +74,7 @@ public record StageView(
                         ? Optional.of(TreeView.of(state, ages, learnerSessions))
                         : Optional.empty(),
                 kinds.contains(NodeId.Kind.KAFKA) ? Optional.of(TopicsView.of(state, ages)) : Optional.empty(),
-                state.copies(),
+                state.workers(),
                 events(frames, frame.id(), mode));
     }
 
