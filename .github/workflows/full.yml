@@ -27,7 +27,7 @@ jobs:
             25
             17
           cache: maven
-      - name: Pull the images, so that GuardIT has Ryuk's
+      - name: Pull the images, so that RyukStarterIT has Ryuk's
         run: ./quorumbook doctor --pull
       - name: Run this job's parts
         env:

@@ -237,7 +237,7 @@ enum Rule {
                     .doNotHaveFullyQualifiedName("quorumbook.repl.net.tls.ServerIdentity")
                     // runs vm_stat, since the JDK tells only macOS's wholly unused memory
                     .and()
-                    .doNotHaveFullyQualifiedName("quorumbook.repl.runtime.Room")
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.runtime.SpareCapacity")
                     // runs quota, since the JDK tells only the free space of a whole disk
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.labs.machine.DiskSpace")

@@ -137,7 +137,7 @@ final class ClientConnection {
         for (QueuedFrame frame = queue.take(); !frame.isEnd(); frame = queue.take()) {
             rules.awaitRelease(frame.nanos(), this::isClosed);
             if (closed) {
-                // hangUp may not have closed the socket yet, and a held or delayed frame must not get through.
+                // disconnect may not have closed the socket yet, and a held or delayed frame must not get through.
                 return;
             }
             out.write(frame.bytes());

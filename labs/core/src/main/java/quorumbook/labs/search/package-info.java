@@ -6,9 +6,9 @@
  *
  * <h2>Source lines</h2>
  *
- * <p>Each ZooKeeper client notes the learner's innermost stack frame, the thread and the use of the default watcher when it
+ * <p>Each ZooKeeper client records the learner's innermost stack frame, the thread and the use of the default watcher when it
  * queues a request. The proxy's requests are matched with these by operation, path and xid. A worker's Kafka clients are
- * subclasses that note its first 2,000 calls, and a request gets the line of the call that was under way at its reply. Of
+ * subclasses that record its first 2,000 calls, and a request gets the line of the call that was in progress at its reply. Of
  * several commits, that is the first one after the poll of those records. A request has no line in these cases:
  *
  * <ul>
@@ -38,13 +38,13 @@
  *   <li>A watch event or {@code exists}, if no {@code getData} follows, and the failure has the data of the earlier one.
  *   <li>A failed {@code commitSync}, if the worker's next step processes a record that the failure names, and that is processed
  *       again.
- *   <li>The last commit, if the failure has found its offset, and the record at that offset was processed.
+ *   <li>The last commit, if the failure has its offset as the actual value, and the record at that offset was processed.
  *   <li>A second {@code create}, if the reply to the first was lost, and the failure has both sequence numbers.
  *   <li>An {@code exists} with a watch, if it is the worker's last request, its sequential znode is gone, and a timeout names
  *       that znode.
  *   <li>A {@code setData}, if the failure has its value, another client acted since the last {@code getData}, and its version
  *       is not the one read.
- *   <li>The event {@code Expired} or {@code NodeDeleted}, if the lab waits in vain for that worker, and no request follows.
+ *   <li>The event {@code Expired} or {@code NodeDeleted}, if the trial's wait for that worker times out, and no request follows.
  *       {@code NodeDeleted} must be the last step.
  * </ul>
  *
@@ -65,7 +65,7 @@
  *   <li>A write depends on its worker's previous step, last read of each of its znodes, and last poll of each topic.
  *   <li>A read of a znode depends on another worker's last write of it.
  *   <li>A poll depends on the send of its records, deletions of records, and each other worker's last commit or revocation.
- *   <li>A call that the lab makes depends on its result.
+ *   <li>A call that the scenario makes depends on its result.
  *   <li>A fault depends on the worker's steps before and after it.
  * </ul>
  *

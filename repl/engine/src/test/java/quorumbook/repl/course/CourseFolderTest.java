@@ -113,12 +113,15 @@ class CourseFolderTest {
         assertThat(UnsupportedImports.warnings(open().customFolder().orElseThrow()))
                 .isEmpty();
 
-        replace(OPENING, "import java.util.List;", "import java.util.List;\nimport quorumbook.repl.course.Book;");
+        replace(
+                OPENING,
+                "import java.util.List;",
+                "import java.util.List;\nimport quorumbook.repl.course.CourseContent;");
 
         assertThat(UnsupportedImports.warnings(open().customFolder().orElseThrow()))
                 .singleElement()
                 .asString()
-                .contains("Opening.java:", "quorumbook.repl.course.Book");
+                .contains("Opening.java:", "quorumbook.repl.course.CourseContent");
     }
 
     @Test

@@ -68,7 +68,7 @@ public final class Extractor {
             new Area(
                     "graded-page",
                     REPL
-                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|MarkedWork|Basis)|imports/(HandIns|Problem))\\.java|"
+                            + "grading/(report/(ExercisePart|Standing|UntrustedText)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|MarkedWork|Basis)|imports/(HandIns|Problem))\\.java|"
                             + JTE + "report/.*"),
             new Area(
                     "servers",
@@ -76,7 +76,7 @@ public final class Extractor {
                             + "(cluster/(?!config)|sandbox/ResourceLimit\\.|machine/(Resource|Shortage|NativeCodecs)\\.|fault/|observe/|await/|workload/).*|"
                             + REPL + "runtime/.*"),
             new Area("site", JTE + "site/.*"),
-            new Area("doctor", REPL + "cli/(DoctorCli|Machine)\\.java"),
+            new Area("doctor", REPL + "cli/(DoctorCli|MachineChecks)\\.java"),
             new Area("teacher-page", REPL + "(classroom/.*|cli/ClassroomCli\\.java)|" + JTE + "classroom/.*"),
             new Area(
                     "class-report",
