@@ -8,7 +8,9 @@ import java.util.List;
  *
  * @param from the index of the event that began the fault
  * @param to the index of the event that healed it, or the number of events if it was never healed
+ * @deprecated only deprecated invariants use it; the kit's {@code Evidence} has the events of a phase
  */
+@Deprecated
 public record FaultSpan(String fault, int from, int to) {
     /** Every fault of the history, in the order in which they began. */
     public static List<FaultSpan> of(History history) {

@@ -14,7 +14,9 @@ import quorumbook.labs.text.Texts;
  * In every observation of a partition, each in-sync replica has every record that was acknowledged with {@code acks=all} before.
  *
  * @param least how many log ends of in-sync replicas must have been compared with an acknowledged offset
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record IsrHoldsWhatWasAcknowledged(String topic, int least) implements Invariant {
     public IsrHoldsWhatWasAcknowledged {
         minimum(least);

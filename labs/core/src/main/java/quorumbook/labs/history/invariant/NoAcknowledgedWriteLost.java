@@ -19,7 +19,9 @@ import quorumbook.labs.text.Texts;
  * a write that no acknowledged write followed. This is valid only if all writes there are recorded in the history.
  *
  * @param least how many writes must have been acknowledged before that read
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record NoAcknowledgedWriteLost(String root, int least) implements Invariant {
     public NoAcknowledgedWriteLost {
         minimum(least);

@@ -16,7 +16,9 @@ import quorumbook.labs.text.Texts;
  * No record is in the topic more often than it was sent. A record whose send was refused must not be there at all.
  *
  * @param least how many different records must have been acknowledged and found
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record NoRecordTwice(String topic, int least) implements Invariant {
     public NoRecordTwice {
         minimum(least);

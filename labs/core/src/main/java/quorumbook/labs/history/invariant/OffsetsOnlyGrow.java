@@ -13,7 +13,9 @@ import quorumbook.labs.text.Texts;
  * No offset of the topic decreases: neither a high watermark, nor a committed offset, nor the offsets that a consumer receives.
  *
  * @param least how many offsets must have been compared with an earlier one
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record OffsetsOnlyGrow(String topic, int least) implements Invariant {
     public OffsetsOnlyGrow {
         minimum(least);

@@ -15,7 +15,9 @@ import quorumbook.labs.text.Texts;
  *
  * @param office what the server leads, as in {@link Event.Led}
  * @param least how many different epochs must have had a leader
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record OneLeaderPerEpoch(String office, int least) implements Invariant {
     public OneLeaderPerEpoch {
         minimum(least);

@@ -20,7 +20,9 @@ import quorumbook.labs.text.Texts;
  * they cannot be distinguished.
  *
  * @param least how many acknowledged records must have been found after another record of the same producer in the same partition
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record RecordsInOrder(String topic, int least) implements Invariant {
     public RecordsInOrder {
         minimum(least);

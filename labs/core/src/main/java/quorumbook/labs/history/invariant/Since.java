@@ -16,7 +16,9 @@ import quorumbook.labs.text.Texts;
  * of an earlier one.
  *
  * @param noted the name of an {@link Event.Noted}
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record Since(String noted, Invariant invariant) implements Invariant {
     @Override
     public Judgement look(History history) {

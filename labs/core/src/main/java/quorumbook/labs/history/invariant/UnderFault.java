@@ -16,7 +16,9 @@ import quorumbook.labs.text.Texts;
  *
  * @param fault the text of the fault's {@link Event.Inflicted}, such as {@code "kafka2 paused"}
  * @param least how many operations must have begun and been acknowledged during the fault
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record UnderFault(String fault, int least, Invariant invariant) implements Invariant {
     public UnderFault {
         minimum(fault, least);

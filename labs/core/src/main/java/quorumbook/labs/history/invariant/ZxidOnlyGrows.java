@@ -15,7 +15,9 @@ import quorumbook.labs.text.Texts;
  * has already seen.
  *
  * @param least how many zxids must have been compared with an earlier one
+ * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
+@Deprecated
 public record ZxidOnlyGrows(int least) implements Invariant {
     public ZxidOnlyGrows {
         minimum(least);

@@ -30,6 +30,7 @@ import quorumbook.labs.history.Request;
 import quorumbook.labs.history.Znode;
 
 /** What every judge owes, on thousands of histories drawn at random. A failure names the seed that draws it again. */
+@SuppressWarnings("deprecation") // Released invariants must keep working.
 class EveryInvariantTest {
     private static final int DRAWS = 3_000;
 

@@ -11,6 +11,7 @@ import quorumbook.labs.history.Position;
 import quorumbook.labs.history.Request;
 
 /** Epochs and zxids, judged on histories written by hand. */
+@SuppressWarnings("deprecation") // Released invariants must keep working.
 class LeadershipTest {
     private final Story story = new Story();
 

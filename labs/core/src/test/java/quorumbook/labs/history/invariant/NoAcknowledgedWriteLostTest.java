@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Request;
 
+@SuppressWarnings("deprecation") // Released invariants must keep working.
 class NoAcknowledgedWriteLostTest {
     private final NoAcknowledgedWriteLost kept = new NoAcknowledgedWriteLost("/app", 1);
     private final Story story = new Story();

@@ -15,6 +15,7 @@ import quorumbook.labs.history.Position;
 import quorumbook.labs.history.Request;
 
 /** What may have become of records, judged on histories written by hand. */
+@SuppressWarnings("deprecation") // Released invariants must keep working.
 class RecordsTest {
     private final Story story = new Story();
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Request;
 
+@SuppressWarnings("deprecation") // Released invariants must keep working.
 class SinceTest {
     private static final String TRIAL = "trial";
 

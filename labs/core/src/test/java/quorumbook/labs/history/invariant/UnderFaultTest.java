@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Request;
 
+@SuppressWarnings("deprecation") // Released invariants must keep working.
 class UnderFaultTest {
     private static final String PAUSED = "zk1 paused";
 
