@@ -50,7 +50,6 @@ import quorumbook.labs.workload.ZooKeeperClient;
 
 /** Every fault of the library on one real ensemble: it bites, it heals, it says so. */
 @SuppressWarnings("deprecation") // The older API is released, so it stays tested.
-@SuppressWarnings("deprecation") // Released invariants must keep working.
 class FaultsIT {
     private static final Duration SESSION = Duration.ofSeconds(8);
     private static final Duration PATIENCE = Duration.ofSeconds(30);

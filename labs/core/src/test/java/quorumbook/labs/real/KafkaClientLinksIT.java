@@ -38,7 +38,6 @@ import quorumbook.labs.workload.KafkaSender;
 
 /** Producers and consumers by way of links to a real broker, and what becomes of records when an answer is lost. */
 @SuppressWarnings("deprecation") // The older API is released, so it stays tested.
-@SuppressWarnings("deprecation") // Released invariants must keep working.
 class KafkaClientLinksIT {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final NodeId BROKER = NodeId.kafka(1);
