@@ -40,7 +40,7 @@ final class MeasuredValues {
     }
 
     private static String withoutUnit(String formatted) {
-        return formatted.substring(0, formatted.indexOf(' '));
+        return formatted.replaceFirst(" .*", "");
     }
 
     private List<Double> sorted(String name) {
