@@ -91,12 +91,12 @@ public final class ZooKeeperClient implements AutoCloseable {
         });
     }
 
-    /** Reads the znode's data from the client's server, without a sync. A successful outcome has the data as UTF-8 text. */
+    /** Reads the znode's data from the client's server, without a sync. A successful outcome has the data as UTF-8 text, or "" if there is none. */
     public Outcome read(String path) throws InterruptedException {
-        return callAndRecord(
-                Request.read(path),
-                () -> new Outcome.Ok(
-                        Optional.of(new String(client.getData(path, false, null), UTF_8)), Optional.empty()));
+        return callAndRecord(Request.read(path), () -> {
+            byte[] data = client.getData(path, false, null);
+            return new Outcome.Ok(Optional.of(data == null ? "" : new String(data, UTF_8)), Optional.empty());
+        });
     }
 
     private Outcome callAndRecord(Request request, Call call) throws InterruptedException {

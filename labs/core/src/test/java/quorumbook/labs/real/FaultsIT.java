@@ -11,9 +11,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -151,6 +154,15 @@ class FaultsIT {
                 ZooKeeperClient.open("reader", cluster.client(ZK1).toString(), SESSION, journal)) {
             assertThat(Eventually.holds(PATIENCE, () -> client.read("/set-back") instanceof Outcome.Ok))
                     .isTrue();
+        }
+    }
+
+    @Test
+    void aZnodeWithoutDataIsReadAsEmptyText() throws Exception {
+        try (ZooKeeperClient client = ZooKeeperClient.open("reader", cluster.connectString(), SESSION, journal)) {
+            client.zooKeeper().create("/no-data", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+
+            assertThat(client.read("/no-data")).isEqualTo(new Outcome.Ok(Optional.of(""), Optional.empty()));
         }
     }
 
