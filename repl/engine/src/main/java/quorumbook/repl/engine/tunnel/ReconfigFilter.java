@@ -12,7 +12,7 @@ import quorumbook.labs.io.FrameScanner;
  * the request's host names before it checks the ACL (PrepRequestProcessor).
  */
 final class ReconfigFilter extends FilterOutputStream {
-    /** A request begins with its xid and its type. */
+    /** The header of the current request: its xid (request id) and its operation code. */
     private final ByteBuffer header = ByteBuffer.allocate(2 * Integer.BYTES);
 
     private final FrameScanner requests = new FrameScanner();

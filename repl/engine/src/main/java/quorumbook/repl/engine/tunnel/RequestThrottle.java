@@ -26,7 +26,7 @@ final class RequestThrottle extends FilterOutputStream {
         super(server);
     }
 
-    /** Frees one slot. A watch notification also frees one, which does no harm. */
+    /** Frees the slot of one unanswered request. A watch notification also frees a slot, which does no harm. */
     void onResponse() {
         if (free.availablePermits() < MAX_IN_FLIGHT) {
             free.release();

@@ -8,7 +8,7 @@ import quorumbook.labs.io.FrameScanner;
 
 /** Counts the responses of a server on one connection, and the bytes of the large ones. */
 final class ResponseMeter extends FilterInputStream {
-    /** In bytes. A program that polls gets many responses, but none so large. */
+    /** A response with more bytes than this is large. A program that polls gets many responses, but none of this size. */
     private static final int LARGE = 32 * 1024;
 
     private final FrameScanner responses = new FrameScanner();

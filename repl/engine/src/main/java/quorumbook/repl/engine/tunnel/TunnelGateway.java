@@ -15,7 +15,7 @@ import quorumbook.agent.tunnel.TunnelPacket.Kind;
 import quorumbook.agent.tunnel.TunnelStream;
 import quorumbook.labs.io.DaemonThreads;
 
-/** Opens the connections of a JVM that has no network, to the allowed addresses only. */
+/** Opens TCP connections on behalf of a sandboxed agent JVM, which has no network. It connects only to the allowed addresses. */
 public final class TunnelGateway {
     private static final int CONNECT_MILLIS = 5_000;
     /** The bytes that are added to each packet's size, because handling even a short packet takes work. */
@@ -71,7 +71,9 @@ public final class TunnelGateway {
         return requests == null ? packet.content().length : requests.cost(packet.content());
     }
 
-    /** A connection beyond the limit is reset, as a full server would do. */
+    /**
+     * Opens the connection that the agent requests, if the address is allowed. A connection beyond the limit is reset, as by a full server.
+     */
     private void accept(int number, String address) {
         if (!allowed.contains(address) || closed || tunnels.size() >= maxTunnels) {
             // If the JVM does not read this reset, the write blocks, and so no more of its frames are read.
