@@ -61,7 +61,9 @@ final class DedicatedWorker extends Worker {
         begin(call, Optional.empty());
     }
 
-    /** @param first the addresses, for the first call only */
+    /**
+     * Runs the call on a new thread. {@code first} holds the servers' addresses for the worker's first call, and is empty for later calls.
+     */
     private void begin(CompiledCall call, Optional<Connections> first) {
         DaemonThreads.start("quorumbook-program " + client(), () -> {
             try {

@@ -26,10 +26,12 @@ import quorumbook.repl.engine.launch.KillReason;
 
 /** A JVM that several workers share. It starts and stops them, and routes their reports and results. */
 final class HostJvm {
-    /** Stopped instances may leave idle threads, such as an executor's, and the sandbox allows 200 threads. */
+    /**
+     * No new workers start at this thread count. Stopped workers may leave idle threads, such as an executor's, and the sandbox allows 200.
+     */
     private static final int MAX_THREADS = 110;
 
-    /** The sandbox's output limit is for a whole JVM, and allows about 8,000 messages. */
+    /** No new workers start at this message count. The sandbox's output limit is for a whole JVM, and allows about 8,000 messages. */
     private static final int MAX_MESSAGES = 2_000;
 
     private final WorkerJvm workerJvm;
@@ -77,7 +79,7 @@ final class HostJvm {
         return instrumented.computeIfAbsent(ByteBuffer.wrap(definition), key -> Instrumenter.forWorkers(definition));
     }
 
-    /** Waits until the JVM has started. */
+    /** Registers the worker and creates its instance in the JVM. Blocks until the JVM has started. */
     synchronized void open(int id, HostedWorker worker) {
         workers.put(id, worker);
         send(Payload.of(CommandType.OPEN_INSTANCE, out -> {
@@ -116,7 +118,7 @@ final class HostJvm {
         }
     }
 
-    /** Marks the JVM to be killed as soon as its last instance has stopped. */
+    /** Marks the JVM to be killed as soon as its last worker has stopped. */
     synchronized void retire() {
         retired = true;
         killIfUnused();
@@ -128,7 +130,7 @@ final class HostJvm {
         }
     }
 
-    /** Empty if the JVM has ended, which also ends the calls of all its workers. */
+    /** Sends the command and returns the reply. Returns empty if the JVM has exited, which also ends the calls of all its workers. */
     private Optional<byte[]> send(byte[] command) {
         messages.incrementAndGet();
         try {

@@ -16,7 +16,7 @@ import quorumbook.labs.program.SharedJvm;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.launch.KillReason;
 
-/** Starts the workers of a fault search in one {@link HostJvm}, and replaces that when it is full or has exited. */
+/** Starts the workers of a fault search in one {@link HostJvm}, and replaces that JVM when it is full or has exited. */
 final class HostJvmGroup implements SharedJvm {
     private final WorkerJvmPool pool;
     private final WorkerContext context;
@@ -50,7 +50,7 @@ final class HostJvmGroup implements SharedJvm {
         return new Pinned();
     }
 
-    /** Starts all of its workers in the same JVM, which it chooses for the first one. */
+    /** Starts all of its workers in the same JVM, which is chosen when the first worker starts. */
     final class Pinned implements Programs {
         // Guarded by HostJvmGroup.this.
         private @Nullable HostJvm host;

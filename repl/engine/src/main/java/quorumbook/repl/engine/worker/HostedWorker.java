@@ -11,7 +11,7 @@ import quorumbook.labs.program.Report;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Connections;
 
-/** A worker that shares a {@link HostJvm} with others, as one {@code WorkerInstance} of the agent. */
+/** A worker that shares a {@link HostJvm} with other workers. In that JVM it is represented by one {@code WorkerInstance}. */
 final class HostedWorker extends Worker {
     private final HostJvm host;
     private final int id;

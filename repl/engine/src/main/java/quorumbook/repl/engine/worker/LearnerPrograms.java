@@ -45,7 +45,10 @@ public final class LearnerPrograms implements AutoCloseable {
         return files;
     }
 
-    /** Returns the factory for the workers of one attempt. They get its given values, and the clock timestamps their reports. */
+    /**
+     * Returns the factory for the workers of one attempt. The workers get the attempt's given values, and the clock timestamps their
+     * reports.
+     */
     public Programs of(Map<String, String> given, Clock clock) {
         return of(given, Set.of(), clock);
     }

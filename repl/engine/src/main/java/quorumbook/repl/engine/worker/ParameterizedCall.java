@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.snippet.CompiledCall;
 
-/** A call whose string literals are passed at run time. The cases of a search differ only in these literals, so it is compiled once. */
+/**
+ * A call of the learner's program whose string literals are passed as arguments at run time. The cases of a fault search differ only in
+ * these literals, so the call is compiled only once.
+ */
 record ParameterizedCall(CompiledCall compiled, List<String> arguments) {
     private static final Pattern LITERAL = Pattern.compile("'(?:[^'\\\\]|\\\\.)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 

@@ -16,7 +16,7 @@ import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.output.ThreadState;
 
-/** Collects the {@link ClientActivity} of one worker's batches. Not thread-safe. */
+/** Collects the {@link ClientActivity} (client settings, calls and thread samples) from one worker's log batches. Not thread-safe. */
 final class ReceivedActivity {
     private final List<ClientActivity.Config> configs = new ArrayList<>();
     private final SortedMap<Integer, ClientActivity.Call> calls = new TreeMap<>();
@@ -44,7 +44,7 @@ final class ReceivedActivity {
                 .toList();
     }
 
-    /** @param origin the moment at which the worker's {@code nanoTime} was 0 */
+    /** Returns the activity with timestamps and the learner's source lines. At {@code origin}, the worker's {@code nanoTime} was 0. */
     ProgramLog.Activity located(Instant origin, SourceMap map) {
         return new ProgramLog.Activity(
                 configs.stream()

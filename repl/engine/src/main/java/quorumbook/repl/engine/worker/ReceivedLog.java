@@ -26,7 +26,9 @@ final class ReceivedLog {
     /** A verdict depends on the clients' settings, so they are worth a longer wait. */
     private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(20);
 
-    /** If batches seem to take longer than this to arrive, their JVM uses another clock, that of Docker's virtual machine. */
+    /**
+     * If log batches seem to take longer than this to arrive, the worker's JVM uses another clock: the clock of Docker's virtual machine.
+     */
     private static final Duration MAX_LATENCY = Duration.ofSeconds(2);
 
     private final ChildJvm jvm;
@@ -74,7 +76,9 @@ final class ReceivedLog {
         return located(context.newSourceMap());
     }
 
-    /** The settings of the worker's Kafka clients. They have no source lines, which the compiler would have to look up for every case. */
+    /**
+     * The settings of the worker's Kafka clients. Source lines are omitted, because the compiler would have to look them up for every case.
+     */
     List<ClientSettings> kafkaClients() throws InterruptedException {
         if (!update(SETTINGS_TIMEOUT)) {
             throw new ClusterException("The lab could not read the settings of your clients. Is the machine busy?");

@@ -18,14 +18,14 @@ import quorumbook.repl.engine.source.SnippetLine;
 
 /** Translates the stack frames of one log to the lines that the learner wrote. */
 final class SourceMap {
-    /** The frames may come from untrusted code, and each new one is a request to the compiler. */
+    /** Limits the lookups, because the frames may come from untrusted code, and each new frame causes a request to the compiler. */
     private static final int MAX_FRAMES = 200;
 
     private static final int MAX_TEXT = 160;
     private static final String WRAPPER = "REPL.$JShell$";
     private static final Pattern LAMBDA = Pattern.compile("^lambda\\$(.*)\\$\\d+$");
 
-    /** What javac calls the initializers of a class, and the lambdas in them. */
+    /** The method names that javac uses for the initializers of a class, and for the lambdas inside initializers. */
     private static final Set<String> INITIALIZERS =
             Set.of("<init>", GeneratedNames.STATIC_INITIALIZER, "new", "static");
 
@@ -51,7 +51,10 @@ final class SourceMap {
         return traces;
     }
 
-    /** Empty for a frame in a snippet that Quorumbook has added, such as the trial's call. */
+    /**
+     * The learner's source line for the frame. Empty if there is none, as for a snippet that Quorumbook has added, such as the trial's
+     * call.
+     */
     Optional<SourceLine> locate(StackTraceElement frame) {
         return known.size() < MAX_FRAMES
                 ? known.computeIfAbsent(frame, this::lookUp)

@@ -50,7 +50,9 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
 
     // Used by one call at a time.
     private final Set<ByteBuffer> defined = new HashSet<>();
-    /** Avoids hashing all class files again for each call. A random walk makes hundreds of calls. */
+    /**
+     * The definitions already sent, by identity. This avoids hashing all class files for each call, and a trial may make hundreds of calls.
+     */
     private final Set<byte[]> seenArrays = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final Set<String> opened = new HashSet<>();
@@ -89,7 +91,9 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
                 .toList();
     }
 
-    /** Opens the predefined clients that are not open yet, initializes the variables once, and makes the call. */
+    /**
+     * Returns the steps that open the predefined clients that are not open yet, initialize the variables (only once), and make the call.
+     */
     final List<InstanceCall.Step> invocations(CompiledCall call) {
         List<InstanceCall.Step> steps = new ArrayList<>();
         for (CompiledCall.Opening opening : call.openings()) {
@@ -121,7 +125,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
         }
     }
 
-    /** A void method returns null too. */
+    /** Converts a call's return value. The text "null" becomes empty, because the agent also reports it for a void method. */
     private static End returned(String text) {
         return new End.Returned(text.equals("null") ? "" : GeneratedNames.removedFrom(text));
     }

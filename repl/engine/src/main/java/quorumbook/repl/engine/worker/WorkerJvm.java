@@ -47,14 +47,14 @@ final class WorkerJvm {
         results = receiver;
     }
 
-    /** @param instance 0 for a worker that has the JVM to itself */
+    /** Creates the log of one worker. {@code instance} is the worker's id in a shared JVM, or 0 if the worker has the JVM to itself. */
     ReceivedLog openLog(int instance, WorkerContext context) {
         ReceivedLog log = new ReceivedLog(jvm, instance, context);
         logs.put(instance, log);
         return log;
     }
 
-    /** A worker prints to its log, and its standard input is empty. */
+    /** Forwards the JVM's messages. It handles no console I/O, because a worker prints to its log and has an empty standard input. */
     private final class Router implements JvmListener {
         @Override
         public void report(ReportMessage report) {

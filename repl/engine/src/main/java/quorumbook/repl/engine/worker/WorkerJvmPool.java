@@ -34,7 +34,7 @@ public final class WorkerJvmPool implements AutoCloseable {
         return new WorkerJvmPool(settings.withHeap(HEAP_MEGABYTES).spec());
     }
 
-    /** Keeps that many JVMs ready from now on. It does not wait for them to start. */
+    /** Keeps {@code count} JVMs ready from now on. It does not wait for them to start. */
     public synchronized void expect(int count) {
         expected = count;
         while (warm.size() > count) {
@@ -43,7 +43,7 @@ public final class WorkerJvmPool implements AutoCloseable {
         refill();
     }
 
-    /** Whether at least that many JVMs of the pool have finished starting. */
+    /** Whether at least {@code count} JVMs of the pool have finished starting. */
     public synchronized boolean has(int count) {
         return warm.stream().filter(each -> each.jvm().isUp()).count() >= count;
     }
