@@ -1,8 +1,8 @@
 package quorumbook.repl.file;
 
 /**
- * Records in a saved submission whether the learner opened {@code /answer}. It is a comment below the header, so older releases can still
- * read the file. A learner can edit it, so it is only shown to the teacher, and never affects a verdict.
+ * Records in a saved submission whether the learner opened {@code /answer}. The note is a comment line below the file's header, so older
+ * releases can still read the file. A learner can edit the note, so it is only shown to the teacher, and never affects a verdict.
  */
 public enum AnswerNote {
     OPENED("// /answer opened: yes\n"),

@@ -17,7 +17,8 @@ public final class FolderLock {
     }
 
     /**
-     * Runs the action under the folder's lock, which it must not take again. Synchronized, because a second file lock in one JVM throws.
+     * Runs the action under the folder's lock. The action must not take the lock again. The method is synchronized, because locking the
+     * same file twice in one JVM throws an exception.
      */
     public static synchronized void holding(Path folder, Action action) throws IOException {
         if (!Files.isDirectory(folder)) {

@@ -21,8 +21,8 @@ import quorumbook.labs.io.NumberedPaths;
 import quorumbook.lessons.LessonId;
 
 /**
- * A folder with a file {@code TRACK/NAME.jsh} for each lesson, which several workbooks may share. Code that would otherwise be
- * lost is kept beside it, as {@code NAME.1.jsh} and so on.
+ * A folder with a file {@code TRACK/NAME.jsh} for each lesson. Several running workbooks may share the folder. Code that would otherwise be
+ * lost is saved beside the lesson's file, as {@code NAME.1.jsh} and so on.
  */
 public final class LessonFiles {
     private final Path folder;
@@ -34,7 +34,7 @@ public final class LessonFiles {
         this.folder = folder;
     }
 
-    /** Treats the present files as this workbook's own, so they are replaced without a copy. No other workbook may be open. */
+    /** Treats the existing files as written by this workbook, so they are replaced without a backup copy. No other workbook may be open. */
     public void adopt() {
         if (!Files.isDirectory(folder)) {
             return;
@@ -58,7 +58,7 @@ public final class LessonFiles {
         return track(lesson).resolve(lesson.name() + ".jsh");
     }
 
-    /** Empty if the file does not exist, even if another workbook has renamed it only a moment ago. */
+    /** Reads the lesson's file. Empty if the file does not exist, which includes another workbook renaming it during this call. */
     public Optional<String> read(LessonId lesson) throws IOException {
         try {
             return Files.exists(file(lesson)) ? Optional.of(StoredFile.text(file(lesson))) : Optional.empty();
@@ -67,7 +67,7 @@ public final class LessonFiles {
         }
     }
 
-    /** See {@link #keepCopy}. */
+    /** Calls {@link #keepCopy} under the folder's lock. */
     public Path lockAndKeepCopy(LessonId lesson, String text) throws IOException {
         List<Path> copy = new ArrayList<>();
         locked(() -> copy.add(keepCopy(lesson, text)));
@@ -94,7 +94,7 @@ public final class LessonFiles {
         }
     }
 
-    /** Renames the lesson's file, if it exists, and treats the target as {@link #replace} does. */
+    /** Renames the lesson's file, if it exists. Like {@link #replace}, it saves a copy of what another workbook wrote to the target. */
     public void rename(LessonId lesson, String name) throws IOException {
         Path file = file(lesson);
         Path target = file.resolveSibling(name);
@@ -105,7 +105,7 @@ public final class LessonFiles {
         }
     }
 
-    /** Saves the text in a numbered file, unless one already has this text. Returns that file. */
+    /** Saves the text in a numbered file, unless a numbered file already has this text. Returns the file that has the text. */
     public Path keepCopy(LessonId lesson, String text) throws IOException {
         List<Path> same = copiesOf(lesson, text);
         if (!same.isEmpty()) {
@@ -117,8 +117,8 @@ public final class LessonFiles {
     }
 
     /**
-     * Saves a copy of the file, unless this workbook wrote its text or the replacement starts with it. Returns whether this workbook wrote
-     * it.
+     * Saves a copy of the file's text, unless this workbook wrote that text or {@code replacement} starts with that text. Returns whether
+     * this workbook wrote the text.
      */
     private boolean keepUnlessOwn(LessonId lesson, Path file, String replacement) throws IOException {
         if (!Files.isRegularFile(file)) {

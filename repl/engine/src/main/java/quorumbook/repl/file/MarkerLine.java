@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Matches one kind of comment line that holds a submission's metadata. An editor may have changed the line's spaces, its case or the width
- * of its punctuation, so matching ignores these.
+ * Matches one kind of comment line that holds a submission's metadata. Matching ignores extra spaces, upper and lower case, and full-width
+ * forms of punctuation, because an editor may have changed them.
  */
 public final class MarkerLine {
     private final Pattern words;
@@ -35,7 +35,7 @@ public final class MarkerLine {
         return submission.lines().flatMap(line -> match(line).stream());
     }
 
-    /** @param replacement for each such line with its line break */
+    /** Replaces each matching line, including its line break, with {@code replacement}. */
     public String replaceIn(String submission, String replacement) {
         return Stream.of(submission.split("(?<=\n)"))
                 .map(line -> match(line).isPresent() ? replacement : line)
