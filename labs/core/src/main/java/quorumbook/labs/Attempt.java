@@ -119,7 +119,10 @@ public final class Attempt implements AutoCloseable {
         }
     }
 
-    /** Calls {@link Lab#beforeAction}, then runs the learner's action on servers and records its proofs. */
+    /**
+     * Calls {@link Lab#beforeAction}, then runs the learner's action on servers, such as a kill, and records the evidence that it took
+     * effect.
+     */
     public List<Proof> act(Supplier<List<Proof>> action) {
         lab.beforeAction(bench);
         Instant begun = bench.clock().instant();
@@ -136,9 +139,9 @@ public final class Attempt implements AutoCloseable {
     /**
      * Locks in the answer to one of the exercise's questions. {@code $name} in the answer stands for a given value.
      *
-     * <p>An answer is unreadable if its form cannot be judged. Such an answer never replaces a readable one. If there is no readable one,
-     * it is still recorded, so that an unattended submission fails only the check of that answer, and not the checks that need the moment
-     * at which it was given.
+     * <p>An answer is unreadable if its form cannot be judged. Such an answer never replaces a readable answer. If there is no readable
+     * answer, the unreadable answer is still recorded. A submission, which cannot be asked again, then fails only the check of that answer,
+     * and not the checks that need to know when the answer was given.
      *
      * @return whether the answer is readable
      * @throws IllegalArgumentException if the exercise has no such question; the message lists its questions
@@ -180,7 +183,7 @@ public final class Attempt implements AutoCloseable {
                 .anyMatch(answer -> answer.question().equals(question) && lab.isInTime(history, answer));
     }
 
-    /** Marks the result as known to the learner, so that any further answer to the question is {@linkplain Report#isLate late}. */
+    /** Notes that the learner knows the result of the question's experiment, so that a new answer is {@linkplain Report#isLate late}. */
     public void resultIsKnown(String question) {
         knownResults.add(question);
     }
@@ -193,7 +196,10 @@ public final class Attempt implements AutoCloseable {
                 .filter(answer -> lab.isReadable(given(), question, answer));
     }
 
-    /** An error of the exercise's own client is an infrastructure failure, unless the learner has stopped the servers that it queries. */
+    /**
+     * Reads the facts about the cluster that are stored with an answer. An error of the exercise's own client is an infrastructure failure,
+     * unless the learner has stopped the servers that it queries.
+     */
     private Map<String, String> situation(String question) throws Exception {
         try {
             return lab.situation(bench, question);
@@ -244,7 +250,8 @@ public final class Attempt implements AutoCloseable {
     }
 
     /**
-     * For a grader: continues a definite failure with the exercise's {@link ScoringRun}, and returns any other report unchanged.
+     * For a grader: if the ordinary checks have failed and no verdict is unknown, runs the exercise's {@link ScoringRun} to determine
+     * partial credit. Any other report is returned unchanged.
      *
      * @param trouble is called after the scoring run, and returns the reason if the infrastructure has failed
      */
@@ -290,7 +297,7 @@ public final class Attempt implements AutoCloseable {
     }
 
     /**
-     * Deletes the learner's files outside the cluster. It is meant for a submission, whose original is stored elsewhere.
+     * Deletes the learner's files outside the cluster. Call it for a submission, whose original is stored elsewhere.
      *
      * @throws ClusterException if the files cannot be deleted
      */

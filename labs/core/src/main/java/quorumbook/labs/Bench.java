@@ -58,7 +58,7 @@ public final class Bench implements AutoCloseable {
         this.journal = new Journal(given, clock);
     }
 
-    /** The kit calls this for each case of a fault search. The new bench has a history of its own, and uses this bench's clients. */
+    /** Creates the bench for one case of a fault search. The new bench has a history of its own, and uses this bench's clients. */
     public Bench forCase(BooleanSupplier isCancelled) {
         Bench child = new Bench(cluster, given, clock);
         child.runner.setPrograms(programs());
@@ -104,7 +104,7 @@ public final class Bench implements AutoCloseable {
         return runner.isExtendedCheckRequested();
     }
 
-    /** Shows the learner what a long trial is doing, such as {@code "round 2"}. Checks read only the phases of {@code Trial}. */
+    /** Shows the learner what a long trial is doing, such as {@code "round 2"}. Checks see only the phases that {@code Trial} records. */
     public void phase(String description) {
         runner.progress().phase(description);
     }
@@ -150,7 +150,7 @@ public final class Bench implements AutoCloseable {
         }
     }
 
-    /** Adds an event to the history. In a script, use the typed {@code Trial.note}. */
+    /** Adds an event to the history. In a scripted trial, use the type-safe {@code Trial.note} instead. */
     public void note(Event event) {
         journal.add(event);
     }
@@ -165,7 +165,7 @@ public final class Bench implements AutoCloseable {
         return journal.history();
     }
 
-    /** The history so far, followed by these events. They are not stored, so the next trial does not get them. */
+    /** The history so far, followed by {@code extraEvents}. The extra events are not stored, so the next trial does not get them. */
     public History historyWith(List<? extends Event> extraEvents) {
         List<Event> all = new ArrayList<>(history().events());
         all.addAll(extraEvents);
@@ -215,9 +215,10 @@ public final class Bench implements AutoCloseable {
     }
 
     /**
-     * A standalone server that gets a connection before it has loaded its database neither answers nor closes the connection (3.9.5:
-     * {@code ZooKeeperServer.removeCnxn} throws). A client divides the session timeout among its addresses. So a single address is listed
-     * three times, which makes the client reconnect before the session and our wait time out.
+     * Opens a client. A standalone server that gets a connection before it has loaded its database neither answers nor closes the
+     * connection (3.9.5: {@code ZooKeeperServer.removeCnxn} throws). A client's connect timeout is the session timeout divided by the
+     * number of addresses. So a single address is listed three times, which makes the client retry before the session and
+     * {@link #zooKeeper()} time out.
      */
     private ZooKeeper openZooKeeper() {
         String servers = cluster.connectString();

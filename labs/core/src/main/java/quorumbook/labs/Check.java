@@ -22,7 +22,7 @@ public record Check(
         Optional<String> needs,
         Function<History, Verdict> judge,
         Map<String, String> headlines) {
-    /** The key of the headline for all expectations that have none of their own. */
+    /** The key in {@code headlines} for the default headline, which is used for every expectation that has no headline of its own. */
     public static final String ANY_EXPECTATION = "";
 
     public Check {
@@ -62,9 +62,9 @@ public record Check(
     }
 
     /**
-     * Returns a copy of this check with the sentence that the learner reads when it fails: "The sign does not say open." The sentence must
-     * be true for every way in which the check fails. The kit has its own sentences for predictions, and for calls that are undefined,
-     * throw or hang.
+     * Returns a copy of this check with the sentence that the learner reads when it fails, such as "The znode does not exist." The sentence
+     * must be true for every way in which the check fails. The exercise kit has its own sentences for predictions, and for calls of a
+     * learner's method that is undefined, throws or hangs.
      */
     public Check onFailure(String headline) {
         return onFailure(ANY_EXPECTATION, headline);
@@ -73,8 +73,9 @@ public record Check(
     /**
      * Like {@link #onFailure(String)}, for one particular way to fail.
      *
-     * @param expectation the message template of what was expected or found; the headline may use its placeholders. For a wait, pass the
-     *     wait's subject. Then {@code {0}} is the expected value, and {@code {1}} the actual one.
+     * @param expectation the message template with which the verdict says what was expected or found; the headline may use its
+     *     placeholders. If the check fails because a wait timed out, pass the description of what was waited for. Then {@code {0}} is the
+     *     expected value, and {@code {1}} the actual value.
      */
     public Check onFailure(String expectation, String headline) {
         Map<String, String> all = new HashMap<>(headlines);

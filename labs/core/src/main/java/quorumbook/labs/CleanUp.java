@@ -16,7 +16,7 @@ import quorumbook.labs.io.Unexpected;
 public final class CleanUp implements AutoCloseable {
     private final FutureTask<Boolean> task;
 
-    /** Must have a timeout of its own. The trial's workers and resources are closed before it runs. */
+    /** The clean-up code. It must have a timeout of its own. The trial's workers and resources are closed before it runs. */
     @FunctionalInterface
     public interface Work {
         void run() throws Exception;
@@ -49,7 +49,7 @@ public final class CleanUp implements AutoCloseable {
         return latest.isPresent() ? latest.get().await() : Optional.empty();
     }
 
-    /** May be called again, since a {@link FutureTask} runs only once. */
+    /** Runs the work on a background thread. A second call is harmless, since a {@link FutureTask} runs only once. */
     void start() {
         DaemonThreads.start("quorumbook-clean-up", task);
     }

@@ -7,11 +7,14 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 
 /**
- * The rule for every exercise: a learner may correct an answer at any time. The corrected answer is judged as if it had been given in
- * place of the earlier ones, so a check with a deadline needs no second experiment.
+ * Lets a learner correct the answer to a prediction question at any time, in every exercise. The corrected answer is judged as if it had
+ * been given in place of the earlier answers, so the learner need not repeat the experiment for a check that demands an answer before it.
  */
 public final class Corrections {
-    /** A flag in a prediction's {@code situation}. Histories recorded by 1.3.0 and earlier lack it, and so keep their verdicts. */
+    /**
+     * Marks a prediction as a correction, in its {@code situation} map. Histories of 1.3.0 and earlier lack the flag, and so keep their
+     * verdicts.
+     */
     static final Note<Boolean> CORRECTS = Note.flag("corrects an earlier answer");
 
     private Corrections() {}
@@ -20,7 +23,7 @@ public final class Corrections {
         return CORRECTS.in(answer).orElse(false);
     }
 
-    /** A check that passes with the answers as they were given stays passed, whatever was answered after its deadline. */
+    /** Judges with the original answers first, and with the corrections only if that does not pass. So a correction cannot undo a pass. */
     public static Verdict judge(Check check, History history) {
         Verdict asGiven = check.judge().apply(history);
         return asGiven instanceof Verdict.Pass || !hasCorrections(history)

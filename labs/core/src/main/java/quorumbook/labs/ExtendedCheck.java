@@ -35,7 +35,8 @@ public final class ExtendedCheck {
     }
 
     /**
-     * Makes unknown verdicts advise {@code /check extended}. A check cannot know what was requested, so it advises a plain {@code /check}.
+     * Makes unknown verdicts advise {@code /check extended}. A check does not know which command ran it, so its own advice names
+     * {@code /check}.
      */
     static Report withExtendedAdvice(Report report) {
         List<Report.Judged> judged = report.judged().stream()

@@ -27,16 +27,16 @@ public interface Lab extends LabChecks, LabQuestions, LabRequirements, LabComman
 
     /**
      * Whether a submission is graded with the given values that the learner saw, because a right answer holds only for those values. That
-     * is true for an exercise with questions. Such an exercise must not draw faults from its seed, because the learner could then choose
-     * them.
+     * is true for an exercise with questions. Such an exercise must not derive its faults from the seed, because the learner could then
+     * choose the faults.
      */
     default boolean isForOneDraw() {
         return !questions().isEmpty();
     }
 
     /**
-     * Does the slow part of {@link #prepare} in advance, on a spare cluster. It must not depend on the values, or leave anything
-     * that another exercise would notice.
+     * Does the slow part of {@link #prepare} in advance, on a spare cluster. It must not depend on the given values, or leave anything that
+     * another exercise would notice.
      */
     default void warm(Bench bench) throws Exception {}
 

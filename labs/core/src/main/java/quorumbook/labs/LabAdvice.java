@@ -10,15 +10,16 @@ public interface LabAdvice {
     /**
      * Explains, in whole sentences, why the attempt cannot pass unless the learner starts over. The prompt calls this after a server
      * command, {@code /await}, {@code /cluster} and {@code /predict}, shows each reason once, and offers {@code /reset}. The reason is not
-     * part of a verdict. Return one only if it is certain, and decide from the arguments alone, because the prompt waits for this method.
+     * part of a verdict. Return a reason only if the attempt certainly cannot pass, and decide from the arguments alone, because the prompt
+     * waits for this method.
      *
-     * <p>Do not reveal an answer. The prompt repeats the reason after {@code /check} and {@code /hint}. {@code check} and {@code grade}
-     * never call this method, and changing it does not make recordings outdated. If it throws, the exception goes to {@code workbook.log},
-     * and nothing is shown.
+     * <p>Do not reveal an answer. The prompt repeats the reason after {@code /check} and {@code /hint}. The commands {@code check} and
+     * {@code grade} never call this method, and changing it does not make recordings outdated. If it throws, the exception goes to
+     * {@code workbook.log}, and nothing is shown.
      *
      * @param history what the learner has done and answered so far
-     * @param settled the current state of the servers; empty unless they were seen to have settled since the last command that acted on
-     *     them
+     * @param settled the current state of the servers; empty unless they were observed in a stable state after the last command that acted
+     *     on them
      */
     default Optional<String> reasonToReset(History history, Optional<Observation> settled) {
         return Optional.empty();

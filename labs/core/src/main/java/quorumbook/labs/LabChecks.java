@@ -28,7 +28,10 @@ public interface LabChecks {
         return Stream.concat(checks().stream(), extendedCheck().stream()).toList();
     }
 
-    /** How a grader scores a failed trial. Empty if it judges as the prompt does, and all checks are worth equal shares of the points. */
+    /**
+     * The extra run with which a grader gives partial credit after a failed trial. Empty if the grader judges as the prompt does, and all
+     * checks are worth equal shares of the points.
+     */
     default Optional<ScoringRun> scoringRun() {
         return Optional.empty();
     }

@@ -8,7 +8,10 @@ import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
 
-/** The hooks with which a {@link Lab} adapts the learner's commands, so that they act in a hand-in as they did at the prompt. */
+/**
+ * The hooks with which a {@link Lab} adapts the learner's commands, so that they have the same effect at the prompt and when a grader
+ * replays them from a hand-in (the file that {@code /submit} writes).
+ */
 public interface LabCommands {
     /**
      * What {@code /config} may change in this exercise, at the prompt and in a submission. Return
@@ -20,7 +23,7 @@ public interface LabCommands {
     }
 
     /**
-     * Copies the learner's configuration to the server before they start it. Override it if the learner writes the server's files.
+     * Copies the learner's configuration to the server before the server starts. Override it if the learner writes the server's files.
      *
      * @throws quorumbook.labs.cluster.ClusterException if the server may not be started with that configuration
      */
@@ -41,8 +44,8 @@ public interface LabCommands {
     }
 
     /**
-     * The only server that the {@code zk} command uses until {@code zk connect}. By default the command chooses any server, so name one if
-     * that choice could give a submission a different result than the learner saw.
+     * The only server that the {@code zk} command uses until the learner types {@code zk connect}. By default the command chooses any
+     * server, so return a server if that choice could give a submission a different result than the learner saw.
      */
     default Optional<NodeId> zkCommandServer() {
         return Optional.empty();
@@ -54,17 +57,19 @@ public interface LabCommands {
     }
 
     /**
-     * Whether the learner may continue, after {@code /await} has seen the servers settle. {@code /await} waits up to 20 s more for true.
+     * An extra condition for {@code /await}. After the servers have settled, {@code /await} waits up to 20 s more until this returns true.
      */
     default boolean isAtRest(Bench bench) throws Exception {
         return true;
     }
 
     /**
-     * For an exercise that judges whether the learner has waited: records the state of the servers, and returns whether {@code /await} has
-     * nothing left to wait for. It is called before each saved command, and after each Kafka tool or Java input. If it returns true, the
-     * hand-in gets an {@code /await} before that line, so one observation decides both the verdict and the replay. The check should read
-     * the state that this method records.
+     * Records the state of the servers, and returns whether {@code /await} has nothing left to wait for. Override it in an exercise that
+     * judges whether the learner waited for the servers before the next line.
+     *
+     * <p>It is called before each command that is saved for the hand-in, and after each Kafka tool or Java input. If it returns true, the
+     * hand-in gets an {@code /await} before that line, so that the replay waits where the learner did. The check should read the state that
+     * this method records, so that the verdict and the replay are based on the same observation.
      */
     default boolean observeRest(Bench bench) throws InterruptedException {
         return false;

@@ -19,7 +19,7 @@ public interface LabRequirements {
     }
 
     /**
-     * The sandbox's limit on the traffic of one attempt, in which large requests to ZooKeeper count 16 times. The default is
+     * The sandbox's limit on the network traffic of one attempt. Large requests to ZooKeeper count with 16 times their size. The default is
      * 128. Override it if a right answer writes megabytes.
      */
     default int trafficMegabytes() {
@@ -27,8 +27,8 @@ public interface LabRequirements {
     }
 
     /**
-     * The space that the trial needs on the servers' disk, if it is more than a few megabytes. With less free space, the trial is not run.
-     * Its checks are then unknown, and name the limit.
+     * The space that the trial needs on the servers' disk, if it is more than a few megabytes. With less free space, the trial is not run,
+     * and its checks get unknown verdicts that name the limit.
      */
     default int diskMegabytes() {
         return 0;
@@ -40,8 +40,8 @@ public interface LabRequirements {
     }
 
     /**
-     * Whether checks compare timings, so that unknown is the right verdict for any answer on a noisy machine. {@code grade}
-     * then runs no other submission beside this one. Compare with a baseline from the same trial.
+     * Whether checks compare timings, so that on a busy machine any answer may get the verdict unknown. {@code grade} then runs no other
+     * submission at the same time. The checks should compare the learner's timing with a baseline that the same trial measures.
      */
     default boolean comparesTimings() {
         return false;

@@ -3,7 +3,7 @@ package quorumbook.labs;
 /**
  * The partial credit for a check that has not passed: the fraction {@code right / of} of its points.
  *
- * @param open whether an infrastructure failure or a mistake in the exercise kept the grader from deciding the rest
+ * @param open whether the grader could not decide the remaining points, because of an infrastructure failure or a mistake in the exercise
  */
 public record PartialShare(int right, int of, boolean open) {
     public PartialShare {

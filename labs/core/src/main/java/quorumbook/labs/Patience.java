@@ -11,8 +11,8 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Waited;
 
 /**
- * Waits for the learner's program with a timeout, and measures whether the machine gave it enough processor time.
- * Record a timeout together with {@link #waited}. Not thread-safe.
+ * Waits for the learner's program with a timeout, and measures whether the machine gave the program enough CPU time. When a wait times out,
+ * record the result of {@link #waited} with that event. Not thread-safe.
  */
 public final class Patience {
     private static final int MAX_QUIET_PERIODS = 10;
@@ -69,8 +69,8 @@ public final class Patience {
     }
 
     /**
-     * Waits to confirm that something does not happen. The wait lasts {@code minimum}, and up to ten times as long while the machine is too
-     * busy for the program to have acted. So a quiet period that favours the learner is as reliable as a timeout that counts against them,
+     * Waits to confirm that something does not happen (a quiet period). The wait lasts {@code minimum}, and up to ten times as long while
+     * the machine is too busy for the program to have acted. So a pass after a quiet period is as reliable as a failure after a timeout,
      * and a program gains nothing by overloading the machine itself.
      *
      * @param hasHappened whether the unwanted thing has happened, which ends the wait

@@ -14,7 +14,7 @@ import quorumbook.labs.text.Texts;
 
 /** The result of one trial: a verdict for each declared check, in their order, and the history that they are based on. */
 public record Report(LabId lab, long seed, List<Judged> judged, History history) {
-    /** A flag in a prediction's {@code situation}. No check reads it. */
+    /** Marks a prediction as {@linkplain #isLate late}, in its {@code situation} map. No check reads this flag. */
     static final Note<Boolean> LATE = Note.flag("answered after the experiment");
 
     public Report {
@@ -127,7 +127,8 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
                             .apply(ExtendedCheck.ordinaryPart(new History(history.given(), inTime).withoutOutput()))
                     instanceof Verdict.Fail;
         } catch (RuntimeException e) {
-            // This check may assume that an earlier check has found the answer. Only that earlier check counts as late.
+            // The check may throw because it assumes that an earlier check has found the removed answer. Only that
+            // earlier check counts as late.
             return false;
         }
     }

@@ -16,7 +16,7 @@ public final class RunnerContext {
 
     RunnerContext() {}
 
-    /** For the exercise kit, which has the bench but not its {@link Attempt}. */
+    /** Returns the bench's context. This is for the exercise kit, which has the bench but not its {@link Attempt}. */
     public static RunnerContext of(Bench bench) {
         return bench.runner;
     }
@@ -56,7 +56,7 @@ public final class RunnerContext {
         return searchListener;
     }
 
-    /** Whether the next trials continue with the {@link ExtendedCheck}. */
+    /** Sets whether the next trials continue with the {@link ExtendedCheck}. */
     public void requestExtendedCheck(boolean requested) {
         extended = requested;
     }
@@ -65,7 +65,10 @@ public final class RunnerContext {
         return extended;
     }
 
-    /** Notes that the only check runs right after the submission's last line, so its callbacks and threads may still be running. */
+    /**
+     * Notes that the attempt is checked only once, right after the submission's last line, when the submission's callbacks and threads may
+     * still be running ("late work").
+     */
     public void expectLateWork() {
         lateWork = true;
     }
