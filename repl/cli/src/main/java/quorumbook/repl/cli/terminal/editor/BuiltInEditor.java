@@ -28,8 +28,8 @@ import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
- * JLine's nano editor with its own saving, questions and footer. Nano's versions are private and English only, and its save changes line
- * ends.
+ * JLine's nano editor, with replacements for its saving, questions and footer. Nano's own code for these is private and English only, and
+ * its save changes line endings.
  */
 public final class BuiltInEditor extends CodeNano {
     /** Nano has no operation that only repaints. Requesting suggestions has that effect, because there are never any. */
@@ -81,7 +81,12 @@ public final class BuiltInEditor extends CodeNano {
         };
     }
 
-    /** Runs until the user leaves it. The first line is 1. */
+    /**
+     * Edits the file until the user leaves the editor.
+     *
+     * @param line where the cursor starts, counted from 1
+     * @param notes messages about lines of the file, which are shown in the footer
+     */
     public static EditResult edit(
             Terminal terminal, DisplayMode displayMode, Path path, int line, List<Screen.LineNote> notes)
             throws IOException {
@@ -130,7 +135,8 @@ public final class BuiltInEditor extends CodeNano {
             case FIND -> find(key);
             case CONFIRM_EXIT, CONFIRM_REPLACE -> answer(key);
         };
-        // Nano puts the cursor behind this text, and counts its characters as columns.
+        // Nano puts the cursor after editMessage, and counts each character as one column. So pass spaces as wide as
+        // the status.
         editMessage = mode == Mode.EDIT
                 ? null
                 : " ".repeat(Math.min(size.getColumns() - 1, Columns.of(displayMode.displayText(status()))));
@@ -168,7 +174,7 @@ public final class BuiltInEditor extends CodeNano {
         return REPAINT;
     }
 
-    /** Enter alone repeats the last search. */
+    /** Handles a key while the user types a search term. Enter without a term repeats the last search. */
     private Operation find(Keystroke key) {
         if (!key.name().equals("Enter")) {
             searched = key.name().equals("Backspace")
@@ -221,7 +227,8 @@ public final class BuiltInEditor extends CodeNano {
     }
 
     /**
-     * Saves the text to a temporary file, because the user may have to leave the editor to fix the failure. Returns the message to show.
+     * Saves the text to a temporary file, because the user may have to leave the editor to fix {@code failure}. Returns the message to
+     * show.
      */
     private String saveCopy(IOException failure) {
         String reason = failure instanceof AccessDeniedException ? Texts.of("permission denied") : failure.getMessage();
@@ -264,7 +271,7 @@ public final class BuiltInEditor extends CodeNano {
         return footer;
     }
 
-    /** The note that is nearest to the cursor comes first, in case they do not all fit. */
+    /** The footer's rows for {@link #notes}. The note nearest to the cursor comes first, in case not all notes fit. */
     private List<AttributedString> noteRows() {
         return notes.stream()
                 .sorted(Comparator.comparingInt(note -> Math.abs(note.line() - 1 - code.getLine())))

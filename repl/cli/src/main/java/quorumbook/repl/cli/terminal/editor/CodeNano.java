@@ -38,7 +38,7 @@ abstract class CodeNano extends Nano {
         }
     }
 
-    /** Fills the empty buffer, once nano knows the window's size. */
+    /** Fills the empty buffer. Called when nano knows the window's size. */
     abstract void load() throws IOException;
 
     @Override
@@ -49,7 +49,7 @@ abstract class CodeNano extends Nano {
     /** The text and the cursor. Lines and columns count from 0, and {@code top} is the first line in the window. */
     record Snapshot(List<String> lines, int line, int column, int top) {}
 
-    /** Nano keeps the cursor as a column of the screen, and in several places uses it as an index into the line. */
+    /** Corrects the cursor. Nano stores it as a screen column, but in several places uses that number as an index into the line. */
     final class CodeBuffer extends Buffer {
         private CodeBuffer(String name) {
             super(name);
@@ -92,7 +92,9 @@ abstract class CodeNano extends Nano {
             moveRight(cursor(), true);
         }
 
-        /** Nano wraps by the number of characters, so a long line with wide characters has to scroll sideways. */
+        /**
+         * Whether lines can be wrapped. Nano wraps by character count, so a long line with wide characters has to scroll sideways instead.
+         */
         private boolean canWrap() {
             int width = terminal.getColumns() - MARGINS;
             return getLines().stream()
@@ -124,7 +126,7 @@ abstract class CodeNano extends Nano {
             return codePoint == ' ';
         }
 
-        /** Nano would scroll the last line to the top, and a short file would look empty. */
+        /** Moves down by a page. Nano's version would scroll the last line to the top, and a short file would look empty. */
         @Override
         public void nextPage() {
             moveDown(size.getRows() - computeFooter().size() - 1);
@@ -139,7 +141,10 @@ abstract class CodeNano extends Nano {
             }
         }
 
-        /** To reach a column, nano would move by that many characters, and so beyond the end of a line with a tab. */
+        /**
+         * With {@code fromBeginning}, {@code count} is a column. Nano would move by that many characters, and so beyond the end of a line
+         * with a tab.
+         */
         @Override
         public boolean moveRight(int count, boolean fromBeginning) {
             if (!fromBeginning) {
@@ -170,8 +175,8 @@ abstract class CodeNano extends Nano {
         }
 
         /**
-         * Converts the cursor's column to a character index. Nano does that itself only on a line with a tab or a surrogate pair. After the
-         * change, nano sets a column again.
+         * Converts the cursor's column to a character index, which nano itself does only on a line with a tab or a surrogate pair. After
+         * the insertion or deletion, nano stores a column again.
          */
         private void useIndexAsCursor() {
             if (current().codePoints().allMatch(point -> point != '\t' && Character.isBmpCodePoint(point))) {

@@ -20,7 +20,10 @@ import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.repl.file.SavedText;
 
-/** Reads and saves the built-in editor's file. The editor sees line feeds only; the file keeps its encoding and line ends. */
+/**
+ * Reads and saves the built-in editor's file, and keeps unsaved text in a recovery file. The editor sees line feeds only; the file keeps
+ * its encoding and line endings.
+ */
 final class EditedFile {
 
     private final Path file;
@@ -50,7 +53,7 @@ final class EditedFile {
         return Files.exists(file) && !Arrays.equals(Files.readAllBytes(file), savedBytes);
     }
 
-    /** Returns the backup of the old content, which is made if another program wrote it, or if the encoding has to change. */
+    /** Saves the text. If another program changed the file, or if the encoding has to change, first makes a backup and returns its path. */
     Optional<Path> save(String text) throws IOException {
         boolean exists = Files.exists(file);
         if (exists && !Files.isWritable(file)) {

@@ -9,8 +9,8 @@ import quorumbook.repl.cli.terminal.editor.CodeNano.Snapshot;
 import quorumbook.repl.cli.terminal.editor.KeyReader.Keystroke;
 
 /**
- * Handles the keys that move the cursor or change the text. It implements undo, which nano lacks, and cutting, because nano cannot cut a
- * file's only line.
+ * Handles the keys that move the cursor or change the text. This class implements undo, which nano lacks, and cutting, because nano cannot
+ * cut a file's only line.
  */
 final class EditingKeys {
     private static final int INDENT = 4;
@@ -27,7 +27,7 @@ final class EditingKeys {
         this.keys = keys;
     }
 
-    /** Returns whether the text has changed. */
+    /** Applies the key, and returns whether the text has changed. */
     boolean press(Keystroke key) {
         Snapshot before = code.snapshot();
         apply(key);
@@ -95,7 +95,7 @@ final class EditingKeys {
                 + (line.stripTrailing().endsWith("{") ? INDENT : 0);
     }
 
-    /** Lines that are cut one after the other are pasted together. */
+    /** Cuts the cursor's line. Lines that are cut one after the other are pasted together. */
     private void cutLine() {
         List<String> lines = new ArrayList<>(code.getLines());
         int line = code.getLine();

@@ -35,7 +35,10 @@ public record ExternalEditor(String variable, String command) {
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
 
-    /** {@code VISUAL} comes first, except on a terminal that cannot show a full-screen editor. */
+    /**
+     * The editor that {@code VISUAL} names, or else {@code EDITOR}. A dumb terminal cannot show a full-screen editor, so it ignores
+     * {@code VISUAL}.
+     */
     public static Optional<ExternalEditor> of(Map<String, String> environment) {
         return ("dumb".equals(environment.get("TERM")) ? Stream.of("EDITOR") : Stream.of("VISUAL", "EDITOR"))
                 .map(name -> new ExternalEditor(
@@ -60,7 +63,7 @@ public record ExternalEditor(String variable, String command) {
             return Optional.of(atOnce ? EditResult.STILL_OPEN : EditResult.NOT_SAVED);
         }
         if (status > NOT_FOUND) {
-            // A signal ended it, usually Ctrl-C.
+            // A signal ended the editor, usually Ctrl-C.
             return Optional.of(EditResult.NOT_SAVED);
         }
         showMessage.accept(Texts.of(
@@ -102,7 +105,7 @@ public record ExternalEditor(String variable, String command) {
         return words;
     }
 
-    /** An unknown editor gets no line number, because it might take that argument for a second file. */
+    /** The arguments that open the file at the line. An unknown editor gets no line number, which it might mistake for a second file. */
     List<String> arguments(Path file, int line) {
         String program = program();
         if (program.matches(IN_TERMINAL + "|[gm]vim|emacsclient|gedit")) {

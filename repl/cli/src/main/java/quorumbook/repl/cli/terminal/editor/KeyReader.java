@@ -35,7 +35,7 @@ public record KeyReader(BindingReader reader) {
                 });
     }
 
-    /** Whether indentation follows at once, as in a paste that the terminal does not mark. */
+    /** Whether a space or a tab arrives immediately. That happens when text is pasted into a terminal without bracketed paste. */
     boolean isIndentationNext() {
         int next = reader.peekCharacter(5);
         return next == ' ' || next == '\t';
@@ -56,7 +56,7 @@ public record KeyReader(BindingReader reader) {
     }
 
     private static String nameOf(String sequence) {
-        // Shift changes nothing, because there is no selection. Alt counts as Ctrl.
+        // Shift is ignored, because the editor cannot select text. Alt counts as Ctrl.
         return switch (sequence.replaceFirst("^(?:O|\\[1;2)", "[").replaceFirst("^(?:\\[1;\\d+|\\e[\\[O])", "[1;5")) {
             case "" -> "Escape";
             case "[A" -> "Up";
