@@ -7,10 +7,7 @@ import java.util.function.LongSupplier;
 import quorumbook.agent.worker.WorkerInstance;
 import quorumbook.agent.worker.Workers;
 
-/**
- * The addresses of the cluster and the values of the exercise, as the learner's code sees them. It also closes the
- * predefined clients.
- */
+/** Gives the learner's code the cluster's addresses and the exercise's values. Also closes the predefined clients, such as {@code zk}. */
 public final class Given {
 
     private static volatile Runnable closeZooKeeper = () -> {};
@@ -31,7 +28,7 @@ public final class Given {
                         "no value is given as \"" + name + "\"; given are " + new TreeSet<>(given.keySet())));
     }
 
-    /** A string argument of the current call of a worker in a fault search. */
+    /** A string argument of the call that the fault search is currently making on the calling worker. */
     public static String argument(int index) {
         return WorkerInstance.ofCaller().orElseThrow().argument(index);
     }
@@ -55,7 +52,7 @@ public final class Given {
         closeKafka = close;
     }
 
-    /** The id of the session of {@code zk}, or 0 if there is none. */
+    /** The session id of the predefined ZooKeeper client {@code zk}, or 0 if it has no session. */
     public static long session() {
         return session.getAsLong();
     }

@@ -10,14 +10,20 @@ import org.h2.jdbcx.JdbcDataSource;
 import quorumbook.agent.trace.TracedJdbc;
 import quorumbook.agent.worker.WorkerInstance;
 
-/** The in-memory databases that the {@link WorkerInstance}s of this JVM share. The kit's {@code Database} calls these methods. */
+/**
+ * The in-memory databases that the {@link WorkerInstance}s of this JVM share. Exercises call these methods through their class
+ * {@code Database}.
+ */
 public final class GivenDatabase {
     /** The lock timeout is longer than the time for which a paused worker holds a lock. */
     private static final String SETTINGS = ";LOCK_TIMEOUT=120000;DB_CLOSE_ON_EXIT=FALSE";
 
     private GivenDatabase() {}
 
-    /** H2 drops a database when its last connection closes, so the calling instance keeps a connection open until it stops. */
+    /**
+     * Creates a database, and runs the SQL script. H2 drops a database when its last connection closes, so the calling worker keeps a
+     * connection open until the worker stops.
+     */
     public static void create(String name, String script) throws SQLException {
         Connection connection = untraced(name).getConnection();
         TracedJdbc.closeOnStop(WorkerInstance.ofCaller().orElseThrow(), connection);
@@ -31,7 +37,10 @@ public final class GivenDatabase {
         return TracedJdbc.of(untraced(name), WorkerInstance.ofCaller().orElseThrow());
     }
 
-    /** Returns the first column of each row, or the exception's text, because a table is briefly missing while a program alters it. */
+    /**
+     * Returns the first column of each row. On failure returns the exception's text, because a table is briefly missing while a program
+     * alters it.
+     */
     public static String query(String name, String sql) {
         try (Connection connection = untraced(name).getConnection();
                 Statement statement = connection.createStatement();

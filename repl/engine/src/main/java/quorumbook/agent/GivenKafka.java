@@ -27,20 +27,22 @@ import quorumbook.agent.worker.WorkerLogs;
 
 /** Creates the learner's {@code admin}, and producers and consumers of strings that connect to the exercise's brokers. */
 public final class GivenKafka {
-    /** Holds weak references, because this class is not notified when the learner closes a producer. */
+    /** The clients to close later. The references are weak, because this class is not notified when the learner closes a producer. */
     private static final Set<AutoCloseable> OPEN =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private GivenKafka() {}
 
-    /** Caps these numeric settings of every later producer, and tracks the outcomes of its sends for {@link #fates}. */
+    /**
+     * Sets upper limits for numeric settings of every later producer, and tracks the outcomes of those producers' sends for {@link #fates}.
+     */
     public static void atMost(Map<String, Integer> settings) {
         ProducerLimits.set(settings);
     }
 
     /**
-     * Among the records whose values have that prefix, how many sends completed and how many were acknowledged: {@code
-     * "300 214"}. Empty if no send was tracked, as in a program that uses transactions.
+     * Counts the sends of records whose values start with {@code prefix}. {@code "300 214"} means that 300 completed and 214 were
+     * acknowledged. Empty if no send was tracked, as in a program that uses transactions.
      */
     public static String fates(String prefix) {
         return SendOutcomes.count(prefix);
