@@ -12,12 +12,12 @@ import quorumbook.agent.worker.WorkerLogs;
 import quorumbook.agent.worker.Workers;
 
 /**
- * Prints what the learner's own code logs at INFO and above, and nothing from the libraries. The clients catch what
- * watchers and callbacks throw and log it as an error, which goes to the worker's log.
+ * Prints what the learner's own code logs at INFO and above, and nothing from the libraries. When a watcher or a callback throws, the
+ * client library logs the exception as an error, and this logger passes it to the worker's log.
  *
- * <p>Both client libraries log their addresses in the client's constructor, before they connect. Neither has another
- * hook that sees every client, so this is where {@link AddressGuard} refuses one, where {@code QuickReconnect} is
- * installed, and where {@link KafkaSettings} are noted. Curator's log is the hook for {@link EnsembleTracking}.
+ * <p>ZooKeeper's and Kafka's clients log their addresses in their constructors, before they connect. Neither library has another hook that
+ * sees every client. So this logger is where {@link AddressGuard} refuses an address, where {@code QuickReconnect} is installed, and where
+ * {@link KafkaSettings} are recorded. Curator's log is the hook for {@link EnsembleTracking}.
  */
 final class AgentLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;

@@ -5,9 +5,9 @@ import java.util.Properties;
 import quorumbook.agent.worker.Workers;
 
 /**
- * Hides the servers' internal addresses from Curator, which replaces its connect string with those in {@code /zookeeper/config}. They
- * bypass a worker's proxy, and cannot be reached from a sandbox or from outside the servers' containers. So Curator gets them only if the
- * exercise's connect string contains one of them.
+ * Hides the servers' internal addresses from Curator, which replaces its connect string with the addresses in {@code /zookeeper/config}.
+ * Those addresses bypass a worker's proxy, and cannot be reached from a sandbox or from outside the servers' containers. So Curator gets
+ * them only if the exercise's connect string contains one of them.
  */
 final class EnsembleTracking {
     private EnsembleTracking() {}

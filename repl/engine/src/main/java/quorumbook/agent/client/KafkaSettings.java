@@ -19,13 +19,13 @@ import quorumbook.agent.worker.ClientTrace;
 import quorumbook.agent.worker.LearnerFrames;
 
 /**
- * Notes the effective settings of a Kafka client from the list that its constructor logs. That list has only the settings that Kafka
- * defines, after it has adjusted them to each other.
+ * Records the effective settings of a Kafka client from the list that its constructor logs. That list has only the settings that Kafka
+ * defines, with the values after Kafka has adjusted settings that depend on each other.
  */
 public final class KafkaSettings {
     private static final Pattern LINE = Pattern.compile("^\t([a-z0-9.]+) = (.*)$", Pattern.MULTILINE);
 
-    /** Kafka hides passwords itself, but a URL or a path among these could hold a secret too. */
+    /** Security settings, which are not recorded. Kafka hides passwords itself, but a URL or a path could hold a secret too. */
     private static final Pattern SECURITY = Pattern.compile("(ssl|sasl|config\\.providers).*");
 
     private static final Pattern GENERATED_ID = Pattern.compile("(producer|consumer|adminclient)-.*");

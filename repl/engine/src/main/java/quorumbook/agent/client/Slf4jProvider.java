@@ -28,7 +28,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     private static final List<String> CLIENTS =
             List.of("org.apache.kafka.", "org.apache.zookeeper.", "org.apache.curator.", "io.netty.");
 
-    /** This provider is ignored: it comes from the workbook's own class path, with settings that turn it off. */
+    /** A provider to ignore: it comes from the workbook's own class path, with settings that turn it off. */
     private static final String WORKBOOK_PROVIDER = "org.slf4j.simple.SimpleServiceProvider";
 
     private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
@@ -52,7 +52,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
         return found;
     }
 
-    /** Logback 1.2 and other backends of that age are not service providers. */
+    /** Finds a backend for slf4j 1, such as Logback 1.2. Such a backend is not a service provider. */
     private static Optional<ILoggerFactory> factoryForSlf4j1() {
         try {
             Class<?> binder = Class.forName("org.slf4j.impl.StaticLoggerBinder");

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An address that tutorials use, such as {@code localhost:2181} or {@code kafka2:9092}. A server of the user's own may listen there, so
- * Java clients refuse it and tools replace it, unless it belongs to the exercise's cluster.
+ * An address that tutorials use, such as {@code localhost:2181} or {@code kafka2:9092}. An unrelated server of the user may listen there.
+ * So unless the address belongs to the exercise's cluster, it is refused in the learner's Java, and replaced in a tool's command.
  *
  * @param isLocal whether the host is this machine
  * @param number the number at the end of a name such as {@code kafka2}; 0 if there is none
@@ -25,7 +25,7 @@ public record TutorialAddress(boolean isLocal, int number, int port) {
                     + "(?::(?<port>" + ZOOKEEPER_PORTS + "|" + KAFKA_PORTS + "))?",
             Pattern.CASE_INSENSITIVE);
 
-    /** Empty for any other address. */
+    /** Parses {@code address}. Empty if it is not an address that tutorials use. */
     public static Optional<TutorialAddress> of(String address) {
         Matcher matcher = PATTERN.matcher(address.strip());
         if (!matcher.matches()) {
