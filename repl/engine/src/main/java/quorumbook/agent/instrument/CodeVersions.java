@@ -26,7 +26,10 @@ public final class CodeVersions {
 
     private CodeVersions() {}
 
-    /** The learner's classes are instrumented to call this in each method, loop and catch block. */
+    /**
+     * Throws if the caller's code has been replaced. The learner's classes are instrumented to call this in each method, loop and catch
+     * block.
+     */
     public static void checkStop(Class<?> caller) {
         if (HAS_ENDED.get(caller).get()) {
             throw new LinkageError("This code belongs to an earlier version of your program.");

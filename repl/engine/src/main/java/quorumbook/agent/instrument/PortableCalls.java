@@ -8,7 +8,9 @@ import java.util.random.RandomGenerator;
 
 /** Replacements for methods of the JDK that would behave differently in a sandbox. The learner's classes call these instead. */
 public final class PortableCalls {
-    /** The system property with the process id of a sandboxed JVM. Its real one is always 1, so workers would share it. */
+    /**
+     * The system property with a substitute process id for a sandboxed JVM. The real id is always 1, so all workers would have the same id.
+     */
     public static final String PID = "quorumbook.agent.pid";
 
     private PortableCalls() {}
@@ -35,7 +37,7 @@ public final class PortableCalls {
         }
     }
 
-    /** The default algorithm is in the module {@code jdk.random}, which a JRE may lack. */
+    /** Replaces {@code RandomGenerator.getDefault}, whose algorithm is in the module {@code jdk.random}, which a JRE may lack. */
     public static RandomGenerator getDefault() {
         return new Random();
     }
