@@ -10,13 +10,14 @@ import java.util.stream.Stream;
 
 /** Parses a CSV text once for each possible separator, so that the caller can choose the best result. */
 final class CsvSheets {
-    /** Excel's hint at the separator, and the fence around a table that was copied from Markdown. */
+    /** Matches lines that are not data: Excel's separator hint, and the code fence around a table that was copied from Markdown. */
     private static final Pattern MARKUP = Pattern.compile("sep=.?|```\\w*");
 
     private CsvSheets() {}
 
     static List<Sheet> of(String text) {
-        // The comma has the lowest priority, because in a list with one column it is part of a name.
+        // The comma has the lowest priority, because in a list with one column it is part of a name, as in "Lovelace,
+        // Ada".
         return Stream.of("\t", ";", "|", ",")
                 .map(separator -> sheet(text, separator))
                 .toList();
@@ -40,7 +41,8 @@ final class CsvSheets {
         try {
             return rows(text, reader(separator).trimWhitespacesAroundQuotes(true));
         } catch (CsvParseException e) {
-            // Needed for a title such as '"Autumn" class'. The library cannot enable both options at once.
+            // Retry for a cell such as '"Autumn" class'. The library cannot enable this option together with the
+            // trimming option above.
             return rows(text, reader(separator).allowExtraCharsAfterClosingQuote(true));
         }
     }

@@ -18,7 +18,11 @@ public interface Layout<C> {
     /** Whether these cells are certainly data, and so neither a title nor a line of a comment. */
     boolean isData(Map<C, String> cells);
 
-    /** Called for a row with more cells than the header. Such a row is refused, unless this method joins the extra cells. */
+    /**
+     * Repairs a row that has more cells than the header, by joining the extra cells. The reader rejects a row that still has extra cells.
+     *
+     * @param width the number of cells in the header
+     */
     default Row joinExtraCells(Row row, Map<C, Integer> columns, int width, String separator) {
         return row;
     }

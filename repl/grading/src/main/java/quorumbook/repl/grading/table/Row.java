@@ -15,7 +15,7 @@ public record Row(long line, List<String> cells) {
         cells = cells.stream().map(cell -> cell.replace('\u00a0', ' ').strip()).toList();
     }
 
-    /** Empty beyond the last cell. */
+    /** The text of the cell, or an empty string if the index is beyond the last cell. */
     public String cell(int index) {
         return index < cells.size() ? cells.get(index) : "";
     }

@@ -19,16 +19,18 @@ import quorumbook.lessons.text.LimitedInput;
  */
 public record Table<C>(Path file, String separator, List<String> header, Map<C, Integer> columns, List<Row> rows) {
     /**
-     * @param remarks gets a sentence for each guess, and for whatever is not read
-     * @throws IOException if the file is neither text nor a workbook, or is too large
-     * @throws IllegalArgumentException with the file, the line and what to do, if a row would be lost or shifted
+     * Reads the table in a file.
+     *
+     * @param remarks receives a warning for each guess about the format, and for content that is skipped
+     * @throws IOException if the file is neither text nor an Excel workbook, or is too large
+     * @throws IllegalArgumentException if a row would be lost or its cells shifted; the message has the file, the line and what to do
      */
     public static <C> Table<C> read(Path file, int maxBytes, Layout<C> layout, Consumer<String> remarks)
             throws IOException {
         return of(file, LimitedInput.read(file, maxBytes), maxBytes, layout, remarks);
     }
 
-    /** The same for content that was read from the file, or is to be written there. */
+    /** Like {@link #read}, but parses bytes that were already read from the file, or are about to be written to it. */
     public static <C> Table<C> of(Path file, byte[] bytes, int maxBytes, Layout<C> layout, Consumer<String> remarks)
             throws IOException {
         return new TableReader<>(file, layout, remarks).read(bytes, maxBytes);
@@ -50,7 +52,7 @@ public record Table<C>(Path file, String separator, List<String> header, Map<C, 
         return new IllegalArgumentException(where(row) + ": " + why);
     }
 
-    /** One remark on all these rows, which quotes the first. Empty if there are none. */
+    /** Builds one warning for all the given rows, which quotes the first row. Empty if there are no rows. */
     public Optional<String> remark(List<Row> some, String what) {
         return some.stream()
                 .findFirst()

@@ -50,7 +50,7 @@ public final class TableEditor<C> {
                         && !row.cell(index).isEmpty());
     }
 
-    /** With the byte order mark, Excel reads and saves the file as UTF-8. */
+    /** The edited file's text. It starts with a byte order mark, so that Excel reads and saves the file as UTF-8. */
     public String text() {
         return "\uFEFF" + String.join("", lines) + added;
     }
@@ -62,7 +62,7 @@ public final class TableEditor<C> {
         return Stream.of(cells).map(TableEditor::quoted).collect(Collectors.joining(table.separator(), "", lineEnd));
     }
 
-    /** Quotes a cell that contains any common separator, because a spreadsheet program may not split at the file's own. */
+    /** Quotes a cell that contains any common separator, because a spreadsheet program may use another separator than the file does. */
     private static String quoted(String cell) {
         return cell.matches("[^,;|\t\"\r\n]*") ? cell : "\"" + cell.replace("\"", "\"\"") + "\"";
     }

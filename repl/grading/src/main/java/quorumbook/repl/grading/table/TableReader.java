@@ -19,7 +19,7 @@ import quorumbook.lessons.text.DecodedText;
 
 /** Finds a file's header and reads the rows below it. Rows and columns that are not read are reported. */
 record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
-    /** The first bytes of .xlsx and .ods, and of .xls. Blackboard's ".xls" is text, and is read. */
+    /** The magic bytes of .xlsx and .ods files, and of .xls files. Blackboard's ".xls" export is really text, and is read as CSV. */
     private static final Set<String> SPREADSHEET_SIGNATURES = Set.of("504b0304", "d0cf11e0");
 
     private static final Pattern ADDRESS_OR_ID = Pattern.compile("\\S+@\\S+|\\p{Alpha}{0,3}\\d{4,}");
@@ -34,7 +34,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
         }
     }
 
-    /** Reads the table with the header row, and the separator or sheet, that gives the most recognised columns. */
+    /** Reads the table. Chooses the header row, and the separator or sheet, that give the most recognised columns. */
     Table<C> read(byte[] bytes, int maxBytes) throws IOException {
         List<Sheet> sheets = sheets(bytes, maxBytes);
         Optional<Header<C>> header = sheets.stream()
@@ -93,7 +93,10 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
                 .filter(header -> !header.columns().isEmpty());
     }
 
-    /** The columns that this row names; empty if it is not a header. One known word beside an id, such as the role "Student", is data. */
+    /**
+     * The columns that this row names; empty if it is not a header. A row with an email address or an id and only one known heading is
+     * data, because that word can also be a value, such as the role "Student".
+     */
     private Map<C, Integer> columns(Row row) {
         Map<C, Integer> columns = new HashMap<>();
         for (int i = row.cells().size() - 1; i >= 0; i--) {

@@ -30,7 +30,7 @@ final class XlsxSheets {
     private XlsxSheets() {}
 
     /**
-     * The visible sheets come first.
+     * Reads all sheets, the visible sheets first.
      *
      * @param maxBytes limits the unpacked content
      */
@@ -91,7 +91,7 @@ final class XlsxSheets {
         if (cell.getValue() instanceof BigDecimal number) {
             return shown(number.round(DIGITS), Objects.requireNonNullElse(cell.getDataFormatString(), ""));
         }
-        // A program may store a formula without its result, which is not an empty cell.
+        // Some programs store a formula without its result. Such a cell must not be read as empty.
         boolean lacksResult = cell.getFormula() != null && cell.getValue() == null;
         return lacksResult ? "=" + cell.getFormula() : cell.getText();
     }
