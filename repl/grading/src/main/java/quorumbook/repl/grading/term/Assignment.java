@@ -15,7 +15,7 @@ public record Assignment(
      */
     public record Extension(String student, ZonedDateTime due, String where) {}
 
-    /** The percentage of its points that late work loses, either once or for each day that has begun. */
+    /** The percentage of its points that late work loses, either once or for each day of delay (rounded up). */
     public record LateRule(int percent, boolean perDay) {
         static final LateRule NONE = new LateRule(0, false);
 
@@ -28,7 +28,7 @@ public record Assignment(
         }
     }
 
-    /** Whether most of the work with a known time first arrived months after the due time, as with last year's dates. */
+    /** Whether more than half of the first submissions arrived over two months after the due time. This suggests last year's due date. */
     public boolean isMonthsLate(Collection<ZonedDateTime> firstArrivals) {
         return 2 * firstArrivals.stream().filter(due.plusMonths(2)::isBefore).count() > firstArrivals.size();
     }

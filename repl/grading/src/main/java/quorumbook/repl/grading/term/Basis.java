@@ -11,11 +11,12 @@ import quorumbook.repl.grading.rubric.Score;
 /**
  * The state of a learner's work that the teacher saw when giving a mark. It is used to detect later changes.
  *
- * @param submissions the SHA-256 of the latest text of each of the learner's sources
- * @param byGrader the grader's points after the late rule; empty while they are open
+ * @param submissions the SHA-256 of the latest text of each submission source (such as a file) of the learner
+ * @param max the exercise's maximum points
+ * @param byGrader the grader's points after the late rule; empty while the grader cannot decide them
  */
 public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecimal> byGrader) {
-    /** A tolerance: each check's points are rounded, so the same work earns a slightly different fraction of another maximum. */
+    /** The tolerance, in points, for comparing scores with different maxima. It is needed because each check's points are rounded. */
     private static final BigDecimal ROUNDING = new BigDecimal("0.05");
 
     List<Sentence> changesTo(Basis now) {
@@ -49,7 +50,7 @@ public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecima
         return difference.abs().compareTo(hasMaxOf(other) ? BigDecimal.ZERO : ROUNDING) <= 0;
     }
 
-    /** Adopts the new maximum. Any other change is still reported by {@link #changesTo}. */
+    /** Converts this snapshot to the maximum points of {@code now}. Any other change is still reported by {@link #changesTo}. */
     Basis rescaledTo(Basis now) {
         return hasShareOf(now) ? new Basis(submissions, now.max, now.byGrader) : scaledTo(now.max);
     }

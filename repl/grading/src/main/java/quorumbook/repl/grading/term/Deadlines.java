@@ -18,7 +18,10 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
-/** Each learner's due times, including extensions, and the penalty for late work. A learner is identified by any of their keys. */
+/**
+ * Each learner's due times, including extensions, and the penalty for late work. The {@code learner} parameters accept any key (identifier)
+ * of a {@link Person}. The {@link Term} is the teacher's schedule of assignments.
+ */
 public final class Deadlines {
 
     private final Term term;
@@ -55,12 +58,12 @@ public final class Deadlines {
         extend(person, assignment, extension.due());
     }
 
-    /** Of several due times, the latest counts. */
+    /** Extends the person's due time for the assignment. Of several due times, the latest applies. */
     public void extend(Person person, Assignment assignment, ZonedDateTime due) {
         if (!due.isAfter(assignment.due())) {
             return;
         }
-        // A student without a submission has only the key of their roster row.
+        // Include key(), because a student without a submission is identified only by the key of their roster row.
         Stream.concat(Stream.of(person.key()), person.keys().stream())
                 .forEach(key -> extensions.merge(
                         new Grant(key, assignment.name()), due, (one, other) -> one.isAfter(other) ? one : other));
@@ -93,7 +96,10 @@ public final class Deadlines {
         return extensions.getOrDefault(new Grant(learner, assignment.name()), assignment.due());
     }
 
-    /** The days that have begun since the due minute ended. A course site's late flag counts as one day, and an unknown time as none. */
+    /**
+     * The delay in days, rounded up, from the end of the minute in which the work was due. Work that a course site has flagged as late is
+     * one day late. Work with an unknown arrival time is not late.
+     */
     public long daysLate(String learner, String exercise, Arrival arrival) {
         if (arrival.kind() == Arrival.Kind.MARKED_LATE) {
             return 1;
@@ -108,7 +114,7 @@ public final class Deadlines {
                 .orElse(0L);
     }
 
-    /** Marks the result if its text arrived late, and applies the late rule. */
+    /** Flags the result as late if the submission arrived late, and deducts points according to the late rule. */
     public Scored apply(Arrival arrival, Scored scored) {
         String learner = scored.result().learner();
         long days = daysLate(learner, scored.result().exercise(), arrival);

@@ -33,7 +33,11 @@ record DueTime(YamlValue value) {
             "cest|mes?z", "Europe/Berlin",
             ".*(beijing|china|北京).*", "Asia/Shanghai");
 
-    /** @param defaultZone empty if the time must state one */
+    /**
+     * Parses the value.
+     *
+     * @param defaultZone the zone for a time that has no zone; empty if the zone is required
+     */
     ZonedDateTime read(Optional<ZoneId> defaultZone) {
         Matcher parts = PARTS.matcher(value.text());
         if (!parts.matches() || parts.group("time") == null) {

@@ -10,7 +10,10 @@ import quorumbook.repl.grading.rubric.Score;
  * @param points empty if the grader's points apply
  */
 public record Mark(Optional<BigDecimal> points, String comment, Basis basis) {
-    /** Such as {@code 7.5 “Close”}; empty if the mark only confirms the points. Saving the line in a spreadsheet does not change it. */
+    /**
+     * The points and the quoted comment, such as {@code 7.5 “Close”}; empty if the mark only confirms the grader's points. Whitespace is
+     * normalised, so the result stays the same after a spreadsheet program has saved the overrides file.
+     */
     public String quoted() {
         String words = comment.isEmpty() ? "" : " “" + comment.replaceAll("\\s+", " ") + "”";
         return (points.map(Score::plain).orElse("") + words).strip();

@@ -12,8 +12,10 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.OverridesFile.Line;
 
 /**
- * Stores the {@link Basis} of each line of the overrides, by the line's digest. It uses a separate file, because Quorumbook never writes to
- * assistants' files. An entry is retained when its line is deleted, because the line returns if a spreadsheet saves an older copy.
+ * Stores, for each line (a teacher's mark) of the overrides files, a snapshot of the work that was marked. The maps are keyed by the line's
+ * digest, except for {@code maxima}, which is keyed by exercise. The data has its own file, because Quorumbook never writes to the
+ * overrides files of teaching assistants. An entry is retained when its line is deleted, because the line returns if a spreadsheet program
+ * saves an older copy.
  */
 final class MarkMemory {
     private static final StateFile<Content> FILE = new StateFile<>(OverridesFolder.SEEN, Content.class);
@@ -25,7 +27,7 @@ final class MarkMemory {
     private final Map<String, BigDecimal> assumedMaxima = new TreeMap<>();
     private boolean isUnsaved;
 
-    /** Up to 1.9.0, the file had only the submissions. */
+    /** The file's content. The optional components are missing in files of versions up to 1.9.0. */
     record Content(
             Map<String, List<String>> submissions,
             Optional<Map<String, SeenPoints>> points,
@@ -52,7 +54,7 @@ final class MarkMemory {
                 .map(seen -> new Basis(submissions.getOrDefault(digest, List.of()), seen.max(), seen.byGrader()));
     }
 
-    /** The key that the line's student had when the line was recorded. */
+    /** The {@link Person#key} that the line's student had when the line was recorded. */
     Optional<String> learner(String digest) {
         return Optional.ofNullable(learners.get(digest));
     }
@@ -68,14 +70,17 @@ final class MarkMemory {
         isUnsaved = true;
     }
 
-    /** Records the line's basis, unless it is recorded already. */
+    /** Records the snapshot of the work that the line marks, unless the line already has a snapshot. */
     void add(Line line, Basis basis) {
         if (points.putIfAbsent(line.digest(), new SeenPoints(basis.max(), basis.byGrader())) == null) {
             addSubmissions(line, basis::submissions);
         }
     }
 
-    /** Records a manually written line. Its points are taken to refer to the maximum in the last report, unless they exceed that. */
+    /**
+     * Records a manually written line. Its points are assumed to be out of the maximum that the last report showed. If the line has no
+     * points, or they exceed that maximum, the current maximum is used.
+     */
     void addHandwritten(Line line, Basis now) {
         BigDecimal shown = maxima.getOrDefault(line.exercise(), now.max());
         boolean fitsShown =
@@ -87,7 +92,10 @@ final class MarkMemory {
         add(line, fitsShown ? now.scaledTo(shown) : now);
     }
 
-    /** Whether the line and a new maximum appeared together, so that its points may already be for the new one. */
+    /**
+     * Whether the line was first read in the run in which the exercise's maximum changed. The old maximum was then assumed, although the
+     * teacher may have meant the new maximum.
+     */
     boolean isMaximumAssumed(Line line) {
         BigDecimal assumed = assumedMaxima.get(line.digest());
         return assumed != null

@@ -11,10 +11,10 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /**
- * A learner's work on one exercise, with the teacher's mark if it has one.
+ * A learner's work on one exercise, with the teacher's mark if there is a mark.
  *
- * @param byGrader the version that counts, with its points after the late rule
- * @param latest the latest result of each of the learner's sources
+ * @param byGrader the version of the work that counts, with the grader's points after the late rule
+ * @param latest the latest result of each submission source (such as a file) of the learner
  */
 public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<Mark> mark) {
     Basis basis() {
@@ -34,7 +34,7 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
         return Sha256.of(basis() + "\n" + mark);
     }
 
-    /** Empty unless the teacher has set points. */
+    /** The points that the teacher has set, as text; empty if the teacher has not set points. */
     public String setPoints() {
         return mark.flatMap(Mark::points).map(Score::plain).orElse("");
     }
@@ -48,10 +48,10 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
     }
 
     /**
-     * Creates a mark from the teacher's input. Points that equal the grader's are stored as a confirmation. But a 0 for missing work is
-     * stored as an override, because the export for a course site would otherwise have an empty cell.
+     * Creates a mark from the teacher's input. If the points equal the grader's, the mark has no points and only confirms the grader's. But
+     * a 0 for missing work is stored as points, because the export for a course site would otherwise have an empty cell.
      *
-     * @throws IllegalArgumentException for invalid points or an invalid comment, with the learner's name
+     * @throws IllegalArgumentException for invalid points or an invalid comment; the message has the learner's name
      */
     public Mark markFromInput(String points, String comment, String name) {
         Basis now = basis();
@@ -72,7 +72,11 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
                         old.basis().rescaledTo(basis())));
     }
 
-    /** @param source the file and line of the mark */
+    /**
+     * Applies the mark to the grader's score.
+     *
+     * @param source the file and line of the mark
+     */
     Scored scored(String source) {
         Mark given = mark.orElseThrow();
         Adjustment adjustment = byGrader.adjustment()

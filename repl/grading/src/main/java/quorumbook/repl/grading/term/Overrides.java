@@ -24,7 +24,7 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.OverridesFile.Line;
 
-/** The points and comments that the teacher has set. They are applied after the rubric and the late rule. */
+/** The points and comments that the teacher has set, as lines of CSV files. They are applied after the rubric and the late rule. */
 public final class Overrides {
     public static final String FILE = "overrides.csv";
 
@@ -40,7 +40,11 @@ public final class Overrides {
         return new Overrides(new MarkMemory());
     }
 
-    /** @throws IllegalArgumentException with the file, the line and what to do */
+    /**
+     * Reads the overrides files in the output folder.
+     *
+     * @throws IllegalArgumentException for a mistake in a file; the message has the file, the line and what to do
+     */
     public static Overrides in(Path out, People people, Collection<String> known, Rubric rubric) {
         Overrides overrides = new Overrides(MarkMemory.in(out));
         Consumer<String> remarks = overrides.remarks::add;
@@ -49,15 +53,16 @@ public final class Overrides {
         return overrides;
     }
 
-    /** What was guessed or left out in the files. */
+    /** Warnings about what was guessed or skipped while the files were read. */
     public List<String> remarks() {
         return List.copyOf(remarks);
     }
 
     /**
-     * Stores which submissions each new line refers to. Also creates the teacher's file if it is missing.
+     * Stores which submissions each new line refers to. Also creates {@value #FILE} if it is missing.
      *
-     * @param seen gives the SHA-256 of the texts that the teacher has seen, for a person and an exercise; called only if a line is new
+     * @param seen supplies a function from a person and an exercise to the SHA-256 hashes of the submissions that the teacher has seen;
+     *     called only if a line is new
      */
     public void record(Supplier<BiFunction<Person, String, List<String>>> seen, Path out, Store store)
             throws IOException {
@@ -71,13 +76,13 @@ public final class Overrides {
         memory.save(store);
     }
 
-    /** Stores what {@link #work} has noted about new lines, and the maxima of the exercises that the report shows. */
+    /** Saves the snapshots that {@link #work} has recorded for new lines, and the maximum points of the exercises that the report shows. */
     public void saveMemory(List<String> shown, Rubric rubric, Store store) throws IOException {
         shown.forEach(exercise -> memory.setShownMaximum(exercise, rubric.max(exercise)));
         memory.save(store);
     }
 
-    /** The teacher's and the assistants' files in that folder. */
+    /** The overrides files of the teacher and of the teaching assistants in the output folder. */
     public static List<Path> files(Path out) {
         return new OverridesFolder(out, remark -> {}).files();
     }
@@ -104,8 +109,9 @@ public final class Overrides {
     }
 
     /**
-     * Combines a learner's work with its mark. A new line is assumed to refer to this work. An empty line is a mark only if the marking
-     * page has saved it as a confirmation, because teachers also prepare empty lines to fill in.
+     * Combines a learner's work with its mark. A line that is read for the first time is assumed to refer to this work. A line without
+     * points and comment is a mark only if the marking page has saved it to confirm the grader's points, because teachers also prepare such
+     * lines to fill in later.
      */
     public MarkedWork work(Scored byGrader, List<AttemptResult> latest) {
         MarkedWork unmarked = new MarkedWork(byGrader, latest, Optional.empty());
@@ -121,7 +127,10 @@ public final class Overrides {
                 .orElse(work.byGrader());
     }
 
-    /** False for points in an assistant's file, which is never written, and for points that the teacher may have rescaled manually. */
+    /**
+     * Whether the mark may be converted to a new maximum. False for points in an assistant's file, which Quorumbook never writes, and for
+     * points that the teacher may already have converted manually.
+     */
     public boolean mayRescale(MarkedWork work) {
         return line(work).filter(line -> line.points().isPresent()).stream()
                 .allMatch(line -> line.file().endsWith(FILE) && !memory.isMaximumAssumed(line));

@@ -23,7 +23,7 @@ import quorumbook.repl.grading.table.Table;
 import quorumbook.repl.grading.table.TableEditor;
 import quorumbook.repl.grading.term.OverridesFile.Line;
 
-/** Writes marks into {@code overrides.csv}, which a person may edit at the same time. The assistants' files are only read. */
+/** Writes marks into {@code overrides.csv}, which a person may edit at the same time. Teaching assistants' files are only read. */
 public record OverridesEditor(Path out, Store store, People people, Collection<String> known) {
     private static final int MAX_BYTES = DecodedText.MAX_FILE_BYTES;
 
@@ -63,10 +63,11 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         TableEditor<String> editor = new TableEditor<>(table, text);
         changes.forEach(change -> edit(change, before.getOrDefault(change.key(), List.of()), table, editor));
 
-        // Reading it back ensures that the next run accepts the file.
+        // Parsing the edited text ensures that the next run accepts the file.
         Map<List<String>, List<Line>> after = byKey(reader.lines(table(file, editor.text(), reader)), ofAssistants);
         for (Change change : changes) {
-            // An empty line that the teacher prepares later must not count as this confirmation.
+            // A line without points and comment confirms the grader's points if it has a snapshot. Remove the snapshot,
+            // so that an identical line that the teacher prepares later is not taken for a confirmation.
             before.getOrDefault(change.key(), List.of()).stream()
                     .filter(Line::isEmpty)
                     .forEach(memory::forget);
@@ -79,7 +80,7 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
             throw new IllegalArgumentException(
                     Message.of("Another program has just changed the overrides. Try again."));
         }
-        // Save the memory first, so that a crash between the two writes leaves no line without its basis.
+        // Save the snapshots first, so that a crash between the two writes leaves no line without its snapshot.
         memory.save(store);
         if (!after.equals(before)) {
             store.save(Overrides.FILE, editor.text());
@@ -113,9 +114,9 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
     }
 
     /**
-     * A name that identifies only this person. An email address is preferred, because it stays unique when a student with the same name
-     * joins. A key is next, because it works without the roster. The key of a student without a submission is last: it is valid only in
-     * this run.
+     * A name that identifies only this person. The first choice is the email address, because it stays unique when a student with the same
+     * name joins. The second choice is a key from the person's submissions, because it works without the roster. The last choice is the key
+     * of a student without a submission, because that key is valid only in this run.
      */
     private String uniqueName(Person person) {
         List<String> names =

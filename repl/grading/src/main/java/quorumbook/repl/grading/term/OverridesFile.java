@@ -26,13 +26,13 @@ import quorumbook.repl.grading.table.Layout;
 import quorumbook.repl.grading.table.Row;
 import quorumbook.repl.grading.table.Table;
 
-/** Reads a file of overrides, as an editor or a spreadsheet has saved it. */
+/** Reads a file of overrides (the points and comments that a teacher has set), as a text editor or a spreadsheet program has saved it. */
 final class OverridesFile implements Layout<String> {
     static final List<String> HEADER = List.of("student", "exercise", "points", "comment");
     private static final int LONGEST_COMMENT = 2_000;
     private static final Pattern DECIMALS = Pattern.compile("\\d\\d?(?!\\d)");
 
-    /** Matches before text that a spreadsheet would treat as a formula. An apostrophe there prevents that. */
+    /** Matches the position before text that a spreadsheet would treat as a formula. An apostrophe at that position makes it plain text. */
     private static final String BEFORE_FORMULA = "(?='*[=+\\-@\uff1d\uff0b\uff0d\uff20])";
 
     private final Path file;
@@ -108,7 +108,7 @@ final class OverridesFile implements Layout<String> {
                         .isEmpty();
     }
 
-    /** A comment may have commas without quotation marks, unless a part looks like decimals or like another line. */
+    /** Rejoins a comment that was split at unquoted separators, unless a part of it starts with a digit or is an exercise's name. */
     @Override
     public Row joinExtraCells(Row row, Map<String, Integer> columns, int width, String separator) {
         int last = width - 1;
@@ -188,7 +188,8 @@ final class OverridesFile implements Layout<String> {
                 exercise,
                 number(pointsCell).map(Score::plain).orElse(""),
                 comment.replaceAll("\\s+", " ")));
-        // A mark stays valid when the maximum is lowered, so that it can be rescaled.
+        // Check the points against the maximum at the time of marking. A mark then stays valid if the maximum is
+        // lowered, and can be rescaled.
         BigDecimal max = memory.basis(digest)
                 .map(Basis::max)
                 .filter(any -> number(pointsCell).isPresent())
@@ -200,7 +201,10 @@ final class OverridesFile implements Layout<String> {
                 .map(person -> new Line(person, digest, exercise, points, comment, file, row.line()));
     }
 
-    /** Finds the student of a line whose name matched in an earlier run. That is not a typo: the student was renamed, or has left. */
+    /**
+     * Finds the student of a line whose name is unknown but matched in an earlier run. Such a name is not a typo: the student was renamed,
+     * or has left.
+     */
     private Optional<Person> formerlyCalled(String student, String digest, String where) {
         String key =
                 memory.learner(digest).orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where)));
@@ -214,7 +218,10 @@ final class OverridesFile implements Layout<String> {
         return person;
     }
 
-    /** Warns of a possible decimal comma. "8,5 only the version" and "8,2 checks failed" look alike, so the line is not corrected. */
+    /**
+     * Warns of a possible decimal comma. The line is not corrected, because the comma is ambiguous: "8,5 only the version" means 8.5
+     * points, but "8,2 checks failed" means 8 points.
+     */
     private void warnOfDecimalComma(Table<String> table, Row row) {
         int index = table.columns().getOrDefault("points", 0);
         Matcher decimals = DECIMALS.matcher(row.cell(index + 1));
