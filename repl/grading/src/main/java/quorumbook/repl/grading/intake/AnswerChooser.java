@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.intake.Inventory.Found;
 
-/** Chooses each exercise's file from an {@link Inventory}, by the rule in docs/teaching/course-sites.md, and reports its assumptions. */
+/**
+ * Chooses the file that answers each exercise from an {@link Inventory}, and lists its assumptions as remarks for the teacher. The rule is
+ * in docs/teaching/course-sites.md.
+ */
 final class AnswerChooser {
     private static final int MAX_NAMES = 3;
 
@@ -23,7 +26,9 @@ final class AnswerChooser {
     private final List<String> remarks = new ArrayList<>();
     private final Map<String, Handed> handed = new LinkedHashMap<>();
 
-    /** From best to worst. */
+    /**
+     * How well a file's name and folder match an exercise, from best to worst. An id such as {@code zookeeper/tree} begins with its track.
+     */
     private enum Rank {
         IN_ITS_TRACK,
         EXACT_NAME,
@@ -96,7 +101,10 @@ final class AnswerChooser {
                                 "No exercise has the name of {0}. Rename it if it is an answer.", names(unnamed)))));
     }
 
-    /** Files that may be answers under another name. If there are answers already, other Java classes and documents are ignored. */
+    /**
+     * The files that are not named after an exercise but may be answers. If the submission has code that is named after an exercise, only
+     * files with ".jsh" in their name count.
+     */
     private List<Found> unnamed() {
         boolean hasAnswers = !inventory.exercises().isEmpty();
         List<Found> all = inventory.files().stream()
@@ -130,8 +138,8 @@ final class AnswerChooser {
     }
 
     /**
-     * Breaks a tie. Starting at the folder that all these files share, it prefers a file directly in that folder or in its track's
-     * folder, and then a file under "submission". Otherwise it returns all of them.
+     * Breaks a tie. Starting at the folder that all these files share, it prefers a file directly in that folder or in the subfolder for
+     * the exercise's track, and then a file under "submission". If there is no such file, it returns all the files.
      */
     private static List<Found> outermost(List<Found> equal) {
         List<String> first = equal.get(0).path();

@@ -8,7 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The exercise that a file answers and the file's form, as derived from its name. */
+/**
+ * What the name of a submitted file says: the kind of file, and the exercise that the file answers.
+ *
+ * @param isExact whether the name is only the exercise's name with the extension .jsh or .java; case, separators and {@link #SOLUTION} are
+ *     ignored
+ */
 record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
     private static final Pattern NAME =
             Pattern.compile("(?is)(.*?)(\\.jsh|\\.java)?\\.(jsh|java|txt|rtf|docx?|odt|pages|pdf|html?)");
@@ -16,7 +21,7 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
     /** The suffix of each class that {@code quorumbook ide} writes. */
     static final String SOLUTION = "Solution";
 
-    /** Appended to a project's id, to make a name that matches each of its stages. */
+    /** A project is a series of exercises, called stages. Its id with this suffix stands for all of these exercises. */
     static final String ALL_STAGES = "-*";
 
     enum Form {
@@ -27,8 +32,10 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
     }
 
     /**
-     * @param folder the name of the folder around it, which decides between exercises of one name in two tracks
-     * @param known the ids of all exercises, and those of projects with {@link #ALL_STAGES}
+     * Parses a file name.
+     *
+     * @param folder the name of the file's folder, which decides between exercises that have the same name in two tracks
+     * @param known the ids of all exercises, and the ids of projects with {@link #ALL_STAGES}
      */
     static AnswerName of(String file, String folder, Collection<String> known) {
         Matcher name = NAME.matcher(file);
@@ -36,7 +43,8 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
             return new AnswerName(Form.OTHER, Optional.empty(), false);
         }
         List<String> words = words(name.group(1).replaceFirst("(?<=\\p{Alnum})" + SOLUTION + "(?!\\p{L})", ""));
-        // A project's name, such as "store", is too common a word to count without the suffix.
+        // A project's name, such as "store", is a common word, so it counts only in a file name that also contains
+        // "Solution".
         boolean mayBeProject = name.group(1).contains(SOLUTION);
         Optional<String> exercise = longest(
                 known.stream()
@@ -47,7 +55,8 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
                 .isPresent();
         String ending = name.group(3).toLowerCase(Locale.ROOT);
         if (ending.equals("txt")) {
-            // "notes on sessions.txt" is not an answer, and must not replace the answer that was graded last week.
+            // A file such as "notes on sessions.txt" is not an answer to the exercise "sessions", and must not replace
+            // an earlier answer.
             return whole || name.group(2) != null
                     ? new AnswerName(Form.CODE, exercise, false)
                     : new AnswerName(Form.OTHER, Optional.empty(), false);

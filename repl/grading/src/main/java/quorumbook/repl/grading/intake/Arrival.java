@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * When work was handed in, according to the classroom or the course site. A file's own time is never used.
+ * When work was handed in, according to the classroom server or the course site. A file's modification time is never used.
  *
- * @param time in ISO 8601; empty for the kinds that have none
+ * @param time in ISO 8601; empty unless the kind is {@code INSTANT} or {@code LOCAL_TIME}
  */
 public record Arrival(Kind kind, String time) {
     public static final Arrival UNKNOWN = new Arrival(Kind.UNKNOWN, "");
@@ -31,7 +31,7 @@ public record Arrival(Kind kind, String time) {
         return new Arrival(Kind.INSTANT, time.toString());
     }
 
-    /** Returns {@link #UNKNOWN} unless the text has that format. */
+    /** Parses a time with a {@link DateTimeFormatter} pattern. Returns {@link #UNKNOWN} if the text does not match. */
     public static Arrival parse(String text, String pattern, Locale locale) {
         return parse(text, DateTimeFormatter.ofPattern(pattern, locale));
     }

@@ -23,7 +23,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.intake.Identity.Site;
 
-/** Recognizes the bulk downloads of course sites by the names in them. */
+/** Recognizes the bulk download of a course site, such as Moodle, by its file names, and assigns its files to learners. */
 final class Downloads {
     /** From Moodle's mod/assign/classes/downloader.php: a folder or file prefix per learner and plugin. The default group has no number. */
     private static final Pattern MOODLE = Pattern.compile("(?s)(.+?)(?:_(\\d+))?_assignsubmission_([a-z]+)(?:_(.*))?");
@@ -52,7 +52,7 @@ final class Downloads {
         this.entries = entries;
     }
 
-    /** Empty unless most of the entries follow one site's pattern. */
+    /** Reads the entries of a folder or archive as a download. Empty unless at least half of the names follow one site's pattern. */
     static Optional<Download> in(List<Item> entries) {
         return new Downloads(entries).read();
     }
@@ -70,7 +70,8 @@ final class Downloads {
                     .findFirst()
                     .flatMap(file -> download(GRADESCOPE, gradescope(file)));
         }
-        // hw_1_2_ana.zip and hw_1_2_ben.zip fit the pattern too, but Canvas never gives two files of a user one id.
+        // hw_1_2_ana.zip and hw_1_2_ben.zip fit Canvas's pattern too, but Canvas never gives the same id to two files
+        // of a user.
         boolean distinctIds = matching(CANVAS).values().stream()
                         .map(name -> name.group("hidden") + name.group("user") + "_" + name.group("id")
                                 + name.group("typed"))
@@ -105,7 +106,10 @@ final class Downloads {
                 remarks));
     }
 
-    /** Moodle's number differs in each assignment, so the name is the key. Only namesakes and anonymous students need the number. */
+    /**
+     * Uses the learner's name as the key, because Moodle's participant number differs in each assignment. The number is added only for
+     * learners who are anonymous or have the same name.
+     */
     private List<Upload> moodle() {
         Map<Item, Matcher> names = matching(MOODLE);
         Map<String, Set<String>> numbers = names.values().stream()
@@ -158,7 +162,9 @@ final class Downloads {
         return uploads;
     }
 
-    /** The names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, which gives the user's name. */
+    /**
+     * Blackboard's names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, a text file that gives the user's full name.
+     */
     private List<Upload> blackboard() {
         Map<String, TreeMap<String, List<Item>>> attempts = new TreeMap<>();
         Map<Item, Matcher> names = matching(BLACKBOARD);
@@ -211,7 +217,7 @@ final class Downloads {
         }
     }
 
-    /** Extracts the user name. It and the title may both contain underscores, so the title is found as the common prefix of all names. */
+    /** Extracts USER from TITLE_USER. Both parts may contain underscores, so the title is found as the common prefix of all names. */
     private static String withoutTitle(String prefix, Set<String> all) {
         int end = prefix.lastIndexOf('_');
         while (end > 0) {
@@ -232,8 +238,8 @@ final class Downloads {
                     .setCodePointLimit(LARGEST_METADATA)
                     .setMaxAliasesForCollections(100_000)
                     .build();
-            // Some downloads have a line of three dots after a submission. It ends a YAML document, and no other
-            // begins.
+            // Some downloads have a line of three dots after a submission. In YAML that ends the document, although
+            // more submissions follow.
             String text = SavedText.decode(metadata.bytes(LARGEST_METADATA)).replaceAll("(?m)^\\.\\.\\.\\h*$", "");
             for (Object document : new Load(settings).loadAllFromString(text)) {
                 if (document instanceof Map<?, ?> read) {
@@ -287,7 +293,7 @@ final class Downloads {
         return value instanceof String || value instanceof Number ? value.toString() : "";
     }
 
-    /** Whether the first release could have given that key to this learner, for another upload. */
+    /** Whether Quorumbook's first release, which made a key from an upload's file name, could have given this key to this learner. */
     static boolean wasKeyOf(Identity identity, String key) {
         return switch (identity.site()) {
             case MOODLE -> key.matches(Pattern.quote(Names.key(identity.name())) + "_\\d+_assignsubmission_file_?");

@@ -14,14 +14,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Gradescope's metadata about the one submission that an autograder grades. The exported script copies {@code submission_metadata.json}
- * into the output folder of the format {@code gradescope}.
+ * Gradescope's metadata about the one submission that an autograder grades. The autograder's script, which Quorumbook exports, copies
+ * {@code submission_metadata.json} into the output folder for the format {@code gradescope}.
  */
 public record GradescopeMetadata(JsonNode root) {
-    /** No learner's folder can have this name, because none begins with a dot. */
+    /** The name of the copied file. It cannot clash with a learner's folder, whose name never begins with a dot. */
     public static final String FILE = ".submission_metadata.json";
 
-    /** Empty if that folder has no copy. A file that is not JSON is ignored, because the verdicts must still be written. */
+    /**
+     * Reads {@link #FILE}; empty if the folder has no such file. A file that is not JSON is ignored, because the verdicts must still be
+     * written.
+     */
     public static Optional<GradescopeMetadata> in(Path formatFolder) throws IOException {
         Path file = formatFolder.resolve(FILE);
         try {
@@ -34,7 +37,9 @@ public record GradescopeMetadata(JsonNode root) {
         }
     }
 
-    /** Returns a copy with the submission's time and its first author, whom a deadline extension in the term's file may name. */
+    /**
+     * Returns a copy of the intake with the submission's time and its first author, so that a deadline extension for that author can apply.
+     */
     public Intake describe(Intake intake) {
         JsonNode user = root.path("users").path(0);
         Identity author = new Identity(
@@ -45,7 +50,7 @@ public record GradescopeMetadata(JsonNode root) {
         return intake.with(author, intake.revisions()).with(new SiteUpload("", time(root.path("created_at"))));
     }
 
-    /** The due time of the assignment, and that of each author, which differs if they have an extension on Gradescope. */
+    /** The due time of the assignment, followed by each author's due time, which differs if the author has an extension on Gradescope. */
     public List<Arrival> dueTimes() {
         return Stream.concat(Stream.of(root), root.path("users").valueStream())
                 .map(each -> time(each.path("assignment").path("due_date")))

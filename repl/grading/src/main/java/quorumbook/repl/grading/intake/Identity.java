@@ -1,10 +1,10 @@
 package quorumbook.repl.grading.intake;
 
 /**
- * Who a learner is, as far as their submission says. What is not known is empty. All of it is untrusted text, with control characters
+ * Who a learner is, according to the submission. An unknown value is an empty string. All values are untrusted, and control characters are
  * replaced.
  *
- * @param name as the learner's folder or the site gives it; Canvas gives only "lastfirst" in lower case
+ * @param name as the learner's folder or the site gives it; Canvas gives only the last and the first name, joined and in lower case
  * @param id Canvas: the user id. Moodle: the participant number, which differs between assignments. Gradescope: the student id.
  * @param login Blackboard: the user name. Gradescope: the email address.
  */
@@ -19,7 +19,7 @@ public record Identity(String name, Site site, String id, String login) {
         CANVAS,
         BLACKBOARD,
         GRADESCOPE,
-        /** The learner has typed the name, or the teacher has corrected it. */
+        /** Quorumbook's classroom server, where the learner has typed the name or the teacher has corrected it. */
         CLASSROOM;
 
         public boolean isCourseSite() {
@@ -45,11 +45,12 @@ public record Identity(String name, Site site, String id, String login) {
                 : site == Site.CANVAS && id.isEmpty();
     }
 
+    /** The name in a form that is safe as a file name. It identifies the learner in the results. */
     public String key() {
         return Names.key(name);
     }
 
-    /** The key of one of several learners with this name. */
+    /** Like {@link #key}, but with the id appended, to distinguish learners who have the same name. */
     public String numberedKey() {
         return Names.key(name + "_" + id);
     }

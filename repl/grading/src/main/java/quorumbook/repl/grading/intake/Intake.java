@@ -35,7 +35,8 @@ public record Intake(
     }
 
     /**
-     * Searches these files, folders and archives. Never throws because of their content, and follows no symbolic link.
+     * Builds a submission from the answers in these files, folders and archives. Never throws because of their content, and follows no
+     * symbolic link.
      *
      * @param exercises the ids of the exercises whose answers are read
      * @param known the ids of all exercises
@@ -70,7 +71,6 @@ public record Intake(
                 upload);
     }
 
-    /** A copy with only these exercises. */
     Intake only(Set<String> kept) {
         Map<String, Handed> some = new LinkedHashMap<>(exercises);
         some.keySet().retainAll(kept);

@@ -15,7 +15,7 @@ import quorumbook.repl.course.CourseContent;
 /**
  * The submissions of a class, as they were read from their files.
  *
- * @param learners one for each submission, with distinct keys, in an order that depends only on their paths
+ * @param learners the submissions, in an order that depends only on their paths; each has a distinct key, which identifies its learner
  * @param remarks sentences for the teacher about files that are not submissions
  * @param keys maps the real path of each submission to its learner's key
  */
@@ -54,7 +54,7 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
         return new Submitters(exercises, known, knownLearners).open(submissions, true);
     }
 
-    /** The paths of the files in one learner's submission, also of those inside its archives. */
+    /** The paths of all files in one learner's submission, including the files inside archives. */
     public static List<String> fileNames(Path submission, Collection<String> known) throws IOException {
         return Inventory.of(List.of(DiskItem.given(submission)), known, List.of())
                 .allNames();
@@ -71,7 +71,9 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
                 .toList();
     }
 
-    /** All remarks, each with the key of the learner whom it concerns. Learners with work that cannot be graded come first. */
+    /**
+     * The general remarks, and then each learner's remarks after the learner's key. Learners with work that cannot be graded come first.
+     */
     public List<String> allRemarks() {
         return Stream.concat(
                         remarks.stream(),
@@ -82,7 +84,7 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
                 .toList();
     }
 
-    /** The one of these exercises that a single file is named after. */
+    /** The exercise that the file is named after; empty if it is not one of {@code exercises}. */
     public static Optional<String> exerciseNamedBy(Path file, List<String> exercises) {
         String folder =
                 String.valueOf(file.toAbsolutePath().resolve("..").normalize().getFileName());

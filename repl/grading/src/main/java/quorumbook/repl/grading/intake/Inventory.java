@@ -43,9 +43,11 @@ final class Inventory {
     private long characters;
 
     /**
+     * A file that may be an answer.
+     *
      * @param path from the top of the submission; an archive counts as a folder
      * @param content empty if the file belongs to an exercise that is not being graded
-     * @param assumptions what was assumed to read it
+     * @param assumptions messages that say what was assumed in order to read the file as text
      */
     record Found(List<String> path, AnswerName name, Optional<Handed> content, List<String> assumptions) {
         String shown() {
@@ -82,12 +84,12 @@ final class Inventory {
         return files;
     }
 
-    /** The paths of all files that were seen, also of those that cannot be answers. */
+    /** The paths of all files that were found, including files that cannot be answers. */
     List<String> allNames() {
         return allNames;
     }
 
-    /** The parts that could not be searched, and so may contain an answer to any exercise. */
+    /** One reason for each part of the submission that could not be searched. Such a part may contain an answer to any exercise. */
     List<Handed> obstacles() {
         return obstacles;
     }
@@ -183,7 +185,10 @@ final class Inventory {
         }
     }
 
-    /** A tar or 7z is a flat list, so what {@link #folder} leaves out is found by a first pass over its names. */
+    /**
+     * Adds the files of a tar or 7z archive, and skips the same folders as {@link #folder}. Such an archive is a flat list, so a first pass
+     * over the names finds the copies of Quorumbook by their launcher script.
+     */
     private void flat(List<String> path, byte[] bytes, Tar.Reader reader) throws Refusal {
         Set<List<String>> launchers = new HashSet<>();
         reader.read(bytes, (inside, item) -> {
@@ -203,7 +208,7 @@ final class Inventory {
         });
     }
 
-    /** Returns false unless it is a course site's online text with an answer in it. */
+    /** If the item is a text that the learner typed into a course site, adds the answers in it. Returns whether any answer was added. */
     private boolean addOnlineText(List<String> path, Item item) {
         if (item.kind() != Item.Kind.FILE || !OnlineText.isFileName(item.name())) {
             return false;

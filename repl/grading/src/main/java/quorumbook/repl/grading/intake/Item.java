@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A file or folder of a submission, on disk or in an archive. Its name, size and content are untrusted. */
 interface Item {
-    /** The limit for one folder or zip. A submission that a person has put together never has more entries. */
+    /** The most entries that one folder or zip may have. A submission that a person has put together never has more. */
     int MAX_ENTRIES = 10_000;
 
     /** The type of an item, which is known without opening it. */

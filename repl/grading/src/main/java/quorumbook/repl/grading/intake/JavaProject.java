@@ -14,7 +14,7 @@ import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.input.StarterMark;
 
-/** The Java source files of one submission. It joins each solution with the classes that it uses. */
+/** Collects the Java source files of one submission, and joins each solution with the helper classes that it uses into one text. */
 final class JavaProject {
     private static final int MAX_CHARACTERS = 8 << 20;
 
@@ -22,7 +22,7 @@ final class JavaProject {
     private final Set<List<String>> helpers = new HashSet<>();
     private long characters;
 
-    /** Whether this file should be read although it answers no exercise that is being graded. */
+    /** Whether the file should be read as a possible helper class, even if it answers no exercise that is being graded. */
     boolean wants(String name) {
         return name.endsWith(JavaFile.SUFFIX) && characters < MAX_CHARACTERS;
     }
@@ -39,7 +39,8 @@ final class JavaProject {
     }
 
     /**
-     * Joins each solution with its helper classes. Drops unchanged generated files, and the helpers, which may be named like an exercise.
+     * Joins each solution with its helper classes. Drops the starter files that the learner has not changed. Also drops the helper classes
+     * of generated solution files, because a helper may be named like an exercise.
      */
     List<Found> solutions(List<Found> files) {
         List<Found> joined = files.stream()

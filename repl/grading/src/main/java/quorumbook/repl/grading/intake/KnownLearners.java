@@ -6,7 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The learners who have been graded into the output folder before.
+ * The learners whose results are already in the output folder of the {@code grade} command. A key is the name that identifies a learner
+ * there.
  *
  * @param keys the keys of the learners who have receipts, or are in an import
  */
@@ -22,9 +23,9 @@ public record KnownLearners(Set<String> keys, Learners learners) {
     }
 
     /**
-     * The key that this learner of a course site already has, or else a new one.
+     * Returns the key that a learner of a course site already has, or a new key if the learner is not recognized.
      *
-     * @param uploads all of one learner
+     * @param uploads the files of that one learner
      */
     String keyOf(List<Upload> uploads) {
         Identity identity = uploads.get(0).identity();
@@ -32,7 +33,8 @@ public record KnownLearners(Set<String> keys, Learners learners) {
         if (knows(fresh)) {
             return fresh;
         }
-        // A Moodle key with a number belongs to one of several namesakes, who cannot be identified across assignments.
+        // A Moodle key has a number if several learners have the same name. Such a learner cannot be recognized in
+        // another assignment.
         boolean isNamesake =
                 identity.site() == Identity.Site.MOODLE && !uploads.get(0).key().equals(identity.name());
         List<String> sameUpload = uploads.stream()
@@ -52,8 +54,8 @@ public record KnownLearners(Set<String> keys, Learners learners) {
         if (!sameUpload.isEmpty()) {
             return sameUpload.get(0);
         }
-        // Several keys with the same Moodle name may be different people. Keys with the same user id are one person, so
-        // any of them will do.
+        // Several keys with the same Moodle name may be different people. On other sites, the matching keys have the
+        // same user id, so any key will do.
         boolean isSure = firstReleaseKeys.size() == 1
                 || (!firstReleaseKeys.isEmpty() && identity.site() != Identity.Site.MOODLE);
         return isSure ? firstReleaseKeys.get(firstReleaseKeys.size() - 1) : fresh;

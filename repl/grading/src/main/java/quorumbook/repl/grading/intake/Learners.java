@@ -15,11 +15,13 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The identities of the learners in a grades folder, by key. A folder of the first release has no such file, and its learners are
- * known by their keys.
+ * The content of {@code learners.json} in a grades folder: each learner's identity, by the key that names the learner in the results. A
+ * folder that Quorumbook's first release wrote has no such file, so only the keys are known there.
  *
- * @param rows for each workbook of a classroom, the key of the row that the teacher has put it in, or {@link #REMOVED}
- * @param students for each student that a roster has had, by digests of their name and ids, the keys that were matched to them
+ * @param rows maps the key of a workbook that joined a classroom to the key of the gradebook row that the teacher assigned it to, or to
+ *     {@link #REMOVED}
+ * @param students the learner keys that were matched to each student of the current or an earlier roster, by digests of the student's name
+ *     and ids
  */
 public record Learners(Map<String, Identity> learners, Map<String, String> rows, Map<String, List<String>> students) {
     public static final String REMOVED = "";
@@ -32,7 +34,7 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows,
 
     public Learners {
         learners = Collections.unmodifiableMap(new TreeMap<>(learners));
-        // Earlier releases did not write these fields.
+        // Files from earlier releases do not have these fields, so Jackson passes null.
         rows = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(rows, Map.of())));
         students = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(students, Map.of())));
     }
@@ -78,7 +80,7 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows,
         return new Learners(identities, allRows, students);
     }
 
-    /** The key under which that submission counts; empty if its learner was removed. */
+    /** The key of the gradebook row in which the work submitted under {@code key} counts; empty if the learner was removed. */
     public Optional<String> row(String key) {
         return Optional.of(rows.getOrDefault(key, key)).filter(row -> !row.equals(REMOVED));
     }

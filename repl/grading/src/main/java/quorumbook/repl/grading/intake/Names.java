@@ -19,8 +19,8 @@ final class Names {
     private Names() {}
 
     /**
-     * Makes a learner's key, of letters of any script, digits and {@code . _ - @ +}. It begins with a letter, a digit or an underscore, so
-     * that no shell, spreadsheet or page gives it a special meaning.
+     * Makes the key that identifies a learner in file names and tables. A key consists of letters of any alphabet, digits and {@code . _ -
+     * @ +}. It begins with a letter, a digit or an underscore, so that no shell, spreadsheet or web page gives it a special meaning.
      */
     static String key(String name) {
         String normal = Normalizer.normalize(name, Normalizer.Form.NFC);
