@@ -23,7 +23,10 @@ import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.probe.TopicRecord;
 
-/** The scenarios for the learner's consumer, on topics and a group of their own. */
+/**
+ * The test scenarios for the learner's consumer. Each uses new topics and a new consumer group. A record is "parked" when the consumer
+ * writes it to the dead-letter topic.
+ */
 final class ConsumeScenarios implements KafkaFaults.Service {
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 8;
@@ -33,12 +36,12 @@ final class ConsumeScenarios implements KafkaFaults.Service {
             .mapToObj(index -> "pay-p" + index % PARTITIONS + "-" + index / PARTITIONS)
             .toList();
 
-    /** Two are at the same offset in the middle of their partitions, and one is at the end of its partition. */
+    /** Two of these records are at the same offset in the middle of their partitions, and the third is at the end of its partition. */
     private static final List<String> INVALID = List.of("pay-p0-2", "pay-p1-2", "pay-p1-3");
 
     private static final String RETRIED = "pay-p0-1";
 
-    /** The lesson allows one second between retries. This adds time for a fetch and for the pause of another record. */
+    /** The lesson allows one second between retries. The rest is time for a fetch and for the delay before another record's retry. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
 
     /** The delay of a write. If the program does not wait for the write, its commit arrives first. */
@@ -56,7 +59,9 @@ final class ConsumeScenarios implements KafkaFaults.Service {
     private int written;
     private volatile boolean crashed;
 
-    /** @param failures how often one valid record fails with a transient error. If above 0, one invalid record has such an error first. */
+    /**
+     * @param failures how often one valid record fails with a transient error. If above 0, one invalid record also fails once in this way.
+     */
     ConsumeScenarios(Case run, int failures) throws Exception {
         this.run = run;
         this.topic = Topics.fresh(run, "case", PARTITIONS);
@@ -85,7 +90,8 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                 VALUES.subList(0, 6),
                 value -> value.equals(VALUES.get(0)) ? HexFormat.of().formatHex(large) : key(value));
         Worker consumer = group.member("consumer 1");
-        // A quick refusal would hide a program that looks for errors before its writes have ended.
+        // Delay the first write. A quick refusal would hide the bug of a program that checks for errors before its
+        // writes have completed.
         AtomicBoolean isFirst = new AtomicBoolean(true);
         run.disturbAlways(
                 consumer,
@@ -206,7 +212,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
         group.crash(first, member -> true);
     }
 
-    /** Waits for the records, so that a program that commits too early fails only in a crash, where that really loses a record. */
+    /** Waits for the records to be handled, so that a program that commits too early fails only if a crash really loses a record. */
     ConsumeScenarios expectProcessedOrParked() throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
@@ -216,14 +222,15 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                 "these were neither, although their offsets are committed: {0}");
         for (TopicRecord deadLetter : TopicProbe.committed(run.bench(), deadLetters)) {
             String value = deadLetter.value().orElse("null");
-            // The task does not say whether an exception of another type is permanent.
+            // A record at which the handler threw another type of exception may be parked too: the task does not say if
+            // that error is permanent.
             run.expect(
                     INVALID.contains(value) || group.hasThrownAt(value),
                     "only invalid records are parked",
                     "{0} is parked too",
                     value);
             if (run.hasFailed(DeadLetters.PARKED)) {
-                // The key and the headers are part of that claim, which has already failed.
+                // The key and the headers belong to the claim PARKED, which has already failed.
                 continue;
             }
             String key = deadLetter.key().orElse("null");

@@ -9,7 +9,10 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** Each record is processed or parked (written to a dead-letter topic), even across a crash. A transient error is retried. */
+/**
+ * The exercise in which a consumer must process each record or park it (write it to a dead-letter topic), even across a crash. The consumer
+ * must retry a record after a transient error.
+ */
 public final class DeadLetters extends Exercise {
     /** More than the usual limits of three, five or ten retries. */
     private static final int LONG_OUTAGE = 12;
