@@ -14,8 +14,8 @@ import quorumbook.labs.kit.TopicService;
 
 /** The drill's application. It gets one meter reading in each round, and retries refused readings in the next round. */
 final class Gateway implements Application.Client {
-    // The size and the age are slightly below the values in the incident ticket, so that limits of exactly those values
-    // are enough.
+    // A reading's size and age are slightly below the values that the task states, so that limits of exactly those
+    // values are enough.
     private static final String SAMPLES = " 230".repeat(450);
     private static final Duration AGE = Duration.ofHours(6).minusMinutes(5);
 
