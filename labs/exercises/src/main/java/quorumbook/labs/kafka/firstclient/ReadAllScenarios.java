@@ -70,8 +70,8 @@ final class ReadAllScenarios {
         ReadAllScenarios reading = filled(run, "filled", List.of("coffee", "tea", "tea"), run.worker("consumer"));
         reading.start();
         int returned = reading.sortedWithoutLate(reading.awaitValues()).size();
-        // Report only counts. If the failure named the values, the counterexample would wrongly mark the commit as the
-        // cause.
+        // Report only counts. If the message named the values, the failure report would wrongly mark the offset commit
+        // as the cause.
         run.expect(
                 returned == reading.expected.size(),
                 "readAll returns {0} values, of which two are equal",
@@ -99,7 +99,7 @@ final class ReadAllScenarios {
         reading.expectAllValuesOrException();
     }
 
-    /** A fetch reads from one segment, whatever the consumer's settings, so these records need two fetches. */
+    /** Puts the records into two log segments. A fetch reads one segment, whatever the consumer's settings, so two fetches are needed. */
     static void withASlowFetch(Case run) throws Exception {
         String topic = Topics.fresh(run, "segments", 1, Map.of("segment.ms", "1"));
         List<String> values = values("order" + run.random().nextInt(1000), FEW);
@@ -112,7 +112,7 @@ final class ReadAllScenarios {
         reading.expectAllValuesOrException();
     }
 
-    /** In sorted order. */
+    /** Returns {@code count} numbered values, in sorted order. */
     static List<String> values(String prefix, int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(
@@ -150,8 +150,8 @@ final class ReadAllScenarios {
     private List<String> awaitValues() throws Exception {
         run.bench().patience().staysQuiet(LATE_AFTER, this::hasEnded);
         if (!hasEnded()) {
-            // A consumer that began at the end would wait forever. With these records it returns, and its result shows
-            // where it began.
+            // A consumer that began at the end of the topic would wait forever. More records make it return, and its
+            // result shows where it began.
             late = values("late" + expected.size(), expected.size());
             run.step(
                     "readAll is still running, so the lab writes more records",
@@ -178,7 +178,7 @@ final class ReadAllScenarios {
                 values.size() - right);
     }
 
-    /** A program may throw after a time limit of its own. It must not return too few values. */
+    /** Accepts an exception, because a program may have a timeout of its own. The program must not return too few values. */
     private void expectAllValuesOrException() throws Exception {
         if (consumer.failure().isPresent()) {
             consumer.awaitReturnOrThrow();
@@ -189,8 +189,8 @@ final class ReadAllScenarios {
 
     private void expectAllValues() throws Exception {
         List<String> values = awaitValues();
-        // Report only counts. If the failure named the values, the counterexample would wrongly mark the commit as the
-        // cause.
+        // Report only counts. If the message named the values, the failure report would wrongly mark the offset commit
+        // as the cause.
         run.expect(
                 values.size() >= expected.size(),
                 KEEPS_POLLING,

@@ -24,7 +24,7 @@ final class SendAllScenarios {
     /** Over half of the default batch.size, so that each record needs a request of its own. */
     static final String PADDING = " ".repeat(9_000);
 
-    /** A request is delayed by the duration of a whole call plus this time, which is longer than any sleep in the program. */
+    /** A request is delayed by the measured duration of a whole call plus this time. The sum is longer than any sleep in the program. */
     private static final Duration EXTRA_DELAY = Duration.ofSeconds(3);
 
     private final Case run;
@@ -86,7 +86,10 @@ final class SendAllScenarios {
         }
     }
 
-    /** Without a delayed request, the records get time to arrive, because only a delay shows reliably that a program does not wait. */
+    /**
+     * Returns the topic's records. Unless a request was delayed, first waits for them, because only a delayed request shows reliably that a
+     * program returns too early.
+     */
     private List<String> awaitRecords() throws Exception {
         run.bench()
                 .patience()
@@ -98,7 +101,7 @@ final class SendAllScenarios {
 
     private void expectRecords(List<String> found) {
         List<String> values = expected.stream().map(SendAllScenarios::value).toList();
-        // If the first claim has already failed, compare only the count, so that wrong keys are not penalized twice.
+        // If the claim SENT has already failed, compare only the count, so that wrong keys are not penalized twice.
         boolean hasEnough = run.hasFailed(FirstClient.SENT)
                 && found.size() >= values.stream().distinct().count();
         run.expect(

@@ -20,15 +20,18 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 
 /**
- * Detects a {@code sendAll} that waits only for its last record. A request has one batch of each partition, so the only record of the
- * second partition is acknowledged while most records of the first are still in the producer's buffer.
+ * Detects a {@code sendAll} that waits only for its last record. A produce request has one batch of each partition, so the only record of
+ * the second partition is acknowledged while most records of the first partition are still in the producer's buffer.
  */
 final class TwoPartitionsScenario {
     static final String ALL_STORED = "after sendAll the topic has all {0} records";
 
     private static final int IN_FIRST_PARTITION = 16;
 
-    /** Five requests may be in flight, so the last record is in the sixth. While this reply is held, at most twelve have been sent. */
+    /**
+     * The number of the produce reply that the proxy holds back. Five requests may be in flight, so the last record is in the sixth
+     * request. While the eighth reply is held, at most twelve requests have been sent.
+     */
     private static final int HELD_REPLY = 8;
 
     /** The first reply waits this long, so that all records are in the buffer when the sixth request is sent. */
@@ -60,20 +63,21 @@ final class TwoPartitionsScenario {
         // A program may throw after a time limit of its own.
         if (producer.end().isPresent() && producer.awaitReturnOrThrow().end() == Event.CallEnd.RETURNED) {
             producer.kill();
-            // Compare only the count: wrong keys already fail the first claim, and a retry may write a record twice.
+            // Compare only the count: wrong keys already fail the claim FirstClient.SENT, and a retry may write a
+            // record twice.
             long stored = TopicProbe.log(run.bench(), topic).entries().size();
             run.expect(stored >= keys.size(), ALL_STORED, "some of them are missing", keys.size());
         }
     }
 
-    /** In sorted order. The default partitioner takes murmur2 of the key's bytes, modulo the number of partitions. */
+    /** Returns sorted keys that go to the partition. The default partitioner takes murmur2 of the key, modulo the number of partitions. */
     private static Stream<String> keysOf(int partition, String prefix) {
         return IntStream.range(10, 100)
                 .mapToObj(number -> prefix + number)
                 .filter(key -> Utils.toPositive(Utils.murmur2(key.getBytes(UTF_8))) % 2 == partition);
     }
 
-    /** The map is sorted, because the order of {@code Map.of} differs from one JVM to the next. */
+    /** Builds the call with a sorted map, because the order of {@code Map.of} differs from one JVM to the next. */
     private static Call sendAll(String topic, List<String> keys) {
         Object[] entries = keys.stream()
                 .map(key -> Call.of("java.util.Map.entry", key, key + SendAllScenarios.PADDING))
