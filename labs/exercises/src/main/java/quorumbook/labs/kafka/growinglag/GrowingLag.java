@@ -32,9 +32,12 @@ import quorumbook.labs.kit.TopicService;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** A consumer group is stuck on one partition. The checks read what the application has billed, since skipping records also removes lag. */
+/**
+ * A troubleshooting exercise: a consumer group is stuck on one partition. The checks look at the orders that the example application has
+ * billed and not at the lag, because skipping records also removes lag.
+ */
 public final class GrowingLag extends Drill {
-    /** With Kafka's limit of 15 minutes, an open transaction would end while the learner works. */
+    /** Raises Kafka's transaction timeout limit of 15 minutes, which would end the open transaction while the learner works. */
     private static final KRaft BROKER = KRaft.combined(1)
             .with(ServerSettings.DEFAULT
                     .with("transaction.max.timeout.ms", Integer.MAX_VALUE)
@@ -85,7 +88,7 @@ public final class GrowingLag extends Drill {
         }
     }
 
-    /** Has the effect of retention, without the wait. */
+    /** Deletes records that the group has not read, as retention would do after a long time. */
     private static void deleteUnreadRecords(Bench bench) throws Exception {
         ProducerRecord<String, String> order = inStuckPartition(bench, "order-0 cents=100");
         long last = 0;

@@ -119,7 +119,7 @@ final class Shop implements Application.Client {
         } while (!hasReadAll(reader));
     }
 
-    /** With {@code read_committed}, an end offset is the last stable offset. */
+    /** Whether each partition is paused or read to its end offset, which with {@code read_committed} is the last stable offset. */
     private static boolean hasReadAll(KafkaConsumer<String, String> reader) {
         return !reader.assignment().isEmpty()
                 && reader.endOffsets(reader.assignment()).entrySet().stream()
