@@ -24,7 +24,10 @@ import quorumbook.labs.kit.Replication;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.PartitionProbe;
 
-/** The high watermark decides what consumers see. After a failover, the leader epoch decides what the old leader keeps. */
+/**
+ * The exercise in which the learner predicts how many records a consumer can read (the high watermark decides), and where the old leader
+ * truncates its log after a failover (the leader epoch decides).
+ */
 public final class HighWatermark extends Exercise {
     private static final Question<Long> READABLE = new Question<>(
             "readable", "How many records can a consumer read now, before the failover?", AnswerType.number());

@@ -40,8 +40,9 @@ final class UnevenLogs {
     private UnevenLogs() {}
 
     /**
-     * Below min.insync.replicas the high watermark does not advance (KIP-966), so this state lasts until the learner acts. kafka3 is killed
-     * and not paused: after an unclean shutdown it is not eligible, so only kafka2 can win the election.
+     * Writes the uneven logs. With fewer in-sync replicas than min.insync.replicas the high watermark does not advance (KIP-966), so this
+     * state lasts until the learner acts. kafka3 is killed and not paused: after an unclean shutdown it cannot become leader, so only
+     * kafka2 can win the election.
      */
     static void setUp(Bench bench) throws ExecutionException, InterruptedException {
         String topic = bench.given().value("trades");
@@ -66,7 +67,7 @@ final class UnevenLogs {
         bench.journal().note(at -> CONSUMED.event(at, consumed));
     }
 
-    /** The log is so small that one fetch returns all that a consumer may see. */
+    /** Returns how many records a consumer can read. The log is so small that one fetch returns all of them. */
     private static long consume(Bench bench, TopicPartition partition) {
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", bench.cluster().client(LEADER).toString(), "enable.metrics.push", false);
@@ -102,7 +103,7 @@ final class UnevenLogs {
         return seen;
     }
 
-    /** After two header lines, the file has "epoch start-offset" for each leader epoch. */
+    /** Reads kafka2's leader-epoch-checkpoint file, which has two header lines and then "epoch start-offset" for each leader epoch. */
     private static Optional<Long> secondEpochStart(Bench bench, String topic) {
         return bench.cluster().dataFile(NodeId.kafka(2), topic + "-0/leader-epoch-checkpoint").stream()
                 .flatMap(file -> new String(file, UTF_8).lines().skip(3))
