@@ -8,7 +8,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 
-/** An idempotent producer's own retries create no duplicates. A second send by the application does. */
+/** The exercise that shows that an idempotent producer's own retries create no duplicates, but a second send by the application does. */
 public final class Idempotence extends Exercise {
     private static final Claim WRITTEN = Claim.of(
                     "values-are-written", "while nothing fails, publish writes each value once, in order")

@@ -2,7 +2,10 @@ package quorumbook.labs.kafka.idempotence;
 
 import java.time.Duration;
 
-/** Decides how long requests are lost. The outage detects short time limits in the program's own code, which no setting reveals. */
+/**
+ * Decides for how long the proxy drops a producer's requests. Such an outage detects short timeouts in the code of the learner's program,
+ * which no producer setting reveals.
+ */
 final class Outage {
     static final Duration LENGTH = Duration.ofSeconds(11);
 

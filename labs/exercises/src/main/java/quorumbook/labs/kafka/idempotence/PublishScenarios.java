@@ -18,9 +18,9 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.probe.TopicProbe;
 
-/** The scenarios for {@code publish}. Each ends by comparing its topic with the values of all calls. */
+/** The test scenarios for the learner's {@code publish}. Each compares the topic's records with the values that all calls were given. */
 final class PublishScenarios {
-    /** Longer than the starter file waits before it sends a record again. */
+    /** How long a reply is held back. It is longer than the exercise's starter code waits before it sends a record again. */
     static final Duration LATENESS = Duration.ofSeconds(4);
 
     private static final Duration KEEPS_TRYING = Duration.ofMinutes(2);
@@ -121,7 +121,7 @@ final class PublishScenarios {
         return this;
     }
 
-    /** Gives the records time to arrive, because only a held reply shows reliably that a program does not wait. */
+    /** Gives the records time to arrive, because only a delayed reply shows reliably that a program returns too early. */
     private PublishScenarios awaitRecords() throws InterruptedException {
         run.bench()
                 .patience()
