@@ -203,7 +203,8 @@ public final class KRaftMigration extends Exercise {
     }
 
     private static Verdict kept(Evidence evidence) {
-        // The learner's unfinished work can make the topic unreadable. Otherwise the missing evidence gives unknown.
+        // Skip this check if an unfinished migration has made the topic unreadable. With any other cause, the verdict
+        // below is unknown.
         if (!evidence.has(Orders.TOPIC_EXISTS) && complete(evidence).outcome() == Verdict.Outcome.FAIL) {
             return skipped("the topic cannot be read now");
         }
@@ -237,8 +238,8 @@ public final class KRaftMigration extends Exercise {
     }
 
     /**
-     * The actions that took the topic offline. An overloaded machine can do that too, so an outage counts only if the learner took both
-     * brokers down between two moments at which the replicas were in sync.
+     * Returns the learner's actions that took the topic offline, if any. An overloaded machine can cause an outage too, so an outage counts
+     * only if the learner has taken both brokers down since the replicas were last in sync.
      */
     private static Optional<Actions> outage(Evidence evidence) {
         List<Event.Done> takenDown = new ArrayList<>();

@@ -45,7 +45,7 @@ final class MigrationLog {
         }
     }
 
-    /** A value begins with the frame's version, the type and the type's version, each a varint of one byte. */
+    /** Applies one metadata record. It begins with three varints of one byte each: the frame version, the record type and its version. */
     private void replay(ByteBuffer value) {
         int type = value.get(1);
         value.position(3);
@@ -71,7 +71,10 @@ final class MigrationLog {
         return List.copyOf(zooKeeperBrokers);
     }
 
-    /** Whether the state may change by itself: the controller has written nothing since its election, or is about to copy. */
+    /**
+     * Whether the state may change by itself: the controller has written nothing since its election, or is about to copy the metadata from
+     * ZooKeeper.
+     */
     boolean isChanging() {
         return !activated || (state == State.PRE_MIGRATION && zooKeeperBrokers.size() == KRaftMigration.BROKERS.size());
     }

@@ -21,7 +21,7 @@ import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.MigrationSight;
 
-/** Reads the progress of the migration. */
+/** Reads how far the migration from ZooKeeper to KRaft has progressed, and returns that as events for the checks. */
 record MigrationProbe(Bench bench) {
     static final Note<MigrationLog.State> STATE = Note.choice("migration state", MigrationLog.State.class);
     static final Note<List<String>> REGISTERED = Note.words("registered in ZooKeeper mode", " ");
@@ -50,7 +50,7 @@ record MigrationProbe(Bench bench) {
         return bench.cluster().condition(node) == Condition.RUNNING;
     }
 
-    /** Throws if the cluster cannot be judged, which makes every check unknown. */
+    /** Waits until the cluster is stable. Throws if the cluster cannot be judged, which makes every check unknown. */
     private void awaitRest() throws InterruptedException {
         if (!Eventually.holds(START_TIMEOUT, this::haveStarted)) {
             throw notStarted();
@@ -90,7 +90,7 @@ record MigrationProbe(Bench bench) {
         try {
             seen.addAll(Orders.inspect(bench));
         } catch (ExecutionException | ClusterException unreadable) {
-            // The other checks can still say what is wrong with the cluster.
+            // The checks that do not need the topic's data can still report what is wrong with the cluster.
         }
         return seen;
     }

@@ -86,7 +86,7 @@ final class Orders {
                 MISSING.event(topic.at(), missing(bench, topic)));
     }
 
-    /** Only the count is recorded, because the producer writes 36,000 records an hour. */
+    /** Counts the acknowledged records that the topic lacks. They are not listed, because the producer writes 36,000 records an hour. */
     private static long missing(Bench bench, Event.TopicSeen topic) throws ExecutionException, InterruptedException {
         long acknowledged = OFFSET + Load.of(bench).acknowledged();
         Set<String> stored = TopicProbe.logFrom(

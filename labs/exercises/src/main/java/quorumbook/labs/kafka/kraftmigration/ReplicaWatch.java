@@ -12,7 +12,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.observe.BrokerMetadata;
 import quorumbook.labs.workload.Background;
 
-/** Records each change in the availability of the orders' partition while the learner works. */
+/** Samples the only partition of the orders topic in the background, and records each change of its {@link Status} in the history. */
 final class ReplicaWatch {
     static final Note<Status> STATUS = Note.choice("partition", Status.class);
     private static final Duration INTERVAL = Duration.ofMillis(200);
@@ -46,7 +46,7 @@ final class ReplicaWatch {
         return bench.background(Background.class).awaitMore(2, timeout);
     }
 
-    /** Whether both replicas are in sync now, and the history says so. */
+    /** Whether both replicas are in sync now, and were also in sync in the last recorded sample. */
     static boolean isInSync(Bench bench) {
         return wasInSync(bench) && current(bench) == Status.IN_SYNC;
     }
