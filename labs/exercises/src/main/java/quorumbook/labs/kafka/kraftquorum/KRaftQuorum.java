@@ -21,8 +21,8 @@ import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 
 /**
- * Metadata changes need a majority of the controllers, but reads and writes do not. The trial kills the controllers itself, because the
- * active controller differs between runs, so a submission could not name it.
+ * The exercise that shows that metadata changes need a majority of the controllers, but reads and writes do not. The trial kills the
+ * controllers, because the active controller differs between runs, so a submission could not name it.
  */
 public final class KRaftQuorum extends Exercise {
     private static final Question<List<String>> VOTERS = new Question<>(

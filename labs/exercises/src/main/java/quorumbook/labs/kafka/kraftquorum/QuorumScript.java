@@ -43,7 +43,7 @@ final class QuorumScript {
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final int REQUEST_MILLIS = 2_000;
 
-    /** An active controller would have fenced the dead broker after its session timeout of 4 s. */
+    /** How long to wait for a new partition leader. An active controller would fence the dead broker after its session timeout of 4 s. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(5);
 
     private final Trial trial;
@@ -88,7 +88,8 @@ final class QuorumScript {
 
     private void awaitRecovery() throws InterruptedException {
         recordActive(awaitQuorum(any -> true));
-        // The old ISR looks complete, so wait for the election that the broker's restart causes.
+        // The ISR from before the crash still lists every replica, so first wait for the election that the broker's
+        // restart causes.
         partition.await("get a new leader", seen -> seen.leaderEpoch() > epochWithoutQuorum);
         bench.note(partition.awaitFullyReplicated());
     }
@@ -114,7 +115,10 @@ final class QuorumScript {
         });
     }
 
-    /** False if the request timed out. It may still be carried out later, so a repeated request can find the topic there. */
+    /**
+     * Creates the topic, and returns false on a timeout. A request that timed out may still take effect, so an existing topic counts as
+     * success.
+     */
     private boolean create(String topic) throws ExecutionException, InterruptedException {
         try {
             admin.createTopics(
