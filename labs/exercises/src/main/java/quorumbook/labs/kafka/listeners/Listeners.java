@@ -36,7 +36,10 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.observe.wire.BrokerConnection;
 
-/** One broker advertises the address of the other, as after a copied configuration. Metadata works, and half of the writes fail. */
+/**
+ * The exercise in which one of two brokers advertises the other broker's address, as if its configuration had been copied. Metadata
+ * requests succeed, and half of the writes fail.
+ */
 public final class Listeners extends Exercise {
     private static final List<NodeId> BROKERS = List.of(NodeId.kafka(1), NodeId.kafka(2));
     private static final Note<List<String>> DOWN = Note.words("not running", ", ");
@@ -96,8 +99,8 @@ public final class Listeners extends Exercise {
                         WRITE_MILLIS / 2,
                         "delivery.timeout.ms",
                         WRITE_MILLIS,
-                        // If this check were enabled, one wrong address would close all connections, and any write
-                        // could fail.
+                        // With the following setting enabled, one wrong address would close all connections, and any
+                        // write could fail.
                         "metadata.cluster.check.enable",
                         false));
         try {
@@ -116,7 +119,10 @@ public final class Listeners extends Exercise {
         trial.note(FAILED, failed, Optional.of(patience.waited()).filter(any -> !failed.isEmpty()));
     }
 
-    /** Waits until each broker lists both brokers. It queries them directly, since an admin client would use the advertised addresses. */
+    /**
+     * Waits until each broker lists both brokers and the topic meets the condition. The brokers are queried directly, since an admin client
+     * would use the advertised addresses.
+     */
     private static MetadataResponse.TopicMetadata awaitMetadata(
             Bench bench, String topic, Predicate<MetadataResponse.TopicMetadata> condition)
             throws InterruptedException {
