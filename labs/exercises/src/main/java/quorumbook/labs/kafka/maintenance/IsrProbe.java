@@ -17,7 +17,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.observe.BrokerMetadata;
 import quorumbook.labs.probe.TopicProbe;
 
-/** Records whether the replicas of the application's topics are in sync, and how many each topic has and needs. */
+/** Records whether the replicas of the application's topics are in sync, and each topic's replica count and min.insync.replicas. */
 record IsrProbe(Bench bench) {
     static final List<NodeId> BROKERS = List.of(NodeId.kafka(1), NodeId.kafka(2), NodeId.kafka(3));
     static final Note<Status> STATUS = Note.choice("state of the replicas", Status.class);
@@ -38,7 +38,7 @@ record IsrProbe(Bench bench) {
     boolean observe() throws InterruptedException {
         Status status = Eventually.look(TIMEOUT, this::sample, seen -> seen != Status.CHANGING)
                 .value();
-        // The admin client would keep the prompt waiting for brokers that cannot answer.
+        // Skip the admin requests if no broker runs or a node is paused, because they would keep the prompt waiting.
         boolean isAnyPaused = bench.cluster().conditions().containsValue(Condition.PAUSED);
         if (!isAnyPaused && BROKERS.stream().anyMatch(this::runs)) {
             recordMinimums();
@@ -46,12 +46,16 @@ record IsrProbe(Bench bench) {
         return status == Status.IN_SYNC;
     }
 
-    /** Queries every broker, because the other brokers list a killed broker as in sync until its session expires. */
+    /**
+     * Returns the status, and records it if it is new. Queries every broker, because a killed broker stays in the ISR until its session
+     * expires.
+     */
     Status sample() {
         Status status = allRun() ? askBrokers() : Status.BEHIND;
         if (!statusSinceLastAction(Evidence.of(bench.history())).equals(Optional.of(status))) {
             bench.journal().note(at -> STATUS.event(at, status));
-            // Trigger a round, so that the application writes in every state, even in a very short one.
+            // Make the example application write now, so that it writes in every status, even in one that lasts very
+            // briefly.
             bench.findBackground(Application.class).ifPresent(Application::requestRound);
         }
         return status;

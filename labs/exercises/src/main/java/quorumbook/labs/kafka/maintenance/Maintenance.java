@@ -38,7 +38,10 @@ import quorumbook.labs.probe.ReplicaProbe;
 
 /** The learner repairs a topic, restarts three brokers and replaces a disk, while an application writes. */
 public final class Maintenance extends Exercise {
-    /** Kafka's default session timeout keeps a busy machine from fencing a broker. The application must not recreate a deleted topic. */
+    /**
+     * Restores Kafka's default session timeout, so that no broker is fenced only because the machine is busy. Disables automatic topic
+     * creation, so that the application does not recreate a deleted topic.
+     */
     private static final ServerSettings SETTINGS =
             Replication.SETTINGS.with("broker.session.timeout.ms", 9_000).with("auto.create.topics.enable", false);
 
@@ -133,8 +136,8 @@ public final class Maintenance extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        // Both checks would also pass for a learner who has done nothing, so they count only after two brokers were
-        // stopped.
+        // WAITED and ELECTED would pass for a learner who has done nothing, so if skipped they count only after two
+        // brokers were stopped.
         Judge stoppedSeveral = evidence ->
                 Set.copyOf(ProcedureChecks.shutdowns(evidence).nodes()).size() > 1 ? pass("") : skipped("");
         return Optional.of(new PartialCredit()
