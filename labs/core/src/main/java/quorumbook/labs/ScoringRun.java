@@ -18,13 +18,13 @@ public interface ScoringRun {
     /** An infrastructure failure during the scoring run. If there is one, no failure that the scoring run has found counts. */
     Note<String> TROUBLE = Note.text("trouble in the scoring run");
 
-    /** How many shares of the points the check is worth, unless a rubric sets them. */
+    /** The check's weight in the exercise's points, unless a rubric sets the weight. */
     int shares(Check check);
 
-    /** Returns the new events, with the workers' diagnostics at their end. */
+    /** Performs the scoring run and returns its events. The workers' diagnostic output comes last. */
     List<Event> run(Bench bench, Report failed) throws InterruptedException;
 
-    /** The verdicts that give the points. At least one is a fail. */
+    /** Returns the verdicts from which the points are calculated. At least one of them is a failure. */
     List<Report.Judged> judge(Report failed, History whole);
 
     /** The partial credit for checks that have not passed, by check id. */
@@ -42,8 +42,8 @@ public interface ScoringRun {
     }
 
     /**
-     * Cuts the history after the phase that contains {@code failure}, and drops the later diagnostics too. They could be mistaken for this
-     * failure's, because later phases of a scoring run reuse the workers' names.
+     * Cuts the history after the phase that contains {@code failure}, and drops the diagnostic output of later phases too. Later phases of
+     * a scoring run reuse the workers' names, so their output could be mistaken for the output of the phase that failed.
      */
     static History upToPhaseOf(History history, Event failure) {
         List<Event> events = history.withoutOutput().events();
@@ -66,7 +66,7 @@ public interface ScoringRun {
         return appended(history, List.of(TROUBLE.event(at, why)));
     }
 
-    /** Adds the events, and keeps all diagnostics at the end. */
+    /** Appends the events to the history, but keeps all diagnostic output at the end. */
     static History appended(History history, List<Event> more) {
         List<Event> events = new ArrayList<>(history.events());
         List<Event> evidence =

@@ -4,11 +4,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import quorumbook.labs.search.FailedCase;
 
-/** Receives the progress of a fault search, for a learner who waits for it. It is called on the trial's thread. Grading uses none. */
+/**
+ * Receives the progress of a fault search, to show it to a waiting learner. It is called on the trial's thread. A grader sets no listener.
+ */
 public interface SearchListener {
     SearchListener NONE = new SearchListener() {};
 
-    /** The case to try first. If it fails as before, the trial ends there, so the report must not be graded. */
+    /** The case that failed last time, which is tried first. If it fails again, the trial ends early, so the report must not be graded. */
     default Optional<FailedCase> lastFailure() {
         return Optional.empty();
     }

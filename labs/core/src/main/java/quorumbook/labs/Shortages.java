@@ -14,7 +14,7 @@ import quorumbook.labs.machine.Resource;
 import quorumbook.labs.machine.Resources;
 import quorumbook.labs.machine.Shortage;
 
-/** Detects that a trial lacks a resource of the machine. All checks are then unknown, and checking again would not help. */
+/** Detects that the machine lacks a resource that a trial needs. All verdicts are then unknown, and checking again would not help. */
 final class Shortages {
     private static final Note<String> PROBLEM = Note.text("machine shortage");
     private static final Note<String> REMEDY = Note.text("remedy for the shortage");
@@ -37,7 +37,9 @@ final class Shortages {
                 .or(() -> machine.findShortage(Resource.DISK, lab.diskMegabytes()));
     }
 
-    /** A low limit alone does not excuse a failure: a server must have crashed because of the limit, or an error must name it. */
+    /**
+     * Finds the shortage that explains a trial that did not pass. A fail needs evidence: a server crash or an error that names the limit.
+     */
     Optional<Shortage> after(Report report) {
         if (report.outcome() == Verdict.Outcome.PASS) {
             return Optional.empty();
