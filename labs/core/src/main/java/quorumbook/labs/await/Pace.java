@@ -20,7 +20,9 @@ public final class Pace {
     private static final long SAMPLE_CPU_NANOS = Duration.ofMillis(20).toNanos();
 
     private static final long MAX_SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
-    /** A sample covers at most this much time before it. Earlier, the whole machine may have been suspended, as when a laptop sleeps. */
+    /**
+     * One sample accounts for at most this much elapsed time. In a longer gap the machine may have been suspended, as when a laptop sleeps.
+     */
     private static final long MAX_COVERED_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** All waits share the latest sample. Otherwise the samples of a search's many cases would take CPU time from the program. */
@@ -41,7 +43,6 @@ public final class Pace {
         this.lastSampleNanos = begun;
     }
 
-    /** Starts measuring now. */
     public static Pace start() {
         return new Pace(new Clocks() {}, SHARED_SAMPLE);
     }
@@ -75,14 +76,16 @@ public final class Pace {
         }
     }
 
-    /** Accounts for the time until now, with a recent sample that another wait has taken in that time, or else with a new one. */
+    /**
+     * Adds the spare CPU time since this wait's last sample. Reuses a recent sample of another wait if possible, and otherwise measures.
+     */
     public void sample() {
         Sample sample = sharedOrNew();
         spareCpuNanos += sample.share() * Math.min(sample.ended() - lastSampleNanos, MAX_COVERED_NANOS);
         lastSampleNanos = sample.ended();
     }
 
-    /** Only one thread measures at a time, because parallel busy loops would mostly measure each other. */
+    /** Reuses a recent sample or takes a new one. Only one thread measures at a time, because parallel busy loops would slow each other. */
     private Sample sharedOrNew() {
         synchronized (latest) {
             return Optional.ofNullable(latest.get())
