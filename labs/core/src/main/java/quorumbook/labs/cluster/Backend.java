@@ -30,17 +30,19 @@ public interface Backend {
      */
     default void pull(Set<Software> software, Progress progress) {}
 
-    /** Like {@link #pull}, but does nothing if an exercise that needs these capabilities can start without the images. */
+    /** Like {@link #pull}, but does nothing if an exercise that needs the capabilities {@code demands} can start without the images. */
     default void pullRequired(ClusterSpec spec, Set<Capability> demands, Progress progress) {
         if (!(spec instanceof HandInstalled)) {
             pull(spec.software(), progress);
         }
     }
 
-    /** Starts no more downloads for later exercises. A command that runs only one exercise would cancel them when it exits. */
+    /**
+     * Stops pulling images in advance for later exercises. Use it in a command that runs one exercise, whose exit would cancel such pulls.
+     */
     default void disableBackgroundPulls() {}
 
-    /** Whether this backend can start such servers on this system now, without a download. */
+    /** Whether this backend can start servers of this software on this system now, without a download. */
     default boolean canRun(Software software) {
         return true;
     }
@@ -55,7 +57,7 @@ public interface Backend {
         return Optional.empty();
     }
 
-    /** The actions that this backend supports on the nodes of such a cluster. */
+    /** The faults that this backend can inject into the nodes of a cluster with this spec. */
     Set<Capability> capabilities(ClusterSpec spec);
 
     /**
@@ -134,11 +136,11 @@ public interface Backend {
     /** Like {@link #warm(Run)}, but only for these kinds of server. */
     default void warm(Run run, Set<Software> software) {}
 
-    /** The benchmark baseline that starts the same servers without Quorumbook. Empty if this runtime has none. */
+    /** The baseline for benchmarks, which starts the same servers without Quorumbook. Empty if this runtime has no baseline. */
     default Optional<Rival> rival() {
         return Optional.empty();
     }
 
-    /** Findings for {@code doctor}, in the order in which they are shown. */
+    /** Examines this runtime for the {@code doctor} command, and returns the findings in the order in which they are shown. */
     List<Finding> examine();
 }

@@ -4,9 +4,9 @@ import java.util.Optional;
 
 /** How a backend chooses the client ports of a new cluster. */
 public enum ClientPorts {
-    /** From {@link PortRange#ANY}. */
+    /** Every node gets a random port from {@link PortRange#ANY}. */
     RANDOM,
-    /** A node gets its {@link StandardPort} if it has one and that is free, and a random port otherwise. */
+    /** A node gets its {@link StandardPort} if it has such a port and the port is free. Otherwise it gets a random port. */
     STANDARD;
 
     /** The port that the node should get if it is free. */

@@ -29,8 +29,8 @@ public interface Cluster extends Rival.Running {
     Condition condition(NodeId node);
 
     /**
-     * The condition of every node, for callers that poll. The effect of an action shows at once. Any other change, such as a crash, may
-     * show up to 0.2 s later than in {@link #condition}.
+     * The condition of every node, for callers that poll. The effect of an action is visible at once. Any other change, such as a crash,
+     * may be visible up to 0.2 s later than in {@link #condition}.
      */
     default Map<NodeId, Condition> conditions() {
         return spec().nodes().stream().map(NodeSpec::id).collect(Collectors.toMap(id -> id, this::condition));
@@ -93,7 +93,7 @@ public interface Cluster extends Rival.Running {
     /**
      * Restores a node's data folder from a backup, so that the node loses what it has written since. The node must not be running.
      *
-     * @throws ClusterException also if the node has written nothing since the backup
+     * @throws ClusterException for the usual reasons, and if the node has written nothing since the backup
      */
     Proof setBack(Kept backup);
 

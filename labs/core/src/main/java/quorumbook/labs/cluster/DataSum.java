@@ -34,7 +34,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
         return new DataSum(new TreeMap<>(), 0);
     }
 
-    /** The sum of all files in a folder and its subfolders. It is empty if the folder does not exist. */
+    /** The sum of all files in a folder and its subfolders. A folder that does not exist counts as empty. */
     public static DataSum of(Path folder) throws IOException {
         DataSum sum = ofNothing();
         if (Files.isDirectory(folder)) {

@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The allow list of {@code /config}. Servers run outside the sandbox, so a submission must not make a server load a class, use an address
- * outside the exercise's cluster, or touch a file outside its data folder.
+ * The allow list of the settings that a learner may change with {@code /config}. Servers run outside the sandbox, so a submission must not
+ * make a server load a class, use an address outside the exercise's cluster, or touch a file outside its data folder.
  *
- * @param patterns a regular expression for each key's value, in which addresses and folders are placeholders
+ * @param patterns for each key, a regular expression for its value. Addresses and folders appear as placeholders, such as
+ *     <code>{zk1}</code>.
  */
 public record EditableSettings(Map<String, String> patterns) {
     private static final String FLAG = "true|false";
@@ -27,7 +28,7 @@ public record EditableSettings(Map<String, String> patterns) {
                     "server.N", "\\{zk\\d}(:participant|:observer)?(;\\{zk\\d\\.client})?")
             .with("peerType", "participant|observer")
             .with("dataLogDir", "\\{data}(/[\\w-]{1,40})?/?")
-            // A leader with a tick of a few milliseconds keeps a processor busy.
+            // At least 100 ms, because a leader with a tick of a few milliseconds keeps a processor busy.
             .with("tickTime", "[1-9]\\d{2,3}")
             .with("initLimit", "[1-9]\\d{0,2}")
             .with("syncLimit", "[1-9]\\d{0,2}")
@@ -47,7 +48,7 @@ public record EditableSettings(Map<String, String> patterns) {
             .with("log.retention.ms", LIMIT)
             .with("log.retention.bytes", LIMIT);
 
-    /** For {@link KafkaOnZooKeeper#withKRaftController}. No key opens a listener, and both addresses are placeholders. */
+    /** The settings for {@link KafkaOnZooKeeper#withKRaftController}. No key opens a listener, and addresses must be placeholders. */
     public static final EditableSettings KRAFT_MIGRATION = NONE.with("zookeeper.metadata.migration.enable", FLAG)
             .with("zookeeper.connect", "\\{zookeeper}")
             .with("zookeeper.session.timeout.ms", "[1-9]\\d{3,4}")
@@ -64,7 +65,7 @@ public record EditableSettings(Map<String, String> patterns) {
     }
 
     /**
-     * Also allows that key, with the values that match the regular expression. Add no key that names a class, a file or an
+     * Returns a copy that also allows this key, with the values that match the pattern. Add no key that names a class, a file or an
      * address.
      */
     public EditableSettings with(String key, String valuePattern) {

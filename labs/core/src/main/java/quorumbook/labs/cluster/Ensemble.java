@@ -5,7 +5,7 @@ import java.util.List;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.text.Texts;
 
-/** A ZooKeeper ensemble: voters {@code zk1…}, then observers, then spare servers. One voter is a standalone server. */
+/** A ZooKeeper ensemble: voters {@code zk1…}, then observers, then spare servers. With only one voter, it is a standalone server. */
 public record Ensemble(int voters, int observers, Initially initially, ServerSettings settings, int spares)
         implements ClusterSpec {
     private static final String RECONFIG = "reconfigEnabled";

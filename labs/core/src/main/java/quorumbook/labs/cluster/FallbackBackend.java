@@ -13,8 +13,8 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
 /**
- * A backend that chooses between a preferred and a fallback runtime for each kind of server. It uses the fallback while the image is pulled
- * in the background, and permanently once the preferred runtime has failed to pull the image or to start a cluster.
+ * A backend that chooses between a preferred and a fallback runtime for each kind of server. It uses the fallback while the server's Docker
+ * image is pulled in the background, and permanently once the preferred runtime has failed to pull the image or to start a cluster.
  */
 final class FallbackBackend implements Backend {
     private final Backend preferred;
@@ -22,7 +22,10 @@ final class FallbackBackend implements Backend {
     private final Consumer<String> onFallback;
     private final State state;
 
-    /** Shared with {@link #onStandardPorts}, so that the playground and the lessons switch together. */
+    /**
+     * Shared with the backend that {@link #onStandardPorts} returns, so that the playground and the lessons switch to the fallback
+     * together.
+     */
     private static final class State {
         final Set<Software> pulling = ConcurrentHashMap.newKeySet();
         final Set<Software> failed = ConcurrentHashMap.newKeySet();

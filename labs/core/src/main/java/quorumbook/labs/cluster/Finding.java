@@ -9,7 +9,8 @@ package quorumbook.labs.cluster;
  */
 public record Finding(Level level, String subject, String found, String remedy) {
     /**
-     * {@code GOOD} needs no attention, {@code NOTE} works but is worth knowing, and {@code BAD} means that exercises cannot run this way.
+     * {@code GOOD} needs no attention, {@code NOTE} is harmless but worth knowing, and {@code BAD} prevents exercises from running this
+     * way.
      */
     public enum Level {
         GOOD,
