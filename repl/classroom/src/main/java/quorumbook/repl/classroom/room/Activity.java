@@ -8,8 +8,8 @@ import quorumbook.repl.classroom.protocol.CheckSummary;
  * A learner's progress in the open lesson. All times are from the teacher's clock, since learners' clocks may be wrong.
  *
  * @param advanced when the learner opened the lesson, or last got more checks to pass than before
- * @param achieved the most progress checks that have passed at once
- * @param failures the failed runs of {@code /check} since {@code advanced}
+ * @param achieved the highest number of progress checks that have passed in one run of {@code /check}
+ * @param failures the number of failed runs of {@code /check} since {@code advanced}
  * @param failingSince the time of the first of these failures
  */
 public record Activity(String lesson, Instant advanced, int achieved, int failures, Optional<Instant> failingSince) {

@@ -84,7 +84,7 @@ public final class Announcements {
         List.copyOf(waiting).forEach(Runnable::run);
     }
 
-    /** Returns the recent messages to the whole class whose id is greater than this one. */
+    /** Returns the recent messages to the whole class whose id is greater than {@code id}. */
     public Inbox after(int id) {
         return after(id, 0);
     }
@@ -100,7 +100,7 @@ public final class Announcements {
                 .toList());
     }
 
-    /** Completes once that workbook has a message with a greater id, or with an empty inbox after {@code timeout}. */
+    /** Completes once there is a message for {@code workbook} with an id above {@code id}, or with an empty inbox after {@code timeout}. */
     public CompletableFuture<Inbox> awaitAfter(int id, int workbook, Duration timeout) {
         CompletableFuture<Boolean> signal = new CompletableFuture<>();
         Runnable wake = () -> {
@@ -108,7 +108,7 @@ public final class Announcements {
                 signal.complete(true);
             }
         };
-        // Register before testing for a message, so that one that arrives in between is not missed.
+        // Register before testing for a message, so that a message that arrives in between is not missed.
         waiting.add(wake);
         wake.run();
         return signal.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)

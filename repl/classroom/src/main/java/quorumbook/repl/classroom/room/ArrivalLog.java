@@ -13,7 +13,7 @@ import quorumbook.repl.file.Sha256;
 /** The arrival times of all versions of one workbook's submissions, by the teacher's clock, oldest first. */
 record ArrivalLog(List<Received> versions) {
 
-    /** @param time empty for a file that was stored without one, by an earlier release or by the teacher */
+    /** @param time empty for a file that an earlier release or the teacher stored without an arrival time */
     record Received(String exercise, String sha256, Optional<Instant> time) {}
 
     static ArrivalLog read(Path file) throws IOException {

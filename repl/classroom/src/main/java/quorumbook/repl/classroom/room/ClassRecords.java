@@ -40,7 +40,10 @@ public final class ClassRecords {
         this.keys = keys;
     }
 
-    /** Returns the class's folder, if the path is its submissions folder or a learner's folder in that. An upload cannot imitate one. */
+    /**
+     * Returns the class's folder, if the path is its submissions folder or a learner's folder directly below the submissions folder.
+     * Uploaded files cannot imitate a class's folder.
+     */
     public static Optional<Path> rootOf(Path given) throws IOException {
         return Stream.iterate(given.toRealPath(), Objects::nonNull, Path::getParent)
                 .limit(2)
@@ -98,7 +101,9 @@ public final class ClassRecords {
         return new FeedbackFiles(root);
     }
 
-    /** Drops the submissions of removed learners, and adds the name and the timed versions to those of this class's learners. */
+    /**
+     * Drops the submissions of removed learners. To those of the class's other learners, adds the name and the versions with their times.
+     */
     public List<Intake> complete(List<Intake> intakes) throws IOException {
         Map<String, Intake> byKey = new LinkedHashMap<>();
         intakes.forEach(each -> byKey.put(each.learner(), each));
@@ -133,7 +138,7 @@ public final class ClassRecords {
                 .toList();
     }
 
-    /** The SHA-256 of each text that the row's workbooks have handed in, as results state it. */
+    /** Returns the SHA-256 of each text that the row's workbooks have handed in, computed as in grading results. */
     public Set<String> texts(ClassRow row) throws IOException {
         Set<String> texts = new HashSet<>();
         for (Learner workbook : row.workbooks()) {
@@ -146,8 +151,8 @@ public final class ClassRecords {
 
     private Map<StoredVersion, byte[]> files(Learner workbook) throws IOException {
         Map<StoredVersion, byte[]> files = new HashMap<>();
-        // Read the current files first, so that a version that is being moved to the earlier ones is found in one of
-        // the two folders.
+        // Read the current files first, so that a version that is being moved to the folder "earlier" is found in one
+        // of the two folders.
         read(submissions(workbook), files);
         read(root.resolve(ClassFolder.EARLIER).resolve(workbook.identity().folder()), files);
         return files;

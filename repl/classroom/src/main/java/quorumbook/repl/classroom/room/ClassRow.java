@@ -18,7 +18,8 @@ import quorumbook.repl.grading.intake.Learners;
 /**
  * One learner, as a row on the teacher's page.
  *
- * @param workbooks the learner's workbooks, several after a merge; the first gives the row its id and key
+ * @param workbooks the learner's workbooks; several if the teacher has merged rows. The first gives the row its id and its key (a folder
+ *     name).
  */
 public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
     private static final Pattern NUMBER = Pattern.compile(" \\(\\d{1,3}\\)$");
@@ -40,7 +41,7 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
         return NUMBER.matcher(name).find();
     }
 
-    /** The most recently raised hand among the row's workbooks. */
+    /** The most recent request for help (a "raised hand") among the row's workbooks. */
     public Optional<Learner.Hand> hand() {
         return workbooks.stream().flatMap(each -> each.hand().stream()).max(Comparator.comparing(Learner.Hand::raised));
     }
@@ -66,8 +67,8 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
     /** Combines the progress of all workbooks. The open lesson is that of the workbook in use. */
     Room.Presence presence(Function<Learner, Instant> lastContact) {
         Learner.Identity first = workbooks.get(0).identity();
-        // Each connected workbook sends a request every few seconds, so among those the latest progress decides which
-        // is in use.
+        // Each connected workbook sends a request every few seconds, so among connected workbooks the one with the
+        // latest progress is in use.
         Instant latestContact = workbooks.stream()
                 .map(lastContact)
                 .max(Comparator.naturalOrder())

@@ -37,7 +37,7 @@ public final class FeedbackFiles {
         Json.writeFile(file(assignment), new Content(learners));
     }
 
-    /** Empty if nothing was released, or if the file is damaged, which the next release repairs. */
+    /** Returns the released grades. Empty if nothing was released, or if the file is damaged, which the next release repairs. */
     public List<Addressed> released(String assignment) {
         try {
             return Json.readFile(file(assignment), Content.class).learners();
@@ -46,7 +46,7 @@ public final class FeedbackFiles {
         }
     }
 
-    /** Whether the released feedback differs from this one, ignoring the details of the failures. */
+    /** Whether the released feedback differs from {@code learners}, ignoring the details of the failures. */
     public boolean isOutdated(String assignment, List<Addressed> learners) {
         try {
             return Files.exists(file(assignment))

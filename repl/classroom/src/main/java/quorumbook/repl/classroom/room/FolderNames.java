@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 
 /** Turns a learner's name into a folder name that is safe on every system, and that {@code grade} recognises as a learner's folder. */
 final class FolderNames {
-    /** Leaves room for a number within the 72 bytes of a learner's key in {@code grade}. */
+    /** Leaves room for a numeric suffix within the 72 bytes that {@code grade} allows for a learner's key. */
     private static final int MAX_BYTES = 60;
 
     private static final String FALLBACK = "learner";
 
-    /** Windows devices, and folders that have a meaning for {@code grade}. */
+    /** Names of Windows devices, and of folders that have a meaning for {@code grade}. */
     private static final Pattern RESERVED =
             Pattern.compile("(?i)con|prn|aux|nul|com\\p{N}|lpt\\p{N}|src|target|submission");
 
@@ -43,7 +43,7 @@ final class FolderNames {
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** In the POSIX locale, Java can only name ASCII files. */
+    /** Whether the name is valid as a path. In the POSIX locale, Java accepts only ASCII file names. */
     private static boolean isEncodable(String folder) {
         try {
             return Path.of(folder).getNameCount() == 1;

@@ -12,10 +12,12 @@ import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Json;
 
 /**
- * Everything that is stored of one learner, except their submissions.
+ * Everything that is stored about one learner, except their submissions.
  *
- * @param exercises those that they have opened, by id
+ * @param left whether the learner has left the class
+ * @param exercises the progress in each exercise that the learner has opened, by the exercise's id
  * @param handedIn the ids of the exercises for which a submission is stored
+ * @param hand the learner's open request for help (a "raised hand")
  */
 public record Learner(
         Identity identity,
@@ -52,7 +54,10 @@ public record Learner(
             return Integer.toHexString(hashCode());
         }
 
-        /** An unanswered question is appended to the new one. For an hour, the learner keeps their place in the queue. */
+        /**
+         * Merges a new request into this unanswered request: the earlier question is appended to the new question. The learner keeps their
+         * place in the queue if the hand was raised less than an hour ago.
+         */
         Hand followedBy(HelpRequest next, Instant now) {
             String earlier = request.question();
             String both = earlier.isEmpty() ? next.question() : next.question() + " · " + earlier;

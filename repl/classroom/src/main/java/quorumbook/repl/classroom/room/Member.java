@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.function.UnaryOperator;
 import quorumbook.repl.classroom.protocol.Json;
 
-/** A learner, with the file that stores their state. Each has its own lock, so that the fsyncs of different learners run in parallel. */
+/** A learner and the file that stores their state. Each member has its own lock, so the fsyncs of different learners run in parallel. */
 public final class Member {
     private static final Duration LONG_ABSENCE = Duration.ofMinutes(30);
 
@@ -33,7 +33,10 @@ public final class Member {
         return lastContact;
     }
 
-    /** Records a request. A long absence does not count as time stuck; that is saved with the next update, or recomputed on restart. */
+    /**
+     * Records the time of a request. After a long absence the activity is reset, so that the learner does not appear to be stuck. The reset
+     * is saved with the next update, or recomputed after a restart.
+     */
     synchronized void recordContact(Instant now) {
         if (lastContact.plus(LONG_ABSENCE).isBefore(now)) {
             learner = learner.withActivity(Activity.opened(learner.activity().lesson(), now));
@@ -41,7 +44,7 @@ public final class Member {
         lastContact = now;
     }
 
-    /** The new state becomes visible only once it is on the disk. */
+    /** Applies the change. The new state becomes visible only once it is on the disk. */
     synchronized void update(UnaryOperator<Learner> change) throws IOException {
         Learner next = change.apply(learner);
         if (!next.equals(learner)) {

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import quorumbook.repl.classroom.protocol.Json;
 
 /**
- * The teacher's renames, merges and removals of workbooks. They are stored in one file and move no submissions, so each is atomic and can
- * be undone. A workbook is identified by the hash of its token, which no other workbook can ever get.
+ * The teacher's renames, merges and removals of workbooks. These edits are stored in one file and move no submissions, so each edit is
+ * atomic and can be undone. A workbook is identified by the hash of its token, which no other workbook can ever get.
  *
- * @param mergedInto for a merged workbook, the first workbook of its row
+ * @param mergedInto for a merged workbook, the first workbook of its row on the teacher's page
  */
 record Register(boolean joiningClosed, Map<String, String> names, Map<String, String> mergedInto, Set<String> removed) {
 

@@ -147,7 +147,10 @@ public final class Room {
         }
     }
 
-    /** Only the token identifies a learner. A known token gets its existing member back, and a name that is taken gets a number. */
+    /**
+     * Adds a learner. Only the token identifies a learner: for a known token, the existing member is returned. If the name is taken, a
+     * number is appended to it.
+     */
     public synchronized Member join(JoinRequest request) throws IOException {
         if (!request.token().matches("[A-Za-z0-9_-]{22,64}")) {
             throw new RefusedException(RefusedException.INVALID, "The token of this request is not valid.");
@@ -266,7 +269,10 @@ public final class Room {
                         .or(() -> Optional.of(new Learner.Hand(now, request)))));
     }
 
-    /** Lowers the row's hands. If a version is given, only the hand with that {@link Learner.Hand#version} is lowered. */
+    /**
+     * Dismisses the row's requests for help (raised hands). If a version is given, dismisses only the request with that
+     * {@link Learner.Hand#version}.
+     */
     public void lowerHand(int rowId, Optional<String> version) throws IOException {
         Predicate<Learner.Hand> isUnread =
                 hand -> version.isPresent() && !version.get().equals(hand.version());
@@ -283,7 +289,10 @@ public final class Room {
         }
     }
 
-    /** Refuses the hand-in if different work is stored. If only the notes differ, the stored version stays: it may be the punctual one. */
+    /**
+     * Stores the hand-in if none is stored yet, and refuses it if different work is stored. If the two files differ only in what
+     * {@link Welcome#digest} ignores, the stored file stays, because it may have arrived before the deadline.
+     */
     public void handInIfNew(Member member, String exerciseId, byte[] submission) throws IOException {
         synchronized (member) {
             Optional<String> stored = new SubmissionStore(folder).digest(member.identity(), exercise(exerciseId));

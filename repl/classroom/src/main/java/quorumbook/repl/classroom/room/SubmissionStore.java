@@ -19,7 +19,7 @@ import quorumbook.repl.file.StoredFile;
 
 /** Stores submissions in the class's folder. The caller must not store two submissions of the same learner concurrently. */
 record SubmissionStore(ClassFolder folder) {
-    /** A small file takes a whole block, so the quota also bounds the number of files. */
+    /** Each file counts as at least one disk block, so the quota also bounds the number of files. */
     private static final int BLOCK_BYTES = 4096;
 
     /** Copies the previous version to {@code earlier/} first, so that a crash at any point loses no acknowledged version. */
@@ -28,7 +28,8 @@ record SubmissionStore(ClassFolder folder) {
         Path own = PrivateFiles.folder(folder.submissions()).resolve(learner.folder());
         Path earlier = PrivateFiles.folder(folder.earlier()).resolve(learner.folder());
         Path file = own.resolve(exercise.id() + ".jsh");
-        // The time is stored before the file, so that no file lacks one. An unchanged file keeps its earlier time.
+        // The arrival time is stored before the file, so that every file has a time. An unchanged file keeps its
+        // earlier time.
         Path log = ClassFolder.arrivals(folder.root(), learner);
         if (Files.exists(file)) {
             byte[] before = StoredFile.bytes(file);
@@ -41,7 +42,7 @@ record SubmissionStore(ClassFolder folder) {
         } else {
             Json.writeFile(log, ArrivalLog.read(log).with(exercise.id(), submission, now));
         }
-        // Write it even if it is unchanged: the process that wrote it may have been killed before its last fsync.
+        // Write the file even if it is unchanged: the process that wrote it may have been killed before its last fsync.
         PrivateFiles.write(file, submission);
     }
 

@@ -22,8 +22,8 @@ import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * The roster and the assignments of a running class. A file is read again when it has changed. While it has a mistake, its last valid
- * content is used.
+ * The roster and the assignments of a running class. A file is read again when it has changed. While a file has a mistake, its last valid
+ * content is used. "Term" means the academic term, whose file lists the assignments.
  */
 public final class TermFiles {
     private final Optional<Watched<Roster>> roster;
@@ -33,7 +33,7 @@ public final class TermFiles {
     private List<?> appliedTo = List.of();
     private @Nullable Applied applied;
 
-    /** The files as applied to the class. {@code problems} has their mistakes, and remarks on them, for the teacher. */
+    /** The files as applied to the class. {@code problems} lists mistakes in the files and remarks about the files, for the teacher. */
     public record Applied(People people, Deadlines deadlines, Optional<Rubric> rubric, List<String> problems) {}
 
     /** @throws IllegalArgumentException for a mistake in either file, or in the term's rubric */
@@ -45,7 +45,7 @@ public final class TermFiles {
         this.rubric = this.term.flatMap(file -> file.content.rubric()).map(file -> new Watched<>(file, checks::rubric));
     }
 
-    /** The term's file may name another rubric while the class runs. */
+    /** Returns the current rubric. The term's file may name another rubric while the class runs. */
     private Optional<Rubric> rubricOf(Term assignments, Consumer<String> problems) {
         if (!assignments.rubric().equals(rubric.map(watched -> watched.file))) {
             try {
@@ -61,7 +61,10 @@ public final class TermFiles {
         return Texts.of("Your last change is not applied. {0}", mistake.getMessage());
     }
 
-    /** The page calls this several times a second, so names are matched again only when they or the files have changed. */
+    /**
+     * Applies the files to the learners in {@code rows}. The teacher's page calls this several times a second, so names are matched with
+     * the roster again only when the rows or the files have changed.
+     */
     public synchronized Applied applyTo(List<ClassRow> rows) {
         List<String> problems = new ArrayList<>();
         Optional<Roster> students = roster.map(file -> file.content(problems::add));
@@ -127,7 +130,7 @@ public final class TermFiles {
 
         T content(Consumer<String> problems) {
             // After a mistake, reread even an unchanged file: the repair may be elsewhere, such as creating the rubric
-            // that it names.
+            // that the file names.
             if (!stamp(file).equals(stamp) || problem.isPresent()) {
                 stamp = stamp(file);
                 try {
