@@ -35,7 +35,7 @@ final class AccessControl {
                         Limits.WRONG_JOINS_PER_MINUTE,
                         Duration.ofMinutes(1).dividedBy(Limits.WRONG_JOINS_PER_MINUTE),
                         clock));
-        // The right code is refused too, or the limit would not slow down guessing.
+        // Over the limit, the right code is refused too. Otherwise the limit would not slow down guessing.
         if (!attempts.tryTake()) {
             throw new RefusedException(
                     RefusedException.TOO_MANY_REQUESTS,
