@@ -29,7 +29,7 @@ import quorumbook.repl.net.tls.ServerIdentity;
 
 /** A running classroom. The teacher's page has a separate server, so no request to the learners' port can reach it. */
 public final class ClassroomServer implements Closeable {
-    /** Bounds how often a large grid is rendered, and how often the browser has to lay it out. */
+    /** Bounds how often the teacher's page is rendered, and how often the browser has to lay out its large grid of learners. */
     private static final Duration BETWEEN_UPDATES = Duration.ofMillis(200);
 
     private final Deque<Closeable> resources = new ArrayDeque<>();
@@ -40,8 +40,9 @@ public final class ClassroomServer implements Closeable {
     /**
      * Opens the class in {@code root}, or creates it there.
      *
-     * @param warnings receives sentences for the teacher, also after the constructor has returned and from other threads
-     * @param news receives a sentence for each question and hand-in, on the thread of its request
+     * @param term the roster and the assignments of the academic term
+     * @param warnings receives sentences for the teacher, even after the constructor has returned, and from other threads
+     * @param news receives a sentence for each request for help and each hand-in, on the thread of its HTTP request
      * @throws IOException with a message that can follow "The class cannot start:"
      */
     public ClassroomServer(
@@ -107,7 +108,9 @@ public final class ClassroomServer implements Closeable {
         }
     }
 
-    /** Only a new class may move to another port: learners who have joined would not find it there. */
+    /**
+     * Binds the learners' port. Only a new class falls back to a free port, because learners who have joined would not find the new port.
+     */
     private static ServerSocketChannel bind(ListenOptions listen, Optional<Invitation> previous) throws IOException {
         Optional<Integer> port = listen.port().or(() -> previous.map(Invitation::port));
         try {
@@ -131,7 +134,7 @@ public final class ClassroomServer implements Closeable {
                 previous);
     }
 
-    /** Warns at most once a minute, since every workbook retries its failed request. */
+    /** Returns a handler for write failures. It warns at most once a minute, since every workbook retries its failed request. */
     private static Consumer<Exception> storageWarning(Path root, InstantSource clock, Consumer<String> warnings) {
         TokenBucket limit = new TokenBucket(1, Duration.ofMinutes(1), clock);
         return failure -> {

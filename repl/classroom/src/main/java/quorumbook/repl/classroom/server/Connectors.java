@@ -20,7 +20,7 @@ import quorumbook.repl.classroom.protocol.Limits;
 
 /** Jetty connectors on sockets that are bound beforehand, so that a port in use is an error with a plain message. */
 final class Connectors {
-    /** A workbook has two connections, and may leave two stale ones open when its network changes. */
+    /** A workbook has two connections, and may leave two stale connections open when its network changes. */
     private static final int MAX_CONNECTIONS = 4 * Limits.LEARNERS;
 
     private static final Duration IDLE_TIMEOUT = Limits.LONG_POLL.multipliedBy(2);
@@ -57,7 +57,7 @@ final class Connectors {
             tls.setSslContext(context);
             tls.setIncludeProtocols("TLSv1.3");
             HttpConfiguration http = new HttpConfiguration(defaults);
-            // The certificate is pinned and names no host.
+            // Clients pin the certificate, and it names no host, so the host name cannot be checked.
             http.addCustomizer(new SecureRequestCustomizer(/* sniHostCheck= */ false));
             ServerConnector connector = new ServerConnector(
                     server, 1, 1, new SslConnectionFactory(tls, "http/1.1"), new HttpConnectionFactory(http));

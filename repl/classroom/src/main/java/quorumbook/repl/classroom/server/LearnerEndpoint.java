@@ -29,10 +29,11 @@ import quorumbook.repl.classroom.room.Room;
 import quorumbook.repl.classroom.room.TermFiles;
 
 /**
- * The routes that workbooks call. None of them returns another learner's data.
+ * The routes that workbooks call. No route returns another learner's data.
  *
+ * @param term the roster and the assignments of the academic term
  * @param storageFailures receives the exception when a change could not be written
- * @param news receives a sentence for each question and hand-in, once it is stored
+ * @param news receives a sentence for each request for help and each hand-in, once it is stored
  */
 record LearnerEndpoint(
         Room room,
@@ -67,7 +68,10 @@ record LearnerEndpoint(
         config.routes.exception(InvalidPathException.class, this::handleStorageFailure);
     }
 
-    /** The question is shown only on the teacher's page, because the terminal with the invitation may be on a projector. */
+    /**
+     * Stores a request for help. The question is shown only on the teacher's page, because the teacher's terminal, which shows the
+     * invitation, may be on a projector.
+     */
     private void raiseHand(Context request) throws IOException {
         Member member = sender(request);
         room.raiseHand(member, read(request, HelpRequest.class, Limits.HELP_REQUEST_BYTES));
@@ -127,7 +131,7 @@ record LearnerEndpoint(
         }
     }
 
-    /** Counts the bytes that arrive, since a chunked request states no length. */
+    /** Reads a body of at most {@code limit} bytes. Counts the bytes that arrive, since a chunked request states no length. */
     private static byte[] body(Context request, int limit) {
         byte[] body;
         try {

@@ -18,7 +18,7 @@ record Settings(String joinCode, String pageToken, String keyStorePassword, Stri
         invitation = invitation.isEmpty() ? "" : Invitation.parse(invitation).toString();
     }
 
-    /** New settings are written at once, so that no key store exists without its password. */
+    /** Loads the settings, or creates them. New settings are written at once, so that no key store exists without its password. */
     static Settings loadOrCreate(Path file) throws IOException {
         if (Files.exists(file)) {
             return Json.readFile(file, Settings.class);
