@@ -9,9 +9,12 @@ import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Learner;
 
-/** The learners whom the teacher may want to visit. In projector mode the entries have no names and no typed text. */
+/** The learners whom the teacher may want to visit. In projector mode the entries have no names and no text that learners typed. */
 public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stuck, List<NotStarted> notStarted) {
-    /** A raised hand. {@code learner} is the learner's id, or 0 in projector mode. */
+    /**
+     * A learner's request for help. {@code learner} is the learner's id, or 0 in projector mode. {@code waiting} is the formatted waiting
+     * time, and {@code lines} are the typed lines that the learner shares.
+     */
     public record Hand(
             int learner,
             String version,
@@ -24,7 +27,7 @@ public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stu
 
     public record Stuck(int learner, String name, String lesson, String time, String detail) {}
 
-    /** A learner who has not started the exercise in focus. {@code where} names their open lesson, or says that they are away. */
+    /** A learner who has not started the exercise that the page focuses on. {@code where} names their open lesson, or says "away". */
     public record NotStarted(String name, String where) {}
 
     static Attention of(List<LearnerStatus> learners, Optional<Curriculum.Exercise> focus, boolean projector) {

@@ -5,7 +5,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 
-/** A learner's state in one exercise. Each has a symbol, so that the page does not depend on colour. */
+/** A learner's state in one exercise. Each state has a symbol, so that the teacher's page does not depend on colour. */
 public enum CellState {
     PASSED("✓", Texts.of("passed")),
     FAILED("✗", Texts.of("failing")),

@@ -13,14 +13,14 @@ import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.report.KnownMistakes;
 
 /**
- * A check that fails for some learners who have not passed its exercise, and the known mistakes that cause it.
+ * A check that fails for some learners who have not passed its exercise, and the known mistakes that cause the failure.
  *
  * @param link the URL of the recorded wrong answer that this check catches and that is most like these learners' work
  */
 public record CommonFailure(
         String exercise, String check, String claim, int learners, List<Mistake> mistakes, Optional<String> link) {
     /**
-     * @param why the author's explanation; empty if several wrong answers are named
+     * @param why the author's explanation; empty if {@code name} lists several wrong answers
      * @param link the URL of the mistake's recorded case
      */
     public record Mistake(String name, String why, int learners, String link) {}
@@ -57,7 +57,7 @@ public record CommonFailure(
         return progress.lastCheck().orElseThrow();
     }
 
-    /** Returns the candidate that shares the most wrong predictions with these learners. On a tie, the first one wins. */
+    /** Returns the candidate that shares the most wrong predictions with these learners. On a tie, the first candidate wins. */
     private static Optional<KnownMistakes.Mistake> closest(
             List<KnownMistakes.Mistake> candidates, List<ExerciseProgress> learners) {
         return candidates.stream()
@@ -66,7 +66,7 @@ public record CommonFailure(
                         .sum()));
     }
 
-    /** A mistake that fails several checks is listed under the first. */
+    /** Returns the learners' known mistakes for {@code check}. A mistake that fails several checks is listed only under the first check. */
     private static List<Mistake> mistakes(Curriculum.Exercise exercise, String check, List<ExerciseProgress> failing) {
         Map<String, Integer> counts = new TreeMap<>();
         failing.stream()

@@ -19,10 +19,10 @@ import quorumbook.repl.classroom.room.Room;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * The part of the teacher's page that changes. In projector mode this model holds no name, so no template can show one.
+ * The part of the teacher's page that changes. In projector mode this model holds no learner's name, so no template can show a name.
  *
- * @param learners how many have joined and not left
- * @param focus the short name of the exercise that {@code shares}, the predictions, the quiz and "not started" refer to
+ * @param learners the number of learners who have joined and not left
+ * @param focus the short name of the exercise in focus, to which {@code shares}, the predictions, the quiz and "not started" refer
  * @param recordedCases the link to the recorded wrong answers of the exercise in focus
  * @param lastMessage the teacher's latest message with its age, or empty
  */
@@ -93,7 +93,9 @@ public record Dashboard(
                 options.projector() ? enrolment.withoutNames() : enrolment);
     }
 
-    /** The exercise that most learners have open. Those who are away count only if none is connected. Syllabus order breaks ties. */
+    /**
+     * The exercise that most learners have open. Disconnected learners count only if no learner is connected. Syllabus order breaks ties.
+     */
     private static Optional<Curriculum.Exercise> mostOpen(Curriculum curriculum, List<LearnerStatus> members) {
         List<LearnerStatus> connected = where(members, LearnerStatus::isConnected);
         List<LearnerStatus> counted = connected.isEmpty() ? members : connected;
@@ -122,7 +124,10 @@ public record Dashboard(
         return shares;
     }
 
-    /** For the exercise in focus all learners count, as in the summary. For other exercises, only those who have it open now. */
+    /**
+     * Returns the most frequent failures. For the exercise in focus all learners count, as in {@link #shares()}. For any other exercise,
+     * only the connected learners who have it open count.
+     */
     private static List<CommonFailure> currentFailures(
             Curriculum curriculum, List<LearnerStatus> members, Optional<Curriculum.Exercise> focus) {
         return curriculum.exercises().stream()

@@ -9,9 +9,9 @@ import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.Student;
 
 /**
- * How the class compares with the roster, and which rows need the teacher's decision.
+ * Compares the class with the roster, and lists the rows (one per learner on the teacher's page) that need the teacher's decision.
  *
- * @param notJoined empty without a roster
+ * @param notJoined the students who have not joined; empty without a roster
  * @param problems mistakes in the teacher's files
  */
 public record Enrolment(
@@ -29,7 +29,7 @@ public record Enrolment(
         return new Enrolment(matching.map(Enrolment::notJoined), unclearRows, files.problems(), joiningClosed);
     }
 
-    /** Returns the students who have not joined. A student whom two rows claim to be counts as joined. */
+    /** Returns the students who have not joined. A student who matches two rows of the class counts as joined. */
     private static List<String> notJoined(Matching matching) {
         return matching.absent().stream()
                 .filter(student -> !matching.unmatched().containsValue(List.of(student)))

@@ -9,7 +9,10 @@ import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.term.Assignment;
 
-/** The table of learners and exercises. Its columns are the exercises of the assignment in focus, or else of the chapter in focus. */
+/**
+ * The table of learners and exercises on the teacher's page. Its columns are the exercises of the assignment that contains the exercise in
+ * focus, or else of that exercise's chapter.
+ */
 public record Grid(Optional<Assignment> assignment, String chapter, List<Column> columns, List<Row> rows) {
     public record Column(String exercise, String name, boolean inFocus) {}
 
@@ -17,7 +20,7 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
      * One learner.
      *
      * @param key identifies the row between updates
-     * @param flag "hand", "stuck", "away", "left" or empty
+     * @param flag "hand" (asks for help), "stuck", "away", "left" or empty
      * @param passed how many exercises of the whole course the learner has passed
      */
     public record Row(int key, String name, String flag, String flagText, long passed, List<GridCells.Cell> cells) {}
@@ -64,7 +67,7 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
                 .toList();
     }
 
-    /** Sorted by progress and without flags, because alphabetical order or a raised hand would reveal whose row it is. */
+    /** Returns rows sorted by progress and without flags, because alphabetical order or a request for help would reveal whose row it is. */
     private static List<Row> anonymousRows(List<LearnerStatus> learners, GridCells cells) {
         List<Row> rows = new ArrayList<>();
         learners.stream()

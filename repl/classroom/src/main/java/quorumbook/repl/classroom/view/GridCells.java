@@ -11,8 +11,8 @@ import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 
 /**
- * Creates the cells of one grid. Equal cells are shared: a large class has thousands, the grid is drawn five times a second, and each
- * translatable text leaves a weak reference for the garbage collector.
+ * Creates the cells of one grid of learners and exercises. Equal cells are shared, because a large class has thousands of cells, the grid
+ * is rendered five times a second, and each translatable text creates a weak reference that the garbage collector must process.
  */
 public final class GridCells {
     private static final Cell EMPTY = new Cell("", "", "");

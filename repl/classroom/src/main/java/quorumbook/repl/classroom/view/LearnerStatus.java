@@ -8,9 +8,9 @@ import quorumbook.repl.classroom.room.Activity;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Learner;
 
-/** A learner at one moment: whether they are connected, and whether they are stuck. */
+/** A learner's status at the time {@code now}: whether they are connected, and whether they are stuck. */
 record LearnerStatus(Learner learner, Instant lastContact, Curriculum curriculum, Instant now) {
-    /** A workbook sends a request at least once per long poll; this allows for one that is lost. */
+    /** A workbook sends a request at least once per long poll. This timeout tolerates one lost request. */
     private static final Duration AWAY_AFTER = Duration.ofSeconds(40);
 
     private static final Duration STUCK_AFTER_FAILING = Duration.ofMinutes(5);

@@ -10,9 +10,10 @@ import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.SourceFile;
 
 /**
- * A program and what is wrong with it. If {@code steps} is present, this is the same view of a failing case that the learner has.
+ * A program and what is wrong with it.
  *
- * @param code the program's text; empty if none is shown
+ * @param code the program's text; empty if no code is shown
+ * @param steps the step-by-step view of the failing case, as the learner sees it
  */
 public record ProblemView(
         String code,
@@ -41,7 +42,8 @@ public record ProblemView(
                             failure.check(),
                             List.of(new SourceFile("", program.text())));
         } catch (IOException | RuntimeException e) {
-            // The case may come from a later release. The program and the verdict are shown without it.
+            // The failing case may come from a later release. The program and the verdict are still shown, without the
+            // case.
             Unexpected.log("A shared failing case could not be read.", e);
             return Optional.empty();
         }

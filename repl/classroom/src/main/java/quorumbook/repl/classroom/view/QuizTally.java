@@ -48,7 +48,7 @@ public record QuizTally(String id, String question, int answered, List<WrongOpti
         return new QuizTally(question.id(), plain(question.text()), choices.size(), wrong);
     }
 
-    /** Translates the text and removes its code blocks, for which the panel is too narrow. */
+    /** Translates the text and removes its code blocks, because the quiz panel of the teacher's page is too narrow for code. */
     private static String plain(String markdown) {
         return Translator.current()
                 .markdown(markdown)

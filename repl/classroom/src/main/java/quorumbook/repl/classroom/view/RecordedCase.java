@@ -70,7 +70,7 @@ public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolea
                 FailurePage.of(report, List.of(new SourceFile("", code))));
     }
 
-    /** Returns all known mistakes of the exercise. The realistic ones, which a learner might make, come first. */
+    /** Returns all known mistakes of the exercise. The realistic mistakes, which a learner might make, come first. */
     public static List<Mistake> mistakes(Curriculum.Exercise exercise) {
         return exercise.mistakes().values().stream()
                 .flatMap(List::stream)

@@ -8,7 +8,7 @@ import quorumbook.repl.classroom.protocol.CheckSummary;
 public final class Wording {
     private Wording() {}
 
-    /** In whole minutes, so that a page on which nothing happens does not flicker. */
+    /** Formats a duration no finer than in whole minutes, so that a page on which nothing happens does not flicker. */
     static String duration(Duration duration) {
         if (duration.toMinutes() < 1) {
             return "< 1 min";
@@ -29,7 +29,7 @@ public final class Wording {
         return Texts.of(count == 1 ? "{0} hint" : "{0} hints", count);
     }
 
-    /** A failed check is shown by its id. */
+    /** Returns the label of a failed check: its id, or "does not compile". */
     public static String check(String id) {
         return id.equals(CheckSummary.DOES_NOT_COMPILE) ? "does not compile" : id;
     }
