@@ -42,12 +42,15 @@ final class BuildCheck {
         return CURRENT;
     }
 
-    /** The times of folders count too, because deleting a file changes only the time of its folder. */
+    /**
+     * Whether anything at the path has changed since the build. Folders count too, because deleting a file changes only its folder's time.
+     */
     private static boolean hasNewer(Path part, FileTime built) throws IOException {
         if (!Files.exists(part)) {
             return false;
         }
-        // A ZIP from another time zone leaves dates in the future, which would be newer than every build.
+        // Ignore times in the future. A ZIP from another time zone leaves such times, and they would be newer than
+        // every build.
         FileTime future = FileTime.from(Instant.now().plus(CLOCK_SKEW));
         Predicate<FileTime> isSinceBuild = time -> time.compareTo(built) > 0 && time.compareTo(future) < 0;
         try (Stream<Path> files =

@@ -46,7 +46,10 @@ final class PromptLauncher {
 
     private static final String DAYS_AHEAD = "QUORUMBOOK_DAYS_AHEAD";
 
-    /** System property for tests that pass through the first lesson in a terminal, and do not need its three servers. */
+    /**
+     * System property that disables the early start of the first lesson's three servers, for terminal tests that only pass through that
+     * lesson.
+     */
     private static final String DEFER_WELCOME = "quorumbook.deferWelcome";
 
     private static final LongSupplier SEEDS = () -> ThreadLocalRandom.current().nextLong(Integer.MAX_VALUE);
@@ -88,7 +91,10 @@ final class PromptLauncher {
         }
     }
 
-    /** A language that was not explicitly requested is used only in interactive use, so that the output of scripts does not change. */
+    /**
+     * Selects the language. A language that was not explicitly requested applies only in interactive use, so that scripts keep their
+     * output.
+     */
     private static void selectLanguage(
             Languages languages, Prompt.Start start, LanguageSetting setting, BooleanSupplier isInteractive) {
         Optional<String> requested = LanguageSetting.requested(start.language(), System.getenv());
@@ -232,7 +238,10 @@ final class PromptLauncher {
         DaemonThreads.start("quorumbook-warming", work);
     }
 
-    /** Removes leftovers, and reports them above the input line. The warm-up or the first exercise calls this, whichever is first. */
+    /**
+     * Removes what killed runs have left behind, and reports it above the input line. The warm-up or the first exercise calls this,
+     * whichever is first.
+     */
     private static void removeLeftovers(AppContext app, Screen screen) {
         List<String> removed = app.removeLeftovers();
         if (!removed.isEmpty()) {
@@ -242,14 +251,18 @@ final class PromptLauncher {
         }
     }
 
-    /** Warms up what the first inputs would wait for, in the order of need: the agent JVM, the runtime, and its CDS archives. */
+    /**
+     * Warms up what the first inputs would wait for, in the order of need: the agent JVM, the runtime, and its class data sharing (CDS)
+     * archives.
+     */
     private static void warmUp(AppContext app, Workbook workbook, Screen screen) {
         try {
             workbook.host().interpreters().warmUp();
             Backends.Chosen chosen = app.chosen();
             removeLeftovers(app, screen);
             if (Boolean.getBoolean(Training.IS_TRAINING_RUN)) {
-                // Only to load these classes into the CDS archive. A training run starts no containers.
+                // Called only to load its classes into the CDS archive. A training run, which creates that archive,
+                // starts no containers.
                 Backends.choose(RuntimeChoice.AUTO);
             } else {
                 chosen.backend().warmUp(app.run());

@@ -16,9 +16,9 @@ import quorumbook.repl.runtime.LearnerArchive;
 import quorumbook.repl.runtime.ToolsArchive;
 
 /**
- * Creates the CDS archives that make later starts fast. The launcher calls it. It starts a training run: a workbook in a pseudo-terminal,
- * with temporary folders in place of the user's. It then types inputs of every kind, so that the archive which that JVM writes contains the
- * classes that they need.
+ * Creates the class data sharing (CDS) archives that make later starts fast. The launcher calls this class. The class starts a training
+ * run: a workbook in a pseudo-terminal, with temporary folders in place of the user's. It then types inputs of every kind, so that the
+ * archive that the workbook's JVM writes contains the classes that such inputs need.
  */
 final class Training {
     /** The hidden command with which the launcher calls this class. The command line of the training run's JVM follows it. */
@@ -72,7 +72,7 @@ final class Training {
         }
         archive.create();
         ToolsArchive.create(Places.ofThisUser().home());
-        // The folder's name is fixed, so that the next training run deletes the files that a killed one has left.
+        // The folder's name is fixed, so that the next training run deletes the files that a killed run has left.
         Path folder = archive.file().resolveSibling("training");
         Folders.delete(folder);
         Map<String, String> environment = Map.of(
