@@ -16,7 +16,7 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.AppContext;
 
-/** The command {@code bench}: measures the workbook's speed, and compares it with doing the same with the usual tools. */
+/** The command {@code bench}: measures the workbook's speed, and compares it with the speed of the usual tools for the same work. */
 @Command(
         name = "bench",
         description = "Measure Quorumbook's speed, and compare it with the usual tools.",

@@ -103,7 +103,8 @@ final class ClassroomCli implements Callable<Integer> {
                     warning -> screen.show(Page.of(Span.warning(warning))),
                     news -> printer.execute(() -> screen.show(Page.of(Span.plain(news)))))) {
                 screen.stream(Screen.Stream.OUT, instructions(server, options));
-                // Everything acknowledged is on the disk already, so a signal needs no handler.
+                // Wait until the process is killed. Every acknowledged request is already on the disk, so no signal
+                // handler is needed.
                 new CountDownLatch(1).await();
                 return 0;
             }
@@ -119,7 +120,7 @@ final class ClassroomCli implements Callable<Integer> {
         }
     }
 
-    /** Plain text, because a page would wrap the lines that people copy. */
+    /** Returns the instructions for the teacher. They are plain text, because a {@code Page} would wrap the lines that people copy. */
     private String instructions(ClassroomServer server, ListenOptions options) throws IOException {
         String language = Translator.current().isEnglish()
                 ? ""

@@ -35,7 +35,7 @@ final class CommandConfigOption {
         return file.isPresent();
     }
 
-    /** Checks the address and the settings as far as that needs no broker. */
+    /** Creates the connection settings, and validates them and the address as far as is possible without contacting a broker. */
     QueueConnection connection(String bootstrap, Screen screen) {
         if (!Stream.of(bootstrap.split(",", -1))
                 .allMatch(address -> ADDRESS.matcher(address.strip()).matches())) {

@@ -16,7 +16,7 @@ import quorumbook.repl.page.Span;
 final class DryRun {
     private DryRun() {}
 
-    /** Returns whether something is unreadable or not matched to the roster. */
+    /** Prints the output, and returns whether a submission is unreadable or a learner is not matched to the roster. */
     static boolean show(GradeRun run, Screen screen) {
         Intakes intakes = run.input().intakes();
         Optional<Matching> matching = run.group().matching();

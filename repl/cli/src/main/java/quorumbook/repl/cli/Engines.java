@@ -9,7 +9,7 @@ import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.runtime.AppContext;
 
-/** Creates the {@link Engine} that is stored with each result: the versions, runtime and sandbox that judged it. */
+/** Creates the {@link Engine} that is stored with each result: the versions, runtime and sandbox that produced the result. */
 final class Engines {
     private Engines() {}
 

@@ -52,7 +52,7 @@ final class Exercises {
                 : Message.of("There is no exercise '{0}'. Did you mean {1}?", name, near.get(0));
     }
 
-    /** Returns the exercise that the file's header names, or else the one that its file name means to {@code grade}. */
+    /** Returns the exercise that the file's header names, or else the exercise that {@code grade} would derive from the file's name. */
     static LessonId answeredBy(Path file, String text, CourseContent content, CommandSpec spec) {
         List<String> ids = ids(content);
         return Submission.exercise(text, ids)

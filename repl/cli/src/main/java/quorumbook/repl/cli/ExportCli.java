@@ -122,7 +122,7 @@ final class ExportCli implements Callable<Integer> {
         return page.page(settings(content, work, work.rubric())).build();
     }
 
-    /** What the teacher has to set on Gradescope. */
+    /** Returns a page with the settings that the teacher has to enter on Gradescope. */
     private static Page settings(CourseContent content, AutograderConfig work, Optional<Path> rubricFile) {
         Rubric rubric = RubricOption.read(rubricFile, content);
         BigDecimal total = work.exercises().stream().map(rubric::max).reduce(BigDecimal.ZERO, BigDecimal::add);

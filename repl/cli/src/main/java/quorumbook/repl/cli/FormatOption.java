@@ -33,9 +33,9 @@ final class FormatOption {
     private Optional<Path> roster = Optional.empty();
 
     /**
-     * Moodle's grading worksheets among these paths and the roster.
+     * Returns the files that are Moodle grading worksheets, among these paths and the roster.
      *
-     * @throws IllegalArgumentException if another table is among the paths
+     * @throws IllegalArgumentException if {@code paths} has a CSV or xlsx file that is not such a worksheet
      */
     List<Path> worksheets(List<Path> paths) {
         List<Path> tables = paths.stream()
