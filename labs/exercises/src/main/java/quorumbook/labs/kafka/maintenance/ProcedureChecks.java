@@ -23,8 +23,8 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 
 /**
- * Judges each of the learner's steps by the state in which it was taken. Refused writes of the application are not used as evidence,
- * because they depend on the time of the write, which differs between the prompt and a replay.
+ * Judges each step of the learner's rolling broker restart by the cluster's state at that step. The example application's refused writes
+ * are not used as evidence, because they depend on timing, which differs between the prompt and a replay.
  */
 final class ProcedureChecks {
     static final String LEFT_RUNNING = "the application and controller1 run throughout";
@@ -80,7 +80,7 @@ final class ProcedureChecks {
         return shutdowns(evidence).first().map(evidence::before).orElse(evidence);
     }
 
-    /** The value at the first shutdown and all later ones, or the current value if no broker was stopped yet. */
+    /** Returns the note's value at the first broker shutdown and its later values, or only its current value before any shutdown. */
     private static List<Long> sinceFirstShutdown(Evidence evidence, Note<Long> note) {
         int earlier = beforeFirstShutdown(evidence).events(note).size();
         require(earlier > 0, "the lab has not watched the topic");
@@ -148,7 +148,7 @@ final class ProcedureChecks {
                 : evidence.expected("kafka2 has a new disk").see("/timeline").actual("it was not wiped");
     }
 
-    /** A broker that has rejoined counts as in sync from then on: if a busy machine drops it again, the learner is not at fault. */
+    /** A broker that has rejoined the ISR counts as in sync from then on: if high load drops it again, the learner is not at fault. */
     static Verdict othersWereInSync(Evidence evidence) {
         List<Event.Done> shutdowns = shutdowns(evidence).all();
         for (int each = 1; each < shutdowns.size(); each++) {

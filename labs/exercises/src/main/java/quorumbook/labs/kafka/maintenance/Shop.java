@@ -81,7 +81,7 @@ final class Shop implements Application.Client {
         }
     }
 
-    /** The producer's own retries would also wait for missing replicas, and so hide the error that the lesson is about. */
+    /** Retries here, because the producer's retries would also wait for missing replicas, and hide NotEnoughReplicasException. */
     private static RecordMetadata sendWithRetries(
             KafkaProducer<String, String> producer, ProducerRecord<String, String> next, ApplicationLog log)
             throws ExecutionException, InterruptedException {
