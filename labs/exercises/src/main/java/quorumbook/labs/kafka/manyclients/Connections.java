@@ -19,8 +19,8 @@ import org.apache.kafka.common.utils.internals.LogContext;
 import quorumbook.labs.cluster.Endpoint;
 
 /**
- * Many TCP connections to one broker, served by one thread. Thousands of KafkaProducers would need a thread and a buffer each, so
- * this uses the network layer beneath them, and gives it the same broker under many node ids.
+ * Many TCP connections to one broker, served by one thread. Thousands of KafkaProducers would need a thread and a buffer each, so this
+ * class uses Kafka's NetworkClient directly, and registers the same broker under many node ids.
  */
 final class Connections implements AutoCloseable {
     /** More at once would overflow the broker's accept queue, and each dropped attempt costs a second. */
@@ -33,10 +33,11 @@ final class Connections implements AutoCloseable {
     private final NetworkClient client;
     private final List<Node> open = new ArrayList<>();
 
-    @SuppressWarnings("NullAway") // Kafka's own admin client also passes null for these three arguments.
+    @SuppressWarnings("NullAway") // Kafka's admin client passes the same three nulls to createNetworkClient.
     Connections(Endpoint broker, String clientId) {
         this.broker = broker;
-        // Small buffers, because the kernel keeps a pair for each connection.
+        // -1 selects the system's default buffer sizes. They should be small, because the kernel keeps two for each
+        // connection.
         AdminClientConfig config = new AdminClientConfig(Map.of(
                 "bootstrap.servers",
                 broker.toString(),

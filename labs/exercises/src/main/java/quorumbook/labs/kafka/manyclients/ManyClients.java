@@ -42,10 +42,10 @@ public final class ManyClients extends Exercise {
     private static final int CLIENTS = 2_000;
     private static final int FIRST_LIMIT = 500;
 
-    /** The clients of the prompt and of the trial count towards the limit too. */
+    /** The connections of the prompt and of the trial count towards the broker's connection limit too. */
     private static final int SUFFICIENT_LIMIT = CLIENTS + 100;
 
-    /** A quota is averaged over 11 s, so one of 200 KB/s allows 2.25 MB at once. */
+    /** Enough to exceed the quota: it is averaged over 11 s, so a quota of 200 KB/s allows 2.25 MB at once. */
     private static final int BURST_BYTES = 3_000_000;
 
     private static final long REQUIRED_QUOTA = 204_800;
@@ -138,7 +138,7 @@ public final class ManyClients extends Exercise {
         }
     }
 
-    /** The address that the broker sees depends on the runtime, so an override for any address may be the one that applies. */
+    /** Records the connection limits. The client address that the broker sees depends on the runtime, so any override may apply. */
     private static void noteLimits(Trial trial) throws ExecutionException, InterruptedException {
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
         Config config = Objects.requireNonNull(trial.bench()
@@ -236,7 +236,7 @@ public final class ManyClients extends Exercise {
                 : served;
     }
 
-    /** A somewhat lower quota, such as 200000, also meets the task. A far lower one is in the wrong unit. */
+    /** Accepts a somewhat lower quota than required, such as 200000. A far lower quota means that the learner used the wrong unit. */
     private static Verdict noisyHasItsQuota(Evidence evidence) {
         long quota = evidence.phase(BURST_PHASE).get(QUOTA.of("noisy"));
         return quota == WriteQuotas.NONE || (quota >= REQUIRED_QUOTA / 2 && quota <= REQUIRED_QUOTA)

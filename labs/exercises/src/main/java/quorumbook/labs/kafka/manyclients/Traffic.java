@@ -34,7 +34,7 @@ record Traffic(String topic, Uuid id) {
     /** @param served how many connections got an answer without an error */
     record Result(int served, Measurement measurement) {}
 
-    /** Even connections write a record, odd ones read one. Each sends its next request when it has the answer. */
+    /** Even-numbered connections write records, and the others read. Each sends its next request when it has the last response. */
     Result readAndWrite(Connections connections, int count) throws InterruptedException {
         Set<Integer> served = new HashSet<>();
         List<Long> latencies = new ArrayList<>();

@@ -18,7 +18,7 @@ final class WriteQuotas {
 
     private static final String ANONYMOUS = "ANONYMOUS";
 
-    /** In Kafka's order of precedence. */
+    /** How a quota's entity matches a user or client id, in Kafka's order of precedence. */
     private enum Match {
         BY_NAME,
         BY_DEFAULT,
