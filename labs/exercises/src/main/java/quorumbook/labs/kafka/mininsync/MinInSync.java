@@ -25,7 +25,7 @@ import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.probe.PartitionProbe;
 
-/** Followers that fall behind leave the ISR. The learner chooses how small it may get before writes are rejected. */
+/** The exercise on min.insync.replicas: the learner chooses how few replicas may be in sync before writes are rejected. */
 public final class MinInSync extends Exercise {
     private static final String SEE_MINIMUM = "kafka-configs --describe --entity-type topics --entity-name {0}";
 

@@ -19,9 +19,9 @@ import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.workload.KafkaSender;
 
 /**
- * Pauses one follower, then the other, and writes each time.
+ * Pauses one follower, then the other follower, and writes to the partition after each pause.
  *
- * @param reference a topic with a minimum of 2, so that the answers to the questions do not depend on the learner's setting
+ * @param reference a topic with min.insync.replicas=2, so that the correct predictions do not depend on the learner's setting
  */
 record PauseScript(
         Trial trial, PartitionProbe orders, PartitionProbe reference, KafkaSender acksAll, KafkaSender acksOne) {
@@ -32,7 +32,7 @@ record PauseScript(
     static final Note<Long> WAITED = Note.number("milliseconds until the acknowledgement");
     static final Note<Boolean> ACKS_1_ACKNOWLEDGED = Note.flag("acknowledged with acks=1");
 
-    /** Whether a write to the learner's topic was acknowledged. The note's subject is the size of the ISR. */
+    /** Whether a write to the learner's topic was acknowledged. {@code of(n)} gives the note for an ISR of n replicas. */
     static final Note<Boolean> ACKNOWLEDGED = Note.flag("acknowledged with acks=all and an ISR of ");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -45,7 +45,8 @@ record PauseScript(
                 .map(Event.Replica::broker)
                 .sorted(Comparator.comparing(broker -> broker != before.leader().orElseThrow()))
                 .toList();
-        // A broker that knows this new topic also knows the learner's last change.
+        // Metadata arrives in order, so a broker that knows this new topic also knows the learner's last configuration
+        // change.
         PartitionProbe reference =
                 Replication.createTopic(bench, orders.topic() + "-check-" + trial.number(), brokers, 2);
         trial.note(MINIMUM, Long.parseLong(TopicProbe.minimum(bench.admin(), orders.topic())));
@@ -88,7 +89,7 @@ record PauseScript(
         trial.note(ACKS_1_ACKNOWLEDGED, isAcknowledged(acksOne, reference));
     }
 
-    /** False only for NotEnoughReplicas. A timeout is inconclusive, so the write is repeated after one. */
+    /** Writes a record, and returns false only for NotEnoughReplicas. A timeout is inconclusive, so the write is then repeated. */
     private static boolean isAcknowledged(KafkaSender producer, PartitionProbe partition) throws InterruptedException {
         Eventually.Sight<Outcome> result = Eventually.look(
                 TIMEOUT,
