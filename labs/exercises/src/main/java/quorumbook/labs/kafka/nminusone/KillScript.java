@@ -111,7 +111,10 @@ final class KillScript {
         return partitions;
     }
 
-    /** Retries while the producer finds the leader. With enough brokers a refusal is retried too, since a busy broker can leave the ISR. */
+    /**
+     * Writes records, and retries the first while the producer finds the leader. If enough brokers are alive, a refusal is retried too,
+     * since a busy broker can leave the ISR.
+     */
     private void write(String topic, boolean enoughAlive) throws InterruptedException {
         boolean accepted = Eventually.look(
                         REPLY_TIMEOUT,
@@ -141,7 +144,7 @@ final class KillScript {
                 .end(operation, log.satisfied() ? Outcome.ok() : new Outcome.Unknown(String.valueOf(log.failure())));
     }
 
-    /** All requests run at once, because each takes its full timeout. */
+    /** Tries to read and write with all brokers dead. The requests run concurrently, because each takes its full timeout. */
     private void tryWithoutBrokers() throws InterruptedException {
         Map<Long, Future<?>> reads = new LinkedHashMap<>();
         for (String topic : topics) {

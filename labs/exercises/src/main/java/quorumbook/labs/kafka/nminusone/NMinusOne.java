@@ -28,8 +28,9 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 
 /**
- * Three replicas tolerate two failures for stored records, but not always for new writes. The learner fills in a table for 0 to 3 dead
- * brokers, and kills two. Then the trial kills all, one by one. The controller is a separate node so that it survives.
+ * The exercise that shows that three replicas tolerate two failures for stored records, but not always for new writes. The learner predicts
+ * the results for 0 to 3 dead brokers in a table, and kills two brokers. Then the trial kills all three in turn. The controller is a
+ * separate node so that it survives.
  */
 public final class NMinusOne extends Exercise {
     static final int BROKERS = 3;
@@ -119,7 +120,7 @@ public final class NMinusOne extends Exercise {
             .onFailure("{0} partitions", "A topic has {0} partitions instead of one.")
             .after(ALL_RUN);
 
-    /** The experiment takes half a minute, so it runs only if these checks pass and there are predictions to compare with its result. */
+    /** The trial's experiment takes half a minute, so it runs only if these checks pass, which also ensures that predictions exist. */
     static final List<Check> PRECONDITIONS = List.of(
             ALL_RUN,
             REPLICAS,

@@ -21,10 +21,10 @@ import quorumbook.labs.probe.TopicProbe;
 record Replicas(Bench bench) {
     static final Note<List<String>> DOWN = Note.words("brokers-down", ", ");
 
-    /** A topic's min.insync.replicas. The note's subject is the topic's name. */
+    /** A topic's min.insync.replicas. {@code of(topicName)} gives the note for one topic. */
     static final Note<String> MINIMUM = Note.text("minimum-of-");
 
-    /** A topic's ISR at the time of a prediction. The note's subject is the topic's key. */
+    /** A topic's ISR at the time of a prediction. {@code of(topic.key())} gives the note for one topic. */
     static final Note<List<String>> IN_SYNC = Note.words("in-sync-", " ");
 
     private static final Duration PROPAGATION = Duration.ofSeconds(2);
@@ -92,7 +92,7 @@ record Replicas(Bench bench) {
         return situation;
     }
 
-    /** A dead broker stays in the ISR for some seconds, and a restarted one needs time to return to it. */
+    /** Whether the registered brokers and the ISRs match the running brokers. After a kill or a restart, that takes some seconds. */
     boolean isAtRest() throws ExecutionException, InterruptedException {
         List<String> alive = alive(Replication.brokersDown(bench));
         if (alive.isEmpty()) {

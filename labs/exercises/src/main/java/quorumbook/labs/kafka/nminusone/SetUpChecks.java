@@ -88,7 +88,7 @@ final class SetUpChecks {
         return pass("five rows");
     }
 
-    /** Each answer records the ISR of its moment, which shows that the first broker had left it before the second was killed. */
+    /** Each answer is stored with the ISR at that time, which shows that the first broker had left the ISR before the second kill. */
     static Verdict twoWereKilled(Evidence evidence) {
         Prediction<List<String>> first =
                 NMinusOne.IN_SYNC.get(0).readAtStep(evidence, each -> followsKill(evidence, each, 1));
