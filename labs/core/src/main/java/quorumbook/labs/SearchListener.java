@@ -25,7 +25,9 @@ public interface SearchListener {
      */
     default void lastFailurePasses(boolean faultHappened) {}
 
-    /** For an author: each search that uses random walks also runs the walks up to this number. */
+    /**
+     * For an author: extends each search that uses random walks (cases with random faults), so that it runs the walks up to this number.
+     */
     default int walks() {
         return 0;
     }
