@@ -17,7 +17,7 @@ public record HandInstalled(Path folder, List<Doors> doors) implements ClusterSp
     private static final String CONFIGURATION = "zoo.cfg";
     /** The name of a server's data folder, inside its {@link #home}. */
     public static final String DATA = "data";
-    /** The name of the folder for its transaction log. */
+    /** The name of the folder for a server's transaction log. */
     public static final String LOG = "log";
 
     /** The three loopback ports of a server: for clients, for its followers, and for leader election. */
@@ -36,7 +36,6 @@ public record HandInstalled(Path folder, List<Doors> doors) implements ClusterSp
         return doors.get(server.number() - 1);
     }
 
-    /** The server's own folder. */
     public Path home(NodeId server) {
         return folder.resolve(server.toString());
     }

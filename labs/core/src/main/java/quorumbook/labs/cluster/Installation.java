@@ -29,7 +29,7 @@ public record Installation(Path home) {
         return home.resolve(isPackage() ? "lib" : "repl/target/app/lib");
     }
 
-    /** The file that lists those jars for the launcher. */
+    /** The file that lists the program's jars for the launcher. */
     public Path classPathFile() {
         return home.resolve(isPackage() ? "lib/class-path" : "repl/target/app/class-path");
     }

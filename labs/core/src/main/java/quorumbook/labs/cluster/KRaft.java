@@ -27,7 +27,7 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
         return new KRaft(brokers, controllers, initially, spareBrokers, changed);
     }
 
-    /** Adds brokers that are not controllers and do not run at first. They are numbered after the others. */
+    /** Adds brokers that are not controllers and do not run at first. They are numbered after the regular brokers. */
     public KRaft withSpareBrokers(int count) {
         return new KRaft(brokers, controllers, initially, count, settings);
     }

@@ -3,7 +3,7 @@ package quorumbook.labs.cluster;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** An action on a server's connections, as {@link Verb} is an action on its process. Histories store {@link #id()}. */
+/** An action on a server's connections. ({@link Verb} has the actions on its process.) Histories store {@link #id()}. */
 public enum LinkVerb {
     CUT_FROM_CLIENTS("cut off from its clients"),
     CUT_FROM_SESSION("cut off from a session"),

@@ -21,7 +21,7 @@ final class PortBlocker {
         try {
             bound.setReuseAddress(true);
             bound.bind(new InetSocketAddress(HOST, port));
-            // Linux lets another socket listen on the port as long as this option is set on both.
+            // Linux would let another socket listen on the port if both sockets had this option set.
             bound.setReuseAddress(false);
         } catch (IOException e) {
             bound.close();
@@ -43,7 +43,7 @@ final class PortBlocker {
         }
     }
 
-    /** For systems such as macOS, where a connection to a port that is only bound times out. */
+    /** Accepts and resets every connection. Needed on systems such as macOS, where a connection to a port that is only bound times out. */
     static Closeable blockByResetting(int port) throws IOException {
         ServerSocket server = new ServerSocket(port, 0, new InetSocketAddress(HOST, port).getAddress());
         DaemonThreads.start("port-blocker", () -> resetConnections(server));

@@ -13,12 +13,12 @@ import quorumbook.labs.text.Texts;
 
 /**
  * Reserves a TCP port of 127.0.0.1 against other clusters on this machine, even while its server is down. The claim is a UDP socket with
- * the same number. It does not block the server, clients of a stopped server are refused as usual, and the kernel frees it however this
- * process exits. Binding the TCP port itself would not work, because macOS lets a connection to a bound port time out.
+ * the same port number. That socket does not block the server, clients of a stopped server are refused as usual, and the kernel frees it
+ * even if this process crashes. Binding the TCP port itself would not work, because macOS lets a connection to a bound port time out.
  */
 public final class PortClaim implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
-    /** Earlier releases bind their claims to this address, and one of them may be running at the same time. macOS has no such address. */
+    /** Earlier Quorumbook releases, which may run at the same time, bind their claims to this address. macOS has no such address. */
     private static final String SECOND_LOOPBACK = "127.0.0.2";
 
     private static final int ATTEMPTS = 2_000;
@@ -36,7 +36,7 @@ public final class PortClaim implements AutoCloseable {
         return on(port, SECOND_LOOPBACK);
     }
 
-    /** Uses 127.0.0.1 on a system that does not have the preferred address. */
+    /** Binds the claim to the preferred address, or to 127.0.0.1 on a system that does not have that address. */
     static Optional<PortClaim> on(int port, String preferredAddress) {
         Optional<DatagramSocket> socket = bind(preferredAddress, port);
         if (socket.isEmpty() && !hasAddress(preferredAddress)) {

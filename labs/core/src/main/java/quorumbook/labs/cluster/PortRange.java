@@ -6,7 +6,7 @@ import quorumbook.labs.text.Texts;
 /**
  * The ranges from which the ports of servers are taken. Both are below the ephemeral ports that systems use for outgoing connections (from
  * 32768 on Linux, from 49152 elsewhere, RFC 6335), so no connection takes a server's port by chance while the server is down. The ranges do
- * not overlap, because a lesson that names a port cannot use another one if a second cluster has taken it.
+ * not overlap, so that a cluster with random ports never takes a port that a lesson names and therefore cannot replace.
  */
 public enum PortRange {
     /** For a server that can use any free port. */
@@ -39,7 +39,7 @@ public enum PortRange {
         return this == ANY && isUsedByTutorials(port) ? draw(random) : port;
     }
 
-    /** Ports such as 12181 and 19092. The learner's clients refuse to connect to them unless the exercise has given them. */
+    /** Matches ports such as 12181 and 19092. The learner's clients refuse to connect to these, unless the exercise names the port. */
     private static boolean isUsedByTutorials(int port) {
         return port / 10 == 1218 || port / 10 == 1909;
     }

@@ -8,7 +8,7 @@ public interface Progress {
      */
     void phase(String description);
 
-    /** A phase that the user may end early, such as a download. {@code skip} makes the work fail. */
+    /** Reports a phase that the user may end early, such as a download. Running {@code skip} ends the phase, and the work then fails. */
     default void skippable(String description, Runnable skip) {
         phase(description);
     }

@@ -20,9 +20,9 @@ import quorumbook.labs.machine.MachineId;
 import quorumbook.labs.text.Texts;
 
 /**
- * One running Quorumbook process on this machine. It has an id, a folder of its own, and a file lock that the kernel releases however the
- * process exits. Everything that it starts carries the id, so that a later run can identify the leftovers of a dead one. The id ends with
- * the machine's id, because locks in a shared home folder may not be visible on other machines.
+ * One running Quorumbook process on this machine. It has an id, a folder of its own, and a file lock that the kernel releases even after a
+ * crash. Everything that the run starts is labelled with the id, so that a later run can identify the leftovers of a dead run. The id ends
+ * with the machine's id, because locks in a shared home folder may not be visible on other machines.
  */
 public final class Run implements AutoCloseable {
     /** The ids of this JVM's runs. Their lock files must not be opened again, because closing such a file releases its lock (POSIX). */
@@ -30,7 +30,7 @@ public final class Run implements AutoCloseable {
 
     private static final int RANDOM_LENGTH = 13;
 
-    /** Another machine's run is given up after this time, because a renamed machine or a removed container never cleans up its runs. */
+    /** Another machine's run counts as dead after this idle time, because a renamed machine or a removed container never cleans up. */
     private static final Duration ABANDONED_AFTER = Duration.ofDays(7);
 
     private final Path state;
@@ -91,7 +91,7 @@ public final class Run implements AutoCloseable {
         return folder(id);
     }
 
-    /** The folder of another run of the same state folder. */
+    /** The folder of the run with this id, in the same state folder. */
     public Path folder(String run) {
         return state.resolve("runs").resolve(run);
     }
@@ -116,8 +116,8 @@ public final class Run implements AutoCloseable {
         if (!Files.exists(file)) {
             return false;
         }
-        // Test one lock at a time in this JVM, and use a shared lock. Otherwise two callers could mistake each other's
-        // lock for the run's.
+        // Test one lock at a time in this JVM, with a shared lock. Otherwise a caller could mistake another caller's
+        // test lock for the run's.
         synchronized (RUNS_OF_THIS_JVM) {
             try (FileChannel other = FileChannel.open(file, StandardOpenOption.READ);
                     FileLock probeLock = other.tryLock(0, Long.MAX_VALUE, true)) {

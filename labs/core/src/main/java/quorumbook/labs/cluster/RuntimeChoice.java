@@ -7,7 +7,7 @@ import quorumbook.labs.text.Texts;
 
 /** The value of {@code --runtime} or {@code QUORUMBOOK_RUNTIME}. */
 public enum RuntimeChoice {
-    /** Containers if an engine answers. Processes if none does, while an image is missing, or once a pull or a start has failed. */
+    /** Containers if a container engine is running. Processes otherwise, while an image is missing, and after a failed pull or start. */
     AUTO,
     CONTAINERS,
     PROCESSES;

@@ -39,14 +39,14 @@ public record ServerSettings(
         this(properties, systemProperties, fullSpeed, metrics, Map.of());
     }
 
-    /** The lines that apply to that server. */
+    /** The configuration properties that apply to this node. */
     public Map<String, String> propertiesOf(NodeId node) {
         Map<String, String> all = new TreeMap<>(properties);
         all.putAll(nodeProperties.getOrDefault(node, Map.of()));
         return all;
     }
 
-    /** Sets a line for one server, such as its {@code broker.rack}. */
+    /** Sets a configuration property for one server, such as its {@code broker.rack}. */
     public ServerSettings with(NodeId node, String key, Object value) {
         Map<NodeId, Map<String, String>> all = new HashMap<>(nodeProperties);
         all.put(node, Map.copyOf(plus(all.getOrDefault(node, Map.of()), key, value)));

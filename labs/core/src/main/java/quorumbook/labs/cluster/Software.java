@@ -13,7 +13,7 @@ public enum Software {
         this.lineup = lineup;
     }
 
-    /** The name of its folder under {@code labs/servers}. */
+    /** The name of this software's folder under {@code labs/servers}. */
     public String lineup() {
         return lineup;
     }

@@ -21,7 +21,7 @@ public record StandardPort(NodeId node, int number) {
 
     private static final String HOST = "127.0.0.1";
 
-    /** A claim is retried this long, because a process that is being forked briefly holds the sockets of a cluster that was just closed. */
+    /** A claim is retried this long, because a child process that is being forked briefly inherits the sockets of a just-closed cluster. */
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
 
     public static Optional<StandardPort> of(NodeId node) {
@@ -41,8 +41,8 @@ public record StandardPort(NodeId node, int number) {
     }
 
     private Optional<PortClaim> tryClaim() {
-        // On macOS, binding one address succeeds although a server listens on all of them. And "localhost" may mean
-        // ::1.
+        // Try several addresses: macOS lets a bind to one address succeed although a server listens on 0.0.0.0, and
+        // "localhost" may mean ::1.
         boolean isFree =
                 canBind(HOST, number) && canBind("0.0.0.0", number) && (canBind("::1", number) || !canBind("::1", 0));
         return isFree ? PortClaim.on(number) : Optional.empty();

@@ -16,8 +16,8 @@ public class Trouble extends ClusterException {
     }
 
     /**
-     * Whether it is an infrastructure failure if this cluster does not answer. It is not if the servers were installed by hand, or if a
-     * node other than a stopped spare is not running normally, because the learner or the exercise may then be the cause.
+     * Whether a missing response from this cluster is an infrastructure failure. False if the servers were installed by hand, or if a node
+     * other than a stopped spare is not running normally, because the learner or the exercise may then be the cause.
      */
     public static boolean isSilenceOf(Cluster cluster) {
         return !(cluster.spec() instanceof HandInstalled)

@@ -4,7 +4,7 @@ import quorumbook.labs.text.Texts;
 
 /** Checks that a node's condition allows an action, and throws {@link ClusterException} if not. All backends share these messages. */
 public record VerbRules(Cluster cluster) {
-    /** For a start, and for any action that touches the data folder. */
+    /** Requires a stopped or crashed node: for a start, and for any action that touches the data folder. */
     public void mustNotRun(NodeId node) {
         switch (cluster.condition(node)) {
             case STOPPED, DIED -> {}
@@ -13,7 +13,7 @@ public record VerbRules(Cluster cluster) {
         }
     }
 
-    /** For kill and isolate. */
+    /** Requires a live process, which may be paused: for kill and isolate. */
     public void mustRun(NodeId node) {
         switch (cluster.condition(node)) {
             case STOPPED -> throw refusal(node, Texts.of("is not running; /start {0} first", node));
@@ -22,7 +22,7 @@ public record VerbRules(Cluster cluster) {
         }
     }
 
-    /** For actions that need a running server that is not paused: stop, pause and restart. */
+    /** Requires a running server that is not paused: for stop, pause and restart. */
     public void mustListen(NodeId node) {
         mustRun(node);
         if (cluster.condition(node) == Condition.PAUSED) {

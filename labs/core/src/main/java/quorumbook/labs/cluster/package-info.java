@@ -1,6 +1,7 @@
 /**
- * The cluster API that all backends implement: the nodes, their addresses, the actions on them, and the proofs of those actions. The
- * package does not depend on processes or containers, whose backends are found by {@code ServiceLoader}, or on exercises and lessons.
+ * The cluster API that all backends implement: the nodes, their addresses, the actions on them, and the proofs that those actions took
+ * effect. The package does not depend on exercises, lessons or a backend (processes or containers); {@code ServiceLoader} finds the
+ * backends.
  */
 @NullMarked
 package quorumbook.labs.cluster;
