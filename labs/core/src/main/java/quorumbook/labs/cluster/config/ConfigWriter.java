@@ -29,7 +29,7 @@ public final class ConfigWriter {
         this.identity = identity;
     }
 
-    /** Whether the cluster's nodes need a {@link KRaftIdentity}. The caller must then obtain a checkpoint first. */
+    /** Whether the nodes need a {@link KRaftIdentity}. The caller must then first obtain Kafka's {@code bootstrap.checkpoint} file. */
     public static boolean needsCheckpoint(ClusterSpec spec) {
         return spec instanceof KRaft || spec instanceof SideBySide;
     }

@@ -99,8 +99,8 @@ public final class JvmFlags {
                         // The selector thread reads requests itself. On a small machine, a handoff to a worker thread
                         // costs more than the read.
                         "-Dzookeeper.nio.numWorkerThreads=0",
-                        // An ensemble member queries Java's TLS support although it uses no TLS (X509Util). This avoids
-                        // loading all the certificates that the JDK trusts for that query.
+                        // An ensemble member checks Java's TLS support although it uses no TLS (X509Util). Without a
+                        // trust store, that check does not load all the certificates that the JDK trusts.
                         "-Djavax.net.ssl.trustStore=NONE",
                         "-Dzookeeper.jmx.log4j.disable=true");
             case KAFKA -> List.of("-Dlog4j2.disable.jmx=true");

@@ -21,8 +21,8 @@ record KRaftConfig(KRaft kraft) {
                 .with("controller.quorum.voters", voters(spec, layout))
                 .with("controller.listener.names", Listeners.CONTROLLER)
                 .with("log.dirs", layout.dataFolder())
-                // By default a controller waits 25 ms to batch changes. In an exercise they come one at a time, so that
-                // only adds delay.
+                // By default a controller waits 25 ms to batch changes. In an exercise, changes come one at a time, so
+                // the wait only adds delay.
                 .with("controller.quorum.append.linger.ms", 0)
                 .with("broker.session.timeout.ms", Timeouts.BROKER_SESSION.toMillis())
                 .with("broker.heartbeat.interval.ms", Timeouts.BROKER_HEARTBEAT.toMillis());
