@@ -76,7 +76,8 @@ public final class TunnelGateway {
      */
     private void accept(int number, String address) {
         if (!allowed.contains(address) || closed || tunnels.size() >= maxTunnels) {
-            // If the JVM does not read this reset, the write blocks, and so no more of its frames are read.
+            // If the agent JVM does not read this reset, the write blocks, and so no further packets from that JVM are
+            // read.
             new TunnelStream(number, frames, () -> {}).reset();
             return;
         }
