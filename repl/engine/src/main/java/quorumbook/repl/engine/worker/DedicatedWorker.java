@@ -61,9 +61,7 @@ final class DedicatedWorker extends Worker {
         begin(call, Optional.empty());
     }
 
-    /**
-     * Runs the call on a new thread. {@code first} holds the servers' addresses for the worker's first call, and is empty for later calls.
-     */
+    /** Runs the call on a new thread. {@code first} has the servers' addresses for the first call, and is empty for later calls. */
     private void begin(CompiledCall call, Optional<Connections> first) {
         DaemonThreads.start("quorumbook-program " + client(), () -> {
             try {

@@ -26,12 +26,10 @@ import quorumbook.repl.engine.launch.KillReason;
 
 /** A JVM that several workers share. It starts and stops them, and routes their reports and results. */
 final class HostJvm {
-    /**
-     * No new workers start at this thread count. Stopped workers may leave idle threads, such as an executor's, and the sandbox allows 200.
-     */
+    /** The JVM is full at this thread count. Stopped workers may leave idle threads, such as an executor's, and the sandbox allows 200. */
     private static final int MAX_THREADS = 110;
 
-    /** No new workers start at this message count. The sandbox's output limit is for a whole JVM, and allows about 8,000 messages. */
+    /** The JVM is full at this message count. The sandbox's output limit is for a whole JVM, and allows about 8,000 messages. */
     private static final int MAX_MESSAGES = 2_000;
 
     private final WorkerJvm workerJvm;

@@ -45,10 +45,7 @@ public final class LearnerPrograms implements AutoCloseable {
         return files;
     }
 
-    /**
-     * Returns the factory for the workers of one attempt. The workers get the attempt's given values, and the clock timestamps their
-     * reports.
-     */
+    /** Returns the factory for one attempt's workers, which get the {@code given} values. The clock timestamps their reports. */
     public Programs of(Map<String, String> given, Clock clock) {
         return of(given, Set.of(), clock);
     }
@@ -126,7 +123,6 @@ public final class LearnerPrograms implements AutoCloseable {
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Kills every worker that still runs. */
     public void killAll() {
         shared.forEach(HostJvmGroup::close);
         workers().forEach(worker -> {

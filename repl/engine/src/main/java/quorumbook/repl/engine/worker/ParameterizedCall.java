@@ -25,7 +25,8 @@ record ParameterizedCall(CompiledCall compiled, List<String> arguments) {
             });
             return new ParameterizedCall(context.compile(template), arguments);
         } catch (NotRunnableException | IllegalArgumentException e) {
-            // The call may need a constant or a Unicode escape, and an error must be about the call as it was written.
+            // Compile the original call: it may need a constant or a Unicode escape, and an error must refer to the
+            // call as it was written.
             return new ParameterizedCall(context.compile(java), List.of());
         }
     }

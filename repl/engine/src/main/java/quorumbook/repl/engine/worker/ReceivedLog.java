@@ -76,9 +76,7 @@ final class ReceivedLog {
         return located(context.newSourceMap());
     }
 
-    /**
-     * The settings of the worker's Kafka clients. Source lines are omitted, because the compiler would have to look them up for every case.
-     */
+    /** The settings of the worker's Kafka clients, without source lines, which the compiler would have to look up for every case. */
     List<ClientSettings> kafkaClients() throws InterruptedException {
         if (!update(SETTINGS_TIMEOUT)) {
             throw new ClusterException("The lab could not read the settings of your clients. Is the machine busy?");

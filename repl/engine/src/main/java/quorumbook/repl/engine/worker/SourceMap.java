@@ -51,10 +51,7 @@ final class SourceMap {
         return traces;
     }
 
-    /**
-     * The learner's source line for the frame. Empty if there is none, as for a snippet that Quorumbook has added, such as the trial's
-     * call.
-     */
+    /** The frame's source line. Empty if unknown, as for a snippet that Quorumbook has added, such as the trial's call. */
     Optional<SourceLine> locate(StackTraceElement frame) {
         return known.size() < MAX_FRAMES
                 ? known.computeIfAbsent(frame, this::lookUp)

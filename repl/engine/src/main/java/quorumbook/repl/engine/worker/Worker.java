@@ -50,9 +50,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
 
     // Used by one call at a time.
     private final Set<ByteBuffer> defined = new HashSet<>();
-    /**
-     * The definitions already sent, by identity. This avoids hashing all class files for each call, and a trial may make hundreds of calls.
-     */
+    /** The sent definitions, by identity. Avoids hashing all class files for each call, as a trial may make hundreds of calls. */
     private final Set<byte[]> seenArrays = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final Set<String> opened = new HashSet<>();
@@ -91,9 +89,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
                 .toList();
     }
 
-    /**
-     * Returns the steps that open the predefined clients that are not open yet, initialize the variables (only once), and make the call.
-     */
+    /** Returns the steps that open the predefined clients not yet open, initialize the variables once, and make the call. */
     final List<InstanceCall.Step> invocations(CompiledCall call) {
         List<InstanceCall.Step> steps = new ArrayList<>();
         for (CompiledCall.Opening opening : call.openings()) {
@@ -103,8 +99,8 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
         }
         if (!initialized) {
             initialized = true;
-            // An initializer may be from another lesson, so it is allowed to throw. Its variable then stays unset, as
-            // at the prompt.
+            // An initializer may be from another lesson, so it may throw. Its variable then stays unset, as it would at
+            // the prompt.
             call.initializers().forEach(command -> steps.add(new InstanceCall.Step(command, false)));
         }
         call.invocations().forEach(command -> steps.add(new InstanceCall.Step(command, true)));
