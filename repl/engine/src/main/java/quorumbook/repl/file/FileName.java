@@ -14,7 +14,7 @@ public final class FileName {
     public static String of(String text) {
         String plain = text.replaceAll("[^A-Za-z0-9._@+-]", "_").replaceAll("^[.-]|\\.$", "_");
         String name = plain.isEmpty() ? "_" : plain.substring(0, Math.min(MAX_LENGTH, plain.length()));
-        // A text that already ends like a hash gets a hash too. Otherwise a learner could choose it to get another
+        // A text that already ends like a hash gets a hash too. Otherwise a learner could choose a text that is another
         // learner's file name.
         boolean isSafe = name.equals(text) && !name.matches(".*-[0-9a-f]{10}");
         return isSafe ? name : name + "-" + Sha256.of(text).substring(0, HASH_DIGITS);

@@ -24,7 +24,8 @@ public final class FolderLock {
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder);
         }
-        // An interrupt closes the channel, and what was typed before Ctrl-C must still be saved.
+        // Clear the interrupt flag: an interrupt closes the channel, and the input typed before Ctrl-C must still be
+        // saved.
         boolean interrupted = Thread.interrupted();
         try (FileChannel channel =
                 FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -84,7 +84,7 @@ public final class LessonFiles {
         Path file = file(lesson);
         boolean wasOwn = keepUnlessOwn(lesson, file, text);
         AtomicFiles.writeDurably(file, text);
-        // Delete the copy of this workbook's earlier text. Otherwise two workbooks that take turns would leave a copy
+        // Delete the copy of this workbook's earlier text. Otherwise two workbooks that alternate would leave a copy
         // for each input.
         String earlier = own.put(file, text);
         if (!wasOwn && earlier != null && text.startsWith(earlier)) {

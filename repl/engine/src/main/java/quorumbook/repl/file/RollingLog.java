@@ -11,8 +11,8 @@ import java.nio.file.StandardCopyOption;
 import quorumbook.labs.io.LockFile;
 
 /**
- * A log that several processes append to. Each {@link #flush} appends one entry, which begins with the process id. A full
- * {@code workbook.log} replaces {@code workbook.1.log}.
+ * A log that several processes append to. Each {@link #flush} appends one entry, which begins with the process id. When
+ * {@code workbook.log} is full, it is renamed to {@code workbook.1.log}, replacing the older file.
  */
 public final class RollingLog extends OutputStream {
     public static final int MAX_FILE_BYTES = 5 * 1024 * 1024;
@@ -35,7 +35,7 @@ public final class RollingLog extends OutputStream {
         write(new byte[] {(byte) value}, 0, 1);
     }
 
-    /** The end of an entry that would take more than a tenth of the file is cut off. */
+    /** Adds the bytes to the current entry. An entry is truncated at a tenth of the maximum file size. */
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
         if (entry.size() == 0) {
@@ -65,7 +65,7 @@ public final class RollingLog extends OutputStream {
         }
     }
 
-    /** Never waits: a process that holds the lock is renaming the file already. */
+    /** Renames the log file if it is full. Never waits for the lock, because a process that holds it is already renaming the file. */
     private void rollIfFull(int needed) throws IOException {
         if (hasRoomFor(needed)) {
             return;

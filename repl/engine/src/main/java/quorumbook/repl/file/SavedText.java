@@ -28,12 +28,11 @@ public final class SavedText {
         return Texts.of("Cannot read {0} ({1}).", file, reason);
     }
 
-    /** Decodes the content of a file. */
     public static String decode(byte[] bytes) throws NotTextException {
         return DecodedText.of(bytes).text();
     }
 
-    /** @throws NotTextException if it is not plain text, or exceeds {@link DecodedText#MAX_FILE_BYTES} */
+    /** @throws NotTextException if the file is not plain text, or exceeds {@link DecodedText#MAX_FILE_BYTES} */
     public static String read(Path file) throws IOException {
         return DecodedText.read(file).text();
     }
