@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Turns the translated words of a prediction into the English ones that are stored and judged. */
+/** Translates a learner's answer to a prediction question into English, in which answers are stored and judged. */
 public final class AnswerWords {
     private static final int MAX_READINGS = 256;
 
@@ -20,7 +20,7 @@ public final class AnswerWords {
         this.languages = languages;
     }
 
-    /** Tries every installed language, so that the selected one cannot change a verdict. An English answer loads no catalogue. */
+    /** Tries every installed language, so that a verdict cannot depend on the selected language. An English answer loads no catalogue. */
     public String inEnglish(String answer, Predicate<String> isReadable) {
         if (isReadable.test(answer)) {
             return answer;
@@ -34,7 +34,7 @@ public final class AnswerWords {
                 .orElse(answer);
     }
 
-    /** A word may have several English meanings, such as "no" and "none", so this picks the first combination that the question accepts. */
+    /** Returns the first valid combination of the words' English meanings. One word may have several, such as "no" and "none". */
     static String inEnglish(Translator translator, String answer, Predicate<String> isReadable) {
         if (isReadable.test(answer)) {
             return answer;

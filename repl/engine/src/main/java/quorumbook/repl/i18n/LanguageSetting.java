@@ -11,7 +11,7 @@ import quorumbook.labs.io.AtomicFiles;
 
 /** Stores the language of the interactive prompt in the user's data folder. */
 public record LanguageSetting(Path data) {
-    /** The language that the command line or the environment asks for. A script uses no other. */
+    /** The language that the command line or the environment requests. A script ignores the saved language and the locale. */
     public static Optional<String> requested(Optional<String> option, Map<String, String> environment) {
         String variable = environment.getOrDefault("QUORUMBOOK_LANG", "");
         return option.isPresent() || variable.isBlank() ? option : Optional.of(variable);
@@ -28,7 +28,7 @@ public record LanguageSetting(Path data) {
         return Translator.ENGLISH.language();
     }
 
-    /** The JVM ignores these variables if their locale is not installed. Windows has none of them. */
+    /** Reads the locale variables directly, because the JVM ignores them if their locale is not installed. Windows lacks them. */
     private static String locale(Map<String, String> environment) {
         for (String name : List.of("LC_ALL", "LC_MESSAGES", "LANG")) {
             String value = environment.getOrDefault(name, "");
@@ -47,7 +47,7 @@ public record LanguageSetting(Path data) {
         }
     }
 
-    /** Returns whether it could be saved. */
+    /** Saves the translator's language as the user's choice. Returns false if the file cannot be written. */
     public boolean remember(Translator translator) {
         try {
             AtomicFiles.write(file(), translator.language() + "\n");

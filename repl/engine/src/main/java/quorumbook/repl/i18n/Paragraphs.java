@@ -8,8 +8,8 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 
 /**
- * Replaces each unit of translation in a document. Extracting and translating both use it, so they agree on the keys. A key has no
- * line breaks, so wrapping an English paragraph anew keeps its translation.
+ * Applies a function to each translation unit of a document, such as a paragraph. Both extraction and translation use this class, so they
+ * use the same catalogue keys. A paragraph's key has no line breaks, so re-wrapping the English text keeps its translation.
  */
 public final class Paragraphs {
     private static final String MARKER = "(?:#{1,6}|[-*+>]|\\d{1,2}\\.) +";
@@ -18,7 +18,7 @@ public final class Paragraphs {
                     + ")?(?<text>(?<=# ).+|\\|.*|\\S.*(?:\n(?! *(?:" + MARKER + "|\\||```|~~~)) *\\S.*)*+)",
             Pattern.MULTILINE);
 
-    /** Skips strings. A comment goes on in the next line, unless that begins a TODO. */
+    /** Matches a line comment, or a string literal to skip it. A comment continues on the next line, unless that line is a TODO. */
     private static final Pattern COMMENT = Pattern.compile(
             "\"(?:[^\"\\\\\n]++|\\\\.)*+\"|(?<start>^ *// |// )(?<text>.+(?:\n\\k<start>(?!TODO).+)*+)",
             Pattern.MULTILINE);

@@ -25,7 +25,7 @@ import quorumbook.lessons.text.DecodedText;
 
 /** Reads and writes gettext catalogues. */
 public final class PoFiles {
-    /** The context of a word that answers a question. */
+    /** The gettext context ({@code msgctxt}) of a word that a learner may type to answer a prediction question. */
     public static final String ANSWER = "answer";
 
     private static final Pattern ENTRY = Pattern.compile("(?m)^(#~)? *msgid ");
@@ -51,7 +51,8 @@ public final class PoFiles {
         try {
             String text = DecodedText.read(file).text().replace("\r\n", "\n") + "\n";
             Catalog catalogue = new PoParser().parseCatalog(new StringReader(text), false);
-            // The parser stops without an error at a misplaced keyword, and an update would then drop the rest.
+            // The parser silently stops at a misplaced keyword. Updating the catalogue would then drop the remaining
+            // entries.
             long entries = ENTRY.matcher(text).results().count();
             if (catalogue.size() < entries) {
                 throw new IOException("only %d of its %d entries are readable; msgfmt shows the line"
@@ -85,7 +86,7 @@ public final class PoFiles {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A later folder overrides an earlier one. */
+    /** Loads the catalogues of all the folders. An entry from a later folder overrides an entry from an earlier folder. */
     static Translator load(String language, List<Path> folders) {
         Map<String, String> texts = new HashMap<>();
         Map<String, String> answers = new TreeMap<>();

@@ -23,7 +23,7 @@ public final class Translator {
     private final Map<String, String> texts;
     private final Map<String, String> answers;
 
-    /** @param answers for an English word of a prediction, the words that mean it, separated by {@code |} */
+    /** @param answers maps each English word that answers a prediction question to its translations, separated by {@code |} */
     public Translator(String language, Map<String, String> texts, Map<String, String> answers) {
         this.language = language;
         this.texts = texts;
@@ -67,7 +67,7 @@ public final class Translator {
         return texts.isEmpty();
     }
 
-    /** The usual word for an English word of a prediction, if this language has another. */
+    /** The preferred translation of a word that answers a prediction question. Empty if it is missing or equals the English word. */
     public Optional<String> answerWord(String english) {
         return Optional.ofNullable(answers.get(english))
                 .map(words -> words.replaceFirst("\\s*\\|.*", ""))
@@ -78,12 +78,12 @@ public final class Translator {
         return answers;
     }
 
-    /** Translates a literal, or a text that {@link Texts} composed. Any other text stays as it is. */
+    /** Translates a string literal of Quorumbook's code, or a text that {@link Texts} composed. Any other text is unchanged. */
     public String text(String text) {
         return !isEnglish() && Texts.isLiteral(text) ? lookUp(text) : value(text);
     }
 
-    /** Like {@link #text}, for a place where a single word may be an id or a value. */
+    /** Like {@link #text}, but leaves a single word untranslated, because it may be an id or a value. */
     public String value(String text) {
         if (isEnglish()) {
             return text;
@@ -103,7 +103,8 @@ public final class Translator {
             if (index >= arguments.size()) {
                 return found.group();
             }
-            // Chinese has spaces around Latin words only, and a translator cannot know what an argument will be.
+            // Chinese has spaces only around Latin words, and the template cannot know the argument, so the spaces are
+            // adjusted here.
             String argument = arguments.get(index);
             boolean joinsLeft = joins(template, found.start() - 1, argument, 0);
             boolean joinsRight = joins(argument, argument.length() - 1, template, found.end());
@@ -112,19 +113,19 @@ public final class Translator {
         });
     }
 
-    /** Returns the second of two translated parts of a line, without its leading space if the first ends in full-width punctuation. */
+    /** Returns {@code second}, which follows {@code first} in a line, without its leading space after full-width punctuation. */
     public String after(String first, String second) {
         boolean isRedundant =
                 !isEnglish() && isMark(first, first.length() - 1) && second.startsWith(" ") && !second.startsWith("  ");
         return isRedundant ? second.substring(1) : second;
     }
 
-    /** Whether a single space between these two characters is left out. Several spaces are layout. */
+    /** Whether a single space between these two characters is omitted. Several spaces are kept, because they align text. */
     private static boolean joins(String left, int last, String right, int first) {
         return (isHan(left, last) && isHan(right, first)) || (isMark(left, last) && !right.startsWith(" ", first));
     }
 
-    /** A full-width punctuation mark includes the space after it. */
+    /** Whether the character is full-width punctuation, which needs no space after it. */
     private static boolean isMark(String text, int index) {
         return index >= 0 && "。：，；、？！".indexOf(text.charAt(index)) >= 0;
     }
@@ -152,7 +153,7 @@ public final class Translator {
         return isEnglish() ? java : Paragraphs.ofComments(java, this::lookUp);
     }
 
-    /** @param lesson before its values are filled in */
+    /** Translates a lesson. Call it before the attempt's values are filled into the lesson's placeholders. */
     public Lesson lesson(Lesson lesson) {
         return isEnglish() ? lesson : Paragraphs.ofLesson(lesson, this::lookUp);
     }
