@@ -6,11 +6,11 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.UnaryTree;
 import java.util.Optional;
 
-/** Treats {@code n = n + 1}, {@code n += 1} and {@code n++} alike. */
+/** Recognizes assignments in javac's syntax tree, including {@code n += 1} and {@code n++}. */
 public final class Assignments {
     private Assignments() {}
 
-    /** Empty unless the tree is an assignment. */
+    /** The expression that is assigned to. Empty if the tree is not an assignment. */
     public static Optional<Tree> target(Tree tree) {
         if (tree instanceof AssignmentTree assignment) {
             return Optional.of(assignment.getVariable());

@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class BackgroundCall {
     private BackgroundCall() {}
 
-    /** The Java without its {@code &}, and without a comment after that. */
+    /** Returns the Java before the final {@code &}. Empty if the input is not a background call. */
     public static Optional<String> of(String input) {
         JavaOutline outline = JavaOutline.of(input);
         String code = outline.code();
@@ -30,12 +30,12 @@ public final class BackgroundCall {
         return Optional.of(java).filter(any -> isMeant);
     }
 
-    /** Whether it ends with a call, a block, a loop or a similar statement. A declaration would be lost in the job's JVM. */
+    /** Whether the Java ends with a call, block, loop or similar statement. A declaration would be lost in the background job's JVM. */
     public static boolean isPossibleFor(String java) {
         return lastStatement(java).filter(BackgroundCall::canBeJob).isPresent();
     }
 
-    /** Whether it can be read as statements or as declarations. */
+    /** Whether the Java can be parsed as statements or as declarations. */
     public static boolean isWellFormed(String java) {
         return lastStatement(java).isPresent()
                 || !ParsedMembers.withoutHeader(java).hasErrors();
@@ -55,7 +55,7 @@ public final class BackgroundCall {
                 : !(statement instanceof VariableTree || statement instanceof ClassTree);
     }
 
-    /** The operator {@code &} yields a primitive, so in {@code String id = register() &} it cannot be an operator that continues below. */
+    /** Matches {@code String id = register() &}. The operator {@code &} yields a primitive, so this {@code &} is not that operator. */
     private static boolean declaresObject(StatementTree statement) {
         return statement instanceof VariableTree variable
                 && !(variable.getType() instanceof PrimitiveTypeTree)

@@ -21,7 +21,7 @@ final class CommandNormalizer {
     private static final Pattern TAKES_ARGUMENT = Pattern.compile("-.*|\\|?grep|<|>>?");
     private static final Pattern KAFKA_TOOL = Pattern.compile("(?:.*\\|)?" + Language.KAFKA_TOOL);
 
-    /** A line continuation, the dashes, the option's name, and its value. */
+    /** Matches an option. The groups are a preceding line continuation, the option's name without its leading dashes, and its value. */
     private static final Pattern OPTION = Pattern.compile(
             "(\\\\\n|)[-" + Typography.DASHES + "]{1,2}([A-Za-z][-\\w." + Typography.DASHES + "]*+)([=;；\\\\].*|)",
             Pattern.DOTALL);
@@ -32,7 +32,7 @@ final class CommandNormalizer {
     private final List<Word> words;
     private final Consumer<Correction> corrections;
 
-    /** The index of a znode's value, which may be any word, such as {@code #1}. */
+    /** The index of the word that is a znode's value. A value may be any word, even {@code #1}, which looks like a comment. */
     private int value = NONE;
 
     private boolean isValueOptional;
@@ -106,7 +106,7 @@ final class CommandNormalizer {
         }
     }
 
-    /** A path that begins with a plain slash is valid as it is. */
+    /** Replaces the full-width slashes of a znode path. A path that begins with a plain slash is valid, and is not changed. */
     private void correctPaths() {
         for (int index = 1;
                 index < words.size() && index != value && !word(index).startsWith("/");
@@ -154,7 +154,7 @@ final class CommandNormalizer {
         }
     }
 
-    /** A special space between two words of a value is part of the value, as it is for zkCli. */
+    /** Joins the words of a value that only special spaces (such as no-break spaces) separate, because zkCli does not split there. */
     private void joinValue() {
         while (value + 1 < words.size()
                 && !Typography.isQuote(word(value).charAt(0))
@@ -181,7 +181,8 @@ final class CommandNormalizer {
     private void removeComment(int after) {
         for (int index = after + 1; index < words.size(); index++) {
             if (startsComment(word(index)) && isComment(index)) {
-                // As in "zk create /orders Order #1". A plain comment needs no remark.
+                // Report the removal if the word may be data, as in "zk create /orders Order #1", but not for an
+                // obvious comment.
                 boolean mayBeMeantAsData = !word(index).matches("#+|//");
                 if (mayBeMeantAsData) {
                     corrections.accept(Correction.COMMENTS);
@@ -194,7 +195,8 @@ final class CommandNormalizer {
     private boolean isComment(int index) {
         String next = word(index + 1);
         if (index == value) {
-            // If this word were the value, the next word would be an invalid ACL, so it starts a comment.
+            // This word starts a comment if the value is optional and the next word, such as an invalid ACL, cannot
+            // follow a value.
             return isValueOptional && !mayFollowValue(next);
         }
         if (word(index).startsWith("#")) {
@@ -208,9 +210,7 @@ final class CommandNormalizer {
                         && !OPTION_OR_OPERATOR.matcher(next).matches());
     }
 
-    /**
-     * Removes a final semicolon, unless it is the whole value, one of several as in {@code a=1;b=2;}, or punctuation in a Chinese value.
-     */
+    /** Removes a final semicolon, unless it is data: the whole value, a separator as in {@code a=1;b=2;}, or Chinese punctuation. */
     private void removeSemicolon() {
         int last = words.size() - (word(words.size() - 1).isEmpty() ? 2 : 1);
         String text = word(last);

@@ -3,11 +3,11 @@ package quorumbook.repl.input;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts a command line into words without losing a character, and accepts word-processor quotes and special spaces. */
+/** Splits a command line into words and the spaces between them. Accepts word-processor (curly) quotes and special spaces. */
 final class CommandWords {
-    /** How the tool that gets the line reads quotes. */
+    /** The quoting rules of the tool that runs the command line. */
     enum Quoting {
-        /** Only around a whole word, and without escapes. */
+        /** Quotes count only around a whole word, and there are no escapes. */
         ZK_CLI,
         SHELL
     }
@@ -67,7 +67,7 @@ final class CommandWords {
         }
     }
 
-    /** Inside a word, a word-processor quote is an apostrophe or part of a value. */
+    /** Whether the quote opens a quotation. Inside a word, a curly quote is usually an apostrophe or part of a value. */
     private boolean mayOpen(char quote) {
         return text.isEmpty()
                 || (quoting == Quoting.SHELL
@@ -84,7 +84,7 @@ final class CommandWords {
         int curlyEnd = curlyClosing(plain);
         int end = curlyEnd < 0 ? plainEnd : curlyEnd;
         if (end < 0) {
-            // A plain quote may be closed on the next line, so the rest of this one is quoted.
+            // A plain quote may be closed on the next line, so the rest of this line is quoted.
             copyTo(opening == plain ? line.length() : at + 1);
             return;
         }

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
 /**
- * Handles a compact source file of Java 25, which has {@code main} and other members without a class. A check that calls its methods treats
- * it as a script. Everywhere else it is wrapped in a class and run. Neither needs JDK 25.
+ * Handles a compact source file of Java 25, which has {@code main} and other members without a class. If a check calls the file's methods,
+ * the file is treated as a script. Otherwise it is wrapped in a class and run. JDK 25 is not needed.
  */
 public final class CompactSource {
-    /** Follows the file's text in a submission, before the files of the classes that it uses. */
+    /** In a submission, this marker line separates the compact file's text from the source files that it uses. */
     private static final String MARK = "\n//// end of compact source file ";
 
     private CompactSource() {}
@@ -32,7 +32,8 @@ public final class CompactSource {
     /** The file with a class around its members. Line numbers do not change. */
     static JavaFile withClass(String name, String text) {
         String stem = name.replaceFirst("\\.[^.]*$", "");
-        // Its name must not hide a class that the code uses.
+        // The wrapper class is named after the file, unless that name is invalid or would hide a class that the code
+        // uses.
         boolean isFree = SourceVersion.isName(stem) && !stem.contains(".") && !new JavaWords(text).contain(stem);
         int start = endOfImports(text);
         return new JavaFile(
@@ -42,7 +43,7 @@ public final class CompactSource {
                                 text.substring(0, start), isFree ? stem : "CompactSourceFile", text.substring(start)));
     }
 
-    /** @param files the result of {@link #withClass}, and the files that it uses */
+    /** Builds the submission for a compact file. {@code files} are the result of {@link #withClass}, then the files that it uses. */
     static String submission(String text, List<JavaFile> files) {
         String imports = implicitImports(files);
         boolean fitsFirstLine = imports.isEmpty() || text.matches("(?s)(?://|import\\s|\\R).*");
@@ -50,7 +51,7 @@ public final class CompactSource {
                 + JavaSources.safe(files.get(0).name()) + "\n" + JavaSources.write(files.subList(1, files.size()));
     }
 
-    /** Turns such a submission into source files. Any other text stays as it is. */
+    /** Converts the result of {@link #submission} into source files that javac can compile. Any other text is returned unchanged. */
     public static String runnable(String submission) {
         String[] halves = submission.split(MARK, 2);
         if (halves.length < 2 || !halves[1].contains("\n") || !isCompact(halves[0])) {

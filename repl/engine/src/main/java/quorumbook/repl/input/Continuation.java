@@ -15,7 +15,7 @@ final class Continuation {
     private static final Pattern ONLY_CONTINUES =
             Pattern.compile("\\.(?!\\d)|[?:,*%&|^>=;\\[]|->|!=|[-+<]=|<<|/[\\s=]|instanceof\\b");
 
-    /** These may also begin the next input: {@code -x}, {@code (a).b()}, a block, a generic method. */
+    /** Tokens that may continue a line, but may also begin a new input: {@code -x}, {@code (a).b()}, a block, a generic method. */
     private static final Pattern MAY_CONTINUE = Pattern.compile("\\+(?!\\+)|-(?!-)|[({<]");
 
     private static final Pattern ELSE = Pattern.compile("else\\b");
@@ -49,7 +49,7 @@ final class Continuation {
                         && beginsValidJava(java + "\n" + line));
     }
 
-    /** Requires indentation or a similar sign. A bare {@code -x} after {@code int x = 1} is a separate input, as it was at the prompt. */
+    /** Whether indentation or similar layout suggests a continuation. A bare {@code -x} after {@code int x = 1} is a separate input. */
     private static boolean looksLikeAContinuation(String java, String line, String next) {
         return indentation(line) > indentation(java) || next.matches("[-+<]\\s.*|.*[;{]");
     }

@@ -15,11 +15,11 @@ import java.util.stream.IntStream;
 import javax.lang.model.SourceVersion;
 
 /**
- * An import, type, method or variable of an input, as javac's parser reads it.
+ * An import, type, method or variable that an input declares, as found by javac's parser.
  *
- * @param name what {@code /drop} takes: a simple name, or a package with its star
+ * @param name the argument for the command {@code /drop}: a simple name, or a package with its star
  * @param parameters a method's parameter types, without type arguments; the full name of a static import
- * @param start its offset in the input; the variables of {@code int a, b;} have the same
+ * @param start its offset in the input; the variables of {@code int a, b;} have the same offset
  */
 public record Declaration(Kind kind, String name, List<String> parameters, int start, int end) {
     private static final Pattern IMPORTS = Pattern.compile("\\s*+(?:import\\s[^;]*+;?\\s*+)++");
@@ -31,7 +31,7 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
         VARIABLE
     }
 
-    /** Empty for a statement. */
+    /** The declarations in the Java. Empty for a statement. */
     public static List<Declaration> in(String java) {
         Optional<JavaSources> sources = JavaSources.of(java);
         if (sources.isPresent()) {
@@ -104,7 +104,7 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
         return imports;
     }
 
-    /** Empty for an initializer block. */
+    /** The declaration of a class member. Empty for an initializer block. */
     public static Optional<Declaration> of(Tree member, int start, int end) {
         if (member instanceof MethodTree method) {
             List<String> types = method.getParameters().stream()
@@ -134,7 +134,7 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
                         .allMatch(index -> mayBeSameType(parameters.get(index), other.parameters.get(index)));
     }
 
-    /** {@code Date} may be {@code java.sql.Date}, but {@code java.util.Date} is not. */
+    /** An unqualified name matches any package: {@code Date} matches {@code java.sql.Date}, but {@code java.util.Date} does not. */
     private static boolean mayBeSameType(String one, String other) {
         return one.equals(other) || one.equals(withoutPackages(other)) || other.equals(withoutPackages(one));
     }
@@ -148,7 +148,7 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
         return kind == Kind.METHOD ? name + "(" + withoutPackages(String.join(",", parameters)) + ")" : name;
     }
 
-    /** @param typed a name, or a method's name with its parameters, whose own names may be left out */
+    /** Whether {@code typed} is this declaration's name, or a method's name with its parameter types and optional parameter names. */
     public boolean isNamed(String typed) {
         return typed.equals(name)
                 || label().equals(withoutPackages(erased(typed)).replaceAll("(?<=[\\w\\]])\\s+\\w+|\\s", ""));

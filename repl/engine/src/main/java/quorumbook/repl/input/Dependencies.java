@@ -27,7 +27,7 @@ public final class Dependencies {
         return reached;
     }
 
-    /** The used ones, and the candidates that use them directly or through other candidates. */
+    /** Returns {@code used}, and the candidates that use any of its elements directly or through other candidates. */
     public static <T> Set<T> withUsers(Collection<T> used, Collection<T> candidates, BiPredicate<T, T> uses) {
         return reachedFrom(used, candidates, (found, user) -> uses.test(user, found));
     }

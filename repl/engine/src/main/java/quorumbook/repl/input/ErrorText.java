@@ -15,7 +15,7 @@ public final class ErrorText {
             + "|is required|not (?:found|exist|available|set|valid|allowed|supported|permitted)";
     private static final String FAILURE_SENTENCE = "^" + NO_QUESTION + FOUR_WORDS + ".*\\b(?:" + FAILURE + ")\\b";
 
-    /** The site's search uses this pattern too, so it must mean the same in JavaScript. */
+    /** The website's search uses this pattern too, so the pattern must have the same meaning in JavaScript. */
     public static final Pattern PATTERN =
             Pattern.compile(String.join("|", EXCEPTION, STACK_FRAME, LOG_LINE, FAILURE_SENTENCE));
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The structure that javac's parser finds in a source file. After a syntax error, it has what the parser could recover. */
 final class FileStructure {
-    /** The parser looks ahead from each {@code <}, which takes quadratic time. No source file has that many. */
+    /** The parser looks ahead from each {@code <}, which takes quadratic time. No real source file reaches this limit. */
     private static final int MAX_ANGLE_BRACKETS = 5000;
 
     private final CompilationUnitTree unit;
@@ -68,7 +68,7 @@ final class FileStructure {
                 .orElse("");
     }
 
-    /** 0 if there is no package declaration. */
+    /** The offset after the package declaration, or 0 if there is none. */
     int packageEnd() {
         return packageDeclaration().map(this::end).orElse(0);
     }
@@ -105,7 +105,7 @@ final class FileStructure {
         return type.getSimpleName().contentEquals(JavaParsing.FILE_NAME);
     }
 
-    /** Whether it has nothing but a package declaration, imports and types, and no syntax error. */
+    /** Whether the file has nothing but a package declaration, imports and types, and no syntax error. */
     boolean isValid() {
         return firstError.isEmpty() && hasOnlyDeclarations();
     }
@@ -123,7 +123,7 @@ final class FileStructure {
                         && (isAtTheEnd || end(type) < 0 || error.getPosition() < end(type)));
     }
 
-    /** Every simple or dotted name in the code, at its full length. */
+    /** Every simple or dotted name in the code. For {@code a.b.c} the set has the whole name, and not its prefixes. */
     Set<String> names() {
         return names;
     }
@@ -146,7 +146,7 @@ final class FileStructure {
         return (int) positions.getEndPosition(unit, tree);
     }
 
-    /** Empty for a tree that is not a name. Unlike {@code toString}, it does not escape letters outside of ASCII. */
+    /** The name, such as {@code a.b.c}, or empty if the tree is not a name. Unlike {@code toString}, it does not escape non-ASCII. */
     static String dottedName(Tree tree) {
         if (tree instanceof MemberSelectTree member) {
             String owner = dottedName(member.getExpression());

@@ -18,7 +18,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
     public static final InputReader FOR_VALID_JAVA =
             new InputReader(java -> !JavaOutline.of(java).endsDeclaration());
 
-    /** For any text when no JShell is available. It treats a bare expression such as {@code 1 + 1} as unfinished. */
+    /** For any text when no JShell is available. Unlike JShell, it treats a bare expression such as {@code 1 + 1} as unfinished. */
     public static final InputReader WITHOUT_JSHELL =
             new InputReader(java -> !JavaOutline.of(java).endsDeclaration()
                     && !java.startsWith("import ")
@@ -43,15 +43,18 @@ public record InputReader(Predicate<String> needsMoreJava) {
     }
 
     /**
-     * The inputs, without the blank lines and comments between them. If the text only declares types and one has a
-     * {@code main} method, a call of it is added. See also {@link SealedOrder}.
+     * The inputs in running order, without the blank lines and comments between them. If the text only declares types and one of them has a
+     * {@code main} method, a call of that method is added. {@link SealedOrder} reorders sealed types.
      */
     public List<String> inputs(String text) {
         List<String> inputs = inRunningOrder(CompactSource.runnable(text));
         return MainMethod.withCall(inputs, List.of()).orElse(inputs);
     }
 
-    /** As {@link #inputs}, for an exercise whose check calls the learner's methods. A class that has such methods is not run. */
+    /**
+     * As {@link #inputs}, for an exercise whose check calls the learner's methods. If a class has methods besides {@code main},
+     * {@code main} is not called.
+     */
     public List<String> inputsOfProgram(String text) {
         List<String> inputs = inRunningOrder(text);
         return MainMethod.withCall(inputs, List.of())
@@ -108,7 +111,6 @@ public record InputReader(Predicate<String> needsMoreJava) {
                 .toString();
     }
 
-    /** Without the byte order mark that some editors on Windows write. */
     public static String withoutByteOrderMark(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
@@ -117,7 +119,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return Language.of(input) == Language.JAVA;
     }
 
-    /** As {@link #inputs}, but nothing is added or moved. */
+    /** As {@link #inputs}, but the inputs keep their order, and no call of {@code main} is added. */
     public List<String> split(String text) {
         return texts(splitNormalized(normalized(text)));
     }
@@ -130,7 +132,8 @@ public record InputReader(Predicate<String> needsMoreJava) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         List<Input> inputs = new ArrayList<>();
         boolean isSourceFile = new JavaFile("", text).isValid();
-        // JShell would end a member at a line that is complete by itself, such as one with only its type.
+        // Find the members' ends with javac. JShell would end a member at any line that looks complete, such as a line
+        // with only a type.
         Map<Integer, Integer> memberEnds = isSourceFile || lines.size() < 2
                 ? Map.of()
                 : ParsedMembers.linesOfMembers(lines.stream()
@@ -166,7 +169,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
             if (!isJava) {
                 inputs.add(new Input(input, start));
             } else if (!isOnlyComments(input)) {
-                // JShell looks for comments and literals without reading Unicode escapes.
+                // Decode Unicode escapes here, because JShell ignores them when it looks for comments and literals.
                 inputs.add(new Input(JavaOutline.unescaped(input), start));
             }
             start = end;
@@ -202,7 +205,8 @@ public record InputReader(Predicate<String> needsMoreJava) {
 
     /**
      * The index of the line after the package declaration, imports and types that begin at {@code start}, or {@code start} if there is no
-     * type. Each is parsed alone, because javac's parser cannot find the end of a class that has an error or is followed by a script.
+     * type. Each declaration is parsed alone, because javac's parser cannot find the end of a class that has an error or is followed by a
+     * script.
      */
     static int endOfTypes(List<String> lines, int start) {
         int end = start;
@@ -317,13 +321,13 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return !isForShell && (awaitsDeclaration(java) || needsMoreJava.test(JavaOutline.unescaped(java)));
     }
 
-    /** Whether annotations or modifiers still await their declaration. JShell reports them as an error until it has begun. */
+    /** Whether the Java ends in annotations or modifiers whose declaration has not begun yet. JShell would report that as an error. */
     private static boolean awaitsDeclaration(String java) {
         JavaOutline outline = JavaOutline.of(java);
         if (outline.endsDeclaration() || !outline.code().contains("@")) {
             return false;
         }
-        // A variable needs no semicolon at the prompt.
+        // Add a semicolon for the parser, because a variable declaration needs none at the prompt.
         return !FileStructure.parse("class W {" + java + "\n;}").isValid() && Continuation.beginsValidJava(java);
     }
 

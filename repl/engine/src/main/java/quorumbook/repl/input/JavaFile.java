@@ -16,7 +16,7 @@ public final class JavaFile {
 
     public static final String SUFFIX = ".java";
 
-    /** Text without one of these declares no type, so commands and statements need not wait for the parser. */
+    /** Text without one of these keywords declares no type, so the slow parser is skipped for commands and statements. */
     private static final Pattern TYPE_KEYWORD = Pattern.compile("\\b(?:class|interface|enum|record)\\b|\\\\u");
 
     /** JShell allows these on a top-level type, and javac does not. */
@@ -32,7 +32,7 @@ public final class JavaFile {
         this.text = text;
     }
 
-    /** For text that came without a file name. */
+    /** Creates a file for text that has no file name. The file is named after its first type. */
     static JavaFile unnamed(String text) {
         JavaFile file = new JavaFile("", text);
         JavaFile named = new JavaFile(file.typeNames().stream().findFirst().orElse("Solution") + SUFFIX, text);
@@ -65,7 +65,7 @@ public final class JavaFile {
         return structure().packageEnd();
     }
 
-    /** The import declarations, in javac's layout. */
+    /** The import declarations, as javac formats them. */
     public List<String> imports() {
         return structure().imports().stream()
                 .map(each -> each.toString().strip())
@@ -118,12 +118,12 @@ public final class JavaFile {
                 && structure().names().stream().anyMatch(each -> (each + ".").startsWith(WORKBOOK + "."));
     }
 
-    /** Whether it declares types, and javac's parser accepts all of it. */
+    /** Whether the file declares types, and javac's parser accepts the whole file. */
     boolean isValid() {
         return !types().isEmpty() && structure().isValid();
     }
 
-    /** Whether it has only a package declaration, imports, and types that a source file may have. A type may have errors. */
+    /** Whether the file has only a package declaration, imports, and types without script-only modifiers. A type may have errors. */
     boolean hasOnlyFileDeclarations() {
         return structure().hasOnlyDeclarations()
                 && types().stream()
@@ -131,7 +131,7 @@ public final class JavaFile {
                                 type -> Collections.disjoint(type.getModifiers().getFlags(), SCRIPT_MODIFIERS));
     }
 
-    /** False for a script that has methods, statements or commands outside of classes. */
+    /** Whether this is a Java source file, and not a script with methods, statements or commands outside of classes. */
     boolean isCompilationUnit() {
         if (usesWorkbookClass() || (isValid() && hasOnlyFileDeclarations())) {
             return true;
@@ -139,7 +139,8 @@ public final class JavaFile {
         List<String> lines = text.lines().toList();
         int end = InputReader.endOfTypes(lines, 0);
         String rest = String.join("\n", lines.subList(end, lines.size()));
-        // One brace too many makes the members after it look like a script.
+        // An extra closing brace makes the members after it look like a script, so such a file still counts as a source
+        // file.
         return (end > 0 && !JavaOutline.of(rest).hasCode())
                 || (!types().isEmpty() && JavaOutline.of(text).hasStrayBrace());
     }

@@ -51,7 +51,7 @@ final class JavaNormalizer {
         return out.toString();
     }
 
-    /** Writes the next characters, and returns the offset after them. The methods below follow the same convention. */
+    /** Writes the next normalized characters, and returns the offset after them, as the methods below do that return an int. */
     private int next(String line, int at) {
         if (scanner.isOpen()
                 || JavaScanner.beginsComment(line, at)
@@ -95,7 +95,7 @@ final class JavaNormalizer {
         return copy(line, at, Math.min(line.length(), at + (line.charAt(at) == '\\' ? 2 : 1)));
     }
 
-    /** A literal that begins with a plain quote ends at a word-processor quote only if the line has no plain one for it. */
+    /** Writes a literal. If it opens with a plain quote, a word-processor quote closes it only if no plain quote on the line does. */
     private int literal(String line, int start) {
         char opening = line.charAt(start);
         char plain = Typography.plainQuote(opening);

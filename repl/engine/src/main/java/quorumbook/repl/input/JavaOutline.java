@@ -30,7 +30,8 @@ final class JavaOutline {
     }
 
     /**
-     * Replaces Unicode escapes, as javac does first. Only those of printable ASCII and line ends affect the structure, so others are kept.
+     * Decodes Unicode escapes, as javac does before parsing. Only printable ASCII and line ends affect the structure, so other escapes are
+     * kept.
      */
     static String unescaped(String text) {
         return !text.contains("\\u")
@@ -88,9 +89,7 @@ final class JavaOutline {
         }
     }
 
-    /**
-     * Whether a comment, text block or brace is open. After an unterminated string, braces do not count, since it may hide some of them.
-     */
+    /** Whether a comment, text block or brace is open. Braces are ignored after an unterminated string, which may hide some braces. */
     boolean isOpen() {
         return scanner.isOpen() || (braces > 0 && !hasUnclosedLiteral);
     }

@@ -14,7 +14,7 @@ import javax.tools.ToolProvider;
 
 /** Runs javac's parser on a source file that is in memory. */
 public final class JavaParsing {
-    /** The name of the in-memory file. It is chosen so that no class of a learner has it. */
+    /** The name of the in-memory file. It is chosen so that no class of a learner has this name. */
     static final String FILE_NAME = "$Source";
 
     /** With an empty processor path, javac does not open every jar of our class path to look for plug-ins. */

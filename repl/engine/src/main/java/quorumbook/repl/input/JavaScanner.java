@@ -22,7 +22,7 @@ public final class JavaScanner {
         }
     }
 
-    /** The comment or text block in which the last line has ended, or else {@code CODE}. */
+    /** The kind of region that is still open at the end of the previous line: a comment or a text block, or else {@code CODE}. */
     private Kind open = Kind.CODE;
 
     JavaScanner() {}

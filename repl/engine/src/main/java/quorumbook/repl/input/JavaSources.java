@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Source files as one input, which javac compiles instead of JShell. Comment lines mark where each file begins, so a solution
- * of several files is still one text wherever submissions are stored or sent.
+ * Source files as one input, which is compiled by javac and not by JShell. A marker comment precedes each file, so a solution of several
+ * files is still one text wherever submissions are stored or sent.
  *
- * @param files the first is the one that the learner named
- * @param isMarked false for classes that follow a package declaration in a script
+ * @param files the first is the file that the learner named
+ * @param isMarked whether the input has marker comments; false for classes that follow a package declaration in a script
  */
 public record JavaSources(List<JavaFile> files, boolean isMarked) {
     private static final String BEGIN = "//// file ";
@@ -58,7 +58,7 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
         return line.startsWith(BEGIN) && line.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
     }
 
-    /** The index after the last line of the one file whose mark is at {@code start}. */
+    /** The index after the last line of the file whose marker comment is at {@code start}. */
     static int endOfFile(List<String> lines, int start) {
         return IntStream.range(start + 1, lines.size())
                 .filter(line -> beginsFile(lines.get(line)) || lines.get(line).startsWith(END))
@@ -75,7 +75,6 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
                 + 1;
     }
 
-    /** The text of the file of that name. */
     public Optional<String> textOf(String name) {
         return files.stream()
                 .filter(file -> file.name().equals(name))
@@ -87,7 +86,7 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
         return files.stream().flatMap(file -> file.typeNames().stream()).toList();
     }
 
-    /** The text of these sources, without the files that declare no type. */
+    /** Returns {@code text}, from which these sources were parsed, without the files that declare no type. */
     String withoutEmptyFiles(String text) {
         List<JavaFile> kept =
                 files.stream().filter(file -> !file.types().isEmpty()).toList();

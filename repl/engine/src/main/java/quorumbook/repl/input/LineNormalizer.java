@@ -21,19 +21,19 @@ final class LineNormalizer {
             Pattern.compile("\\s*(?:[.+?:{]|&&|\\|\\||(?:else|catch|finally|throws)\\b)");
     private static final Pattern PRODUCER_RECORD = Pattern.compile(">(?!\\s+" + Language.KAFKA_TOOL + ").*");
 
-    /** The slash key gives these in a Chinese input method. */
+    /** Matches a command with the character that the slash key produces in a Chinese input method. */
     private static final Pattern COMMAND_WITH_OTHER_SLASH = Pattern.compile(" *[、／][a-z]+(?: .*)?");
 
     private static final Pattern SEARCH = Pattern.compile(" */(?:se|sea|sear|searc|search)(?:\\s|$)");
     private static final Pattern FENCE = Pattern.compile("\\h*+(?:`{3,}+[^`]*+|~{3,}+\\h*+[\\w-]*+\\h*+)");
     private static final Pattern INLINE_CODE = Pattern.compile("\\h*+(`++)([^`]++)\\1\\h*+");
 
-    /** The kind of the last pasted input. A following line without a prompt may be its output. */
+    /** The kind of output that the last pasted input may have printed. A following line without a prompt may be that output. */
     private enum Output {
         NONE,
         TOOL,
         JAVA,
-        /** Lessons, hints and checks print indented commands, which are output and must not run. */
+        /** Output of a workbook command. Lessons, hints and checks print indented commands, which are output and must not run. */
         WORKBOOK
     }
 
@@ -45,13 +45,13 @@ final class LineNormalizer {
     private final Map<Integer, Integer> commandEnds = new HashMap<>();
     private Output output;
 
-    /** The number of lines taken, which is also the number of the current line. */
+    /** The number of lines read so far, which is also the number of the current line. */
     private int taken;
 
-    /** An empty line follows for each line that was joined to the current input, so that later lines keep their numbers. */
+    /** The number of lines joined to the current input. As many empty lines are added, so that later lines keep their numbers. */
     private int joinedLines;
 
-    /** @param promptNames the names that are known to be prompts in this text */
+    /** @param promptNames the words that are already known to begin a prompt in this text */
     LineNormalizer(String text, Set<String> promptNames) {
         this.lines = text.lines().toList();
         this.promptNames = new HashSet<>(promptNames);
@@ -78,7 +78,7 @@ final class LineNormalizer {
         return new NormalizedText(result.toString(), firstLines, commandEnds);
     }
 
-    /** A source file that javac accepts is never corrected. Returns {@code taken} if none begins here. */
+    /** The end index of the valid source file that begins here, which is never corrected. Returns {@link #taken} if there is none. */
     private int endOfValidJava() {
         int end = JavaSources.beginsFile(lines.get(taken))
                 ? JavaSources.endOfFile(lines, taken)
@@ -161,7 +161,7 @@ final class LineNormalizer {
         return promptNames.isEmpty() || output == Output.NONE ? 0 : Transcript.continuationPrompt(plain);
     }
 
-    /** Takes a line that belongs to the input before it. */
+    /** Reads the next line as a continuation of the current input, and removes its continuation prompt. */
     private String continuation() {
         String line = lines.get(taken++);
         return line.substring(continuationPrompt(Typography.withPlainSpaces(line)));
@@ -199,7 +199,7 @@ final class LineNormalizer {
         return shellCommand(line, isZkCli ? Language.ZK : language);
     }
 
-    /** Joins the further lines of a pasted log or stack trace to the search, so that they are not run as Java. */
+    /** Joins the further lines of a pasted log or stack trace to the {@code /search} command, so that they are not run as Java. */
     private String withRestOfError(String search) {
         int end = taken;
         for (int next = taken; next < lines.size(); next++) {
@@ -215,7 +215,7 @@ final class LineNormalizer {
         return (search + " " + take(end).replace('\n', ' ')).stripTrailing();
     }
 
-    /** Also takes the lines after a backslash, and the here-document. */
+    /** Reads and normalizes a whole command, including the lines after a backslash and its here-document. */
     private String shellCommand(String firstLine, Language language) {
         String command = withWrappedLines(firstLine, language);
         int last = Math.min(lines.size(), taken + MAX_CONTINUED_LINES);
@@ -232,8 +232,8 @@ final class LineNormalizer {
 
     private String withWrappedLines(String typed, Language language) {
         String command = CommandNormalizer.normalize(typed, language, this::note);
-        // In a transcript, only an option continues a command. Any other line may be an error message about a missing
-        // value.
+        // In a pasted transcript, only an option continues a command. Any other line may be an error message about a
+        // missing value.
         while (taken < lines.size()
                 && !ShellCommand.continuesOnNextLine(command, command.length())
                 && (output == Output.NONE || lines.get(taken).stripLeading().startsWith("-"))) {
