@@ -18,11 +18,7 @@ public interface Layout<C> {
     /** Whether these cells are certainly data, and so neither a title nor a line of a comment. */
     boolean isData(Map<C, String> cells);
 
-    /**
-     * Repairs a row that has more cells than the header, by joining the extra cells. The reader rejects a row that still has extra cells.
-     *
-     * @param width the number of cells in the header
-     */
+    /** Joins the extra cells of a row that has more cells than the header's {@code width}. A row that is still too long is rejected. */
     default Row joinExtraCells(Row row, Map<C, Integer> columns, int width, String separator) {
         return row;
     }
