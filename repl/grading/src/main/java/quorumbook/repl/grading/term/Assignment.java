@@ -28,7 +28,7 @@ public record Assignment(
         }
     }
 
-    /** Whether more than half of the first submissions arrived over two months after the due time. This suggests last year's due date. */
+    /** Whether most first submissions arrived over two months after the due time, which suggests that the due time is last year's. */
     public boolean isMonthsLate(Collection<ZonedDateTime> firstArrivals) {
         return 2 * firstArrivals.stream().filter(due.plusMonths(2)::isBefore).count() > firstArrivals.size();
     }

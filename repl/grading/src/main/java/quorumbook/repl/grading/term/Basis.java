@@ -11,8 +11,7 @@ import quorumbook.repl.grading.rubric.Score;
 /**
  * The state of a learner's work that the teacher saw when giving a mark. It is used to detect later changes.
  *
- * @param submissions the SHA-256 of the latest text of each submission source (such as a file) of the learner
- * @param max the exercise's maximum points
+ * @param submissions the SHA-256 of the learner's latest text from each source of submissions, such as a workbook
  * @param byGrader the grader's points after the late rule; empty while the grader cannot decide them
  */
 public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecimal> byGrader) {

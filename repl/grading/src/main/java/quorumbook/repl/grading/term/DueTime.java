@@ -33,11 +33,7 @@ record DueTime(YamlValue value) {
             "cest|mes?z", "Europe/Berlin",
             ".*(beijing|china|北京).*", "Asia/Shanghai");
 
-    /**
-     * Parses the value.
-     *
-     * @param defaultZone the zone for a time that has no zone; empty if the zone is required
-     */
+    /** Parses the value. If {@code defaultZone} is empty, the value must state a time zone. */
     ZonedDateTime read(Optional<ZoneId> defaultZone) {
         Matcher parts = PARTS.matcher(value.text());
         if (!parts.matches() || parts.group("time") == null) {

@@ -14,7 +14,7 @@ import quorumbook.repl.grading.rubric.Scored;
  * A learner's work on one exercise, with the teacher's mark if there is a mark.
  *
  * @param byGrader the version of the work that counts, with the grader's points after the late rule
- * @param latest the latest result of each submission source (such as a file) of the learner
+ * @param latest the learner's latest result from each source of submissions, such as a workbook
  */
 public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<Mark> mark) {
     Basis basis() {
@@ -72,11 +72,7 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
                         old.basis().rescaledTo(basis())));
     }
 
-    /**
-     * Applies the mark to the grader's score.
-     *
-     * @param source the file and line of the mark
-     */
+    /** Applies the mark to the grader's score. {@code source} is the file and line of the mark. */
     Scored scored(String source) {
         Mark given = mark.orElseThrow();
         Adjustment adjustment = byGrader.adjustment()

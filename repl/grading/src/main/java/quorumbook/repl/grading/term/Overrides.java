@@ -40,11 +40,7 @@ public final class Overrides {
         return new Overrides(new MarkMemory());
     }
 
-    /**
-     * Reads the overrides files in the output folder.
-     *
-     * @throws IllegalArgumentException for a mistake in a file; the message has the file, the line and what to do
-     */
+    /** Reads the overrides files. Throws {@link IllegalArgumentException} for a mistake, with the file, the line and what to do. */
     public static Overrides in(Path out, People people, Collection<String> known, Rubric rubric) {
         Overrides overrides = new Overrides(MarkMemory.in(out));
         Consumer<String> remarks = overrides.remarks::add;

@@ -66,8 +66,8 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         // Parsing the edited text ensures that the next run accepts the file.
         Map<List<String>, List<Line>> after = byKey(reader.lines(table(file, editor.text(), reader)), ofAssistants);
         for (Change change : changes) {
-            // A line without points and comment confirms the grader's points if it has a snapshot. Remove the snapshot,
-            // so that an identical line that the teacher prepares later is not taken for a confirmation.
+            // Otherwise, an empty line that the teacher prepares later would get this line's snapshot and count as a
+            // confirmation of points.
             before.getOrDefault(change.key(), List.of()).stream()
                     .filter(Line::isEmpty)
                     .forEach(memory::forget);

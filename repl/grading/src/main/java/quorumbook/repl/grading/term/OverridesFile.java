@@ -201,10 +201,7 @@ final class OverridesFile implements Layout<String> {
                 .map(person -> new Line(person, digest, exercise, points, comment, file, row.line()));
     }
 
-    /**
-     * Finds the student of a line whose name is unknown but matched in an earlier run. Such a name is not a typo: the student was renamed,
-     * or has left.
-     */
+    /** Finds the student of a line whose unknown name matched in an earlier run. The student was then renamed, or has left the class. */
     private Optional<Person> formerlyCalled(String student, String digest, String where) {
         String key =
                 memory.learner(digest).orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where)));

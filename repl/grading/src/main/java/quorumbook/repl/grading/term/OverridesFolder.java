@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.term.OverridesFile.Line;
 
-/** The files of overrides in a grades folder: the teacher's, and one for each assistant, such as {@code overrides-kim.xlsx}. */
+/** The files of overrides (manually set points) in a grades folder: the teacher's, and assistants' such as {@code overrides-kim.xlsx}. */
 record OverridesFolder(Path folder, Consumer<String> remarks) {
     static final String SEEN = "overrides-seen.json";
 
@@ -51,7 +51,7 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
         return earlier;
     }
 
-    /** The teacher's own file comes first. */
+    /** Lists the overrides files, with the teacher's file first. */
     List<Path> files() {
         List<Path> files = new ArrayList<>();
         for (Path entry : entries()) {

@@ -17,7 +17,7 @@ public record StateFile<T>(String name, Class<T> type) {
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
-    /** @throws IllegalArgumentException if it is there and cannot be read */
+    /** Reads the file; empty if it does not exist. Throws {@link IllegalArgumentException} if it exists but cannot be read. */
     public Optional<T> read(Path out) {
         Path file = out.resolve(name);
         try {

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The assignments of a course, in the order of their due times. No exercise is in two of them.
+ * The assignments of a school term, in the order of their due times. No exercise is in two assignments.
  *
- * @param remarks what was guessed when the file was read
+ * @param remarks warnings about guesses that were made when the term's file was read
  */
 public record Term(List<Assignment> assignments, Optional<Path> rubric, List<String> remarks) {
     public static final Term NONE = new Term(List.of(), Optional.empty(), List.of());
@@ -32,7 +32,7 @@ public record Term(List<Assignment> assignments, Optional<Path> rubric, List<Str
         return new TermFile(known).read(file);
     }
 
-    /** The term's remarks, and one more about these extensions, which match no student. */
+    /** The term's remarks, plus a remark that lists the given extensions, if any, as matching no student. */
     public List<String> remarksWith(List<Assignment.Extension> unused) {
         String names = unused.stream()
                 .map(each -> "'%s' (%s)".formatted(each.student(), each.where()))

@@ -19,7 +19,7 @@ import quorumbook.lessons.text.DecodedText;
 import quorumbook.repl.grading.rubric.YamlValue;
 import quorumbook.repl.grading.table.EncodingRemark;
 
-/** Reads the YAML file that docs/teaching/classroom.md describes. */
+/** Reads the YAML file with a term's assignments, due times and extensions. docs/teaching/classroom.md describes the format. */
 final class TermFile {
     private static final Pattern LATE = Pattern.compile("(?i)(100|\\d\\d?) *%( +(?:per|a) +day)?");
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}]\\P{C}{0,59}");
