@@ -7,7 +7,7 @@ final class Backoff {
     private static final long FIRST_MILLIS = 500;
     private static final long NORMAL_MAX_MILLIS = 5_000;
 
-    /** After about ten minutes the class is probably over. */
+    /** This many attempts take about ten minutes. After that the class is probably over, so longer delays are used. */
     private static final int NORMAL_ATTEMPTS = 160;
 
     private static final long LONGEST_MILLIS = 30_000;

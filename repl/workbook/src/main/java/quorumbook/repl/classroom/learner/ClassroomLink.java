@@ -32,7 +32,7 @@ import quorumbook.repl.page.Span;
 public final class ClassroomLink implements AutoCloseable {
     private static final Duration WAIT_AT_PROMPT = Duration.ofSeconds(2);
 
-    /** A script cannot see a later outcome, so it waits longer, and fails without one. */
+    /** A script cannot see an outcome that arrives later, so it waits longer, and fails if no outcome arrives. */
     private static final Duration WAIT_IN_SCRIPT = Duration.ofSeconds(30);
 
     private final ProgressTracker progress = new ProgressTracker();
@@ -193,10 +193,11 @@ public final class ClassroomLink implements AutoCloseable {
         return active().flatMap(each -> each.membership().dueDates()).orElse(List.of());
     }
 
-    /** Whether this text is the one that the server had stored at its last response. Empty if no text of that exercise is known. */
+    /** Whether the server had stored this text at its last response. Empty if no stored text is known for the exercise. */
     public Optional<Boolean> hasStored(String exercise, String text) {
         String unchecked = PromptVerdict.removedFrom(text);
-        // Up to 1.9.0, the digest included the notes.
+        // Up to 1.9.0, the digest included the comment lines that Quorumbook adds to a submission, so try variants with
+        // those lines too.
         List<String> forms = List.of(
                 Submission.withoutNotes(text),
                 text,
@@ -233,7 +234,8 @@ public final class ClassroomLink implements AutoCloseable {
         if (storedExercises().contains(exercise) || isQueued(exercise)) {
             return true;
         }
-        // If the server is of an earlier release or is not connected, only this workbook's own record is available.
+        // If the server has not listed its hand-ins (it is of an earlier release, or not connected), use the locally
+        // stored list.
         String token = connection.membership().token();
         return !connection.listsHandIns()
                 && file.all().stream().anyMatch(each -> each.token().equals(token) && each.mayHaveHandedIn(exercise));
@@ -280,7 +282,8 @@ public final class ClassroomLink implements AutoCloseable {
         if (!screen.isAttended()) {
             return Outcome.refused(Texts.of("{0} The request is not confirmed.", problem));
         }
-        // Show the notice here instead of returning it, so that it cannot appear below the outcome that it announces.
+        // Show this "pending" notice instead of returning it. A returned notice could be printed after the request's
+        // final outcome.
         screen.show(Page.of(Span.warning(problem), Span.plain(Texts.of(" {0}", meanwhile))));
         showWhenDone(outcome);
         return new Outcome(true, Page.empty());
@@ -294,7 +297,7 @@ public final class ClassroomLink implements AutoCloseable {
         return screen.isAttended() ? WAIT_AT_PROMPT : WAIT_IN_SCRIPT;
     }
 
-    /** Gives a working connection a moment to send the last progress. The membership stays. */
+    /** Waits briefly for the last progress to be sent, and stops the connection. The learner remains a member of the class. */
     @Override
     public synchronized void close() {
         resumed = true;

@@ -65,8 +65,8 @@ final class Connection {
     }
 
     /**
-     * @param previous the previous connection. If it had the same membership, this one waits for it to end, so that its request to leave
-     *     cannot undo the new join.
+     * @param previous if this earlier connection had the same membership, the new connection waits for it to end, so that its request to
+     *     leave cannot undo the new join
      */
     Connection(
             Membership membership,
@@ -90,7 +90,7 @@ final class Connection {
         });
     }
 
-    /** Completes with the first answer to joining or reconnecting. */
+    /** Starts the thread. The future completes with the first outcome of joining or reconnecting. */
     CompletableFuture<Outcome> start() {
         progress.onChange(wakeUp::release);
         thread.start();
@@ -159,10 +159,11 @@ final class Connection {
         listsHandIns = welcome.handIns().isPresent();
     }
 
-    /** Stores the submissions first, so that a later start sends them if this one cannot. */
+    /** Queues the submissions for sending. They are saved first, so that the workbook's next start sends them if this run cannot. */
     CompletableFuture<Outcome> handIn(Map<String, String> submissions, Set<String> onlyIfNew) {
         update(current -> current.withQueued(submissions, onlyIfNew));
-        // Declared outside the request, so that they accumulate if the request fails halfway and is retried.
+        // Declared outside the request, so that both lists keep their entries if the request fails halfway and is
+        // retried.
         List<String> stored = new ArrayList<>();
         List<Outcome> refusals = new ArrayList<>();
         return queue(client -> {
@@ -220,14 +221,14 @@ final class Connection {
         thread.interrupt();
     }
 
-    /** A stopped connection writes nothing more, since a newer one may own the same entry. */
+    /** Changes and saves the membership, unless this connection is stopped: a newer connection may then be using the same membership. */
     private synchronized void update(UnaryOperator<Membership> change) {
         if (!stopped) {
             membership = file.update(membership, change);
         }
     }
 
-    /** Also clears the interrupt of {@link #stop}, which would otherwise abort the request to leave. */
+    /** Throws if the connection is stopped. Also clears the interrupt of {@link #stop}, which would abort the request to leave. */
     private synchronized void checkNotStopped() throws InterruptedException {
         if (Thread.interrupted() || stopped) {
             throw new InterruptedException();
@@ -364,7 +365,7 @@ final class Connection {
         }
     }
 
-    /** Reports an outage once. While the learner is still joining, the command reports it instead. */
+    /** Records a connection problem and reports it once. While the learner is still joining, the /join command reports it instead. */
     private void disconnected(String reason) {
         connected = false;
         if (problem.isEmpty() && !stopped && membership.state() == State.JOINED) {
@@ -375,7 +376,7 @@ final class Connection {
         problem = Optional.of(reason);
     }
 
-    /** Called only when everything is sent, because a server with a full disk accepts connections but refuses updates. */
+    /** Clears the problem. Called only when everything is sent, because a server with a full disk accepts connections but no updates. */
     private void recovered() {
         if (problem.isPresent()) {
             screen.showEvent(Page.of(Span.faint("Connected to your class again.")));

@@ -16,8 +16,8 @@ import quorumbook.repl.classroom.protocol.Welcome;
  * @param name as the learner typed it
  * @param lastMessage the id of the teacher's last message that was shown
  * @param outbox the submissions that the teacher's server has not acknowledged, by exercise
- * @param handedIn the exercises that were ever queued; absent if the membership was stored by a release that did not record them
- * @param dueDates as the server last sent them, so that they can be shown while it is not running
+ * @param handedIn the exercises that were ever in the outbox; absent if the membership was stored by a release that did not record them
+ * @param dueDates as the server last sent them, so that they can be shown while the server is not running
  * @param stored by exercise, the last known {@link Welcome#digest} of the work on the server; earlier releases did not record it
  * @param onlyIfNew the exercises whose latest queued text must not replace different work on the server
  */
@@ -43,7 +43,7 @@ record Membership(
         LEFT
     }
 
-    /** Compares the certificate's pin instead of the address, because the address of a class may change. */
+    /** Whether the class and the name are the same. A class is identified by its certificate's pin, because its address may change. */
     boolean matches(Invitation other, String otherName) {
         return Invitation.parse(invitation).pin().equals(other.pin()) && name.equalsIgnoreCase(otherName);
     }

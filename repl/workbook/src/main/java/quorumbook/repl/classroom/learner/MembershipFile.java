@@ -16,7 +16,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** The learner's memberships in {@code classes.json}. Without a usable file they last until the workbook exits. */
+/** Stores the learner's class memberships in {@code classes.json}. Without a usable file, they last only until the workbook exits. */
 final class MembershipFile {
     private final Optional<Path> file;
     private final Screen screen;

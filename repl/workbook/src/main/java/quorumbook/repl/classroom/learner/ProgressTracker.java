@@ -34,7 +34,7 @@ public final class ProgressTracker {
 
     ProgressTracker() {}
 
-    /** Progress from an earlier start of the workbook. */
+    /** Restores the progress from an earlier start of the workbook. */
     public void restore(LessonId id, boolean passed, int checks, int hints) {
         change(id, entry -> {
             entry.started = checks + hints > 0;
@@ -56,7 +56,7 @@ public final class ProgressTracker {
         }
     }
 
-    /** @param test whether the learner has changed that exercise's program; it runs on the connection's thread */
+    /** Sets the predicate for whether the learner has edited an exercise's program. It runs on the connection's thread. */
     public void watchPrograms(Predicate<LessonId> test) {
         isEdited = test;
     }
@@ -104,7 +104,7 @@ public final class ProgressTracker {
         });
     }
 
-    /** Only the first answer is shared, because the learner has seen the right one afterwards. */
+    /** Records a quiz answer. Only the first answer is shared, because the learner then sees the right answer. */
     public void answered(LessonId id, String question, int option) {
         change(id, entry -> entry.quizChoices.putIfAbsent(question, option));
     }
@@ -141,7 +141,7 @@ public final class ProgressTracker {
         return changed;
     }
 
-    /** The next update, which counts as sent from now on. It has only exercises of the teacher's course. */
+    /** Builds the next update, and marks its content as sent. The update has only exercises of the teacher's course. */
     ProgressUpdate takeUnsent(Welcome welcome, boolean first) {
         Map<String, Entry> taken = new HashMap<>();
         String open;
@@ -176,8 +176,8 @@ public final class ProgressTracker {
                     .filter(each -> each.verdict() instanceof Verdict.Fail)
                     .map(each -> each.check().id())
                     .toList();
-            // Send only digests of known mistakes. Others would let the teacher confirm a guess at the learner's quoted
-            // text.
+            // Send the digest only for a known mistake. With any other digest, the teacher could confirm a guess at
+            // what the learner typed.
             Optional<String> mistake = Optional.of(MistakeDigest.of(judged)).filter(welcome.knownMistakes()::contains);
             return new CheckSummary(result, (int) achieved, failed, mistake);
         }

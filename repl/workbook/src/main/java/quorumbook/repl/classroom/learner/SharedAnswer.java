@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.SafeText;
 
-/** A prediction that was locked in, and the form in which the class sees it. */
+/** A learner's locked-in answer to a prediction question. {@link #text} converts it to the form that is shared with the class. */
 record SharedAnswer(LabQuestions lab, Given given, String question, String answer) {
     static final String FREE_TEXT = "(free text)";
     private static final String PROBE = "qzxjv";
@@ -28,7 +28,8 @@ record SharedAnswer(LabQuestions lab, Given given, String question, String answe
                     ? FREE_TEXT
                     : SafeText.line(read(answer).orElse(FREE_TEXT), Limits.PREDICTION_LENGTH);
         } catch (RuntimeException e) {
-            // The parser belongs to a course's author, and may not expect the probes.
+            // The answer parser is written by a course's author, and may throw on the nonsense word that
+            // acceptsFreeText() passes to it.
             return FREE_TEXT;
         }
     }

@@ -10,7 +10,7 @@ import quorumbook.repl.classroom.protocol.SharedProgram;
 
 /** Sends a help request, and describes to the learner what it shares with the teacher. */
 record Sharing(HelpRequest request) {
-    /** One sentence for each shared part. Each sentence begins with a space. */
+    /** Describes what the teacher can read: the program, the last typed lines, or both. Each sentence begins with a space. */
     String description() {
         List<String> sentences = new ArrayList<>();
         request.program().ifPresent(program -> {
