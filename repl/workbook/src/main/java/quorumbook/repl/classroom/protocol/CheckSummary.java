@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One {@code /check} without its messages, which may quote what the learner typed.
+ * The result of one {@code /check}, as sent to the teacher. It omits the messages, because they may quote what the learner typed.
  *
- * @param achieved how many progress checks passed
+ * @param achieved how many checks passed, not counting safety checks (those that assert that something bad never happens)
  * @param failed the ids of the checks that failed
- * @param mistake one of {@link Welcome#knownMistakes}
+ * @param mistake the digest that identifies the learner's mistake, if it is in {@link Welcome#knownMistakes}
  */
 public record CheckSummary(Result result, int achieved, List<String> failed, Optional<String> mistake) {
     /** A pseudo id in the list of failed checks. A server of an earlier release drops the id, but still counts the failure. */

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An assignment as one learner sees it, with their extension. The constructor sanitises its text, so both sides can safely show it.
+ * An assignment with its due time for one learner, including any extension. The constructor sanitises the text for display.
  *
- * @param worth the points of each exercise; absent unless the term file names a rubric
+ * @param worth the points of each exercise; absent unless the teacher's file of assignments names a rubric
  */
 public record DueDate(String assignment, List<String> exercises, Instant due, Optional<Map<String, Worth>> worth) {
     public DueDate {

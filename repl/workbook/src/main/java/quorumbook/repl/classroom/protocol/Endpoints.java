@@ -21,8 +21,8 @@ public final class Endpoints {
     public static final String SUBMISSIONS = "/v1/submissions/";
 
     /**
-     * A parameter of {@link #SUBMISSIONS} for work that has not passed. The server refuses the submission if it has different work for that
-     * exercise. Servers up to 1.11.0 ignore the parameter.
+     * A query parameter of {@link #SUBMISSIONS}, for work that has not passed its checks. With it, the server refuses the submission if it
+     * already has different work for that exercise. Servers up to 1.11.0 ignore the parameter.
      */
     public static final String ONLY_IF_NEW = "only-if-new";
 

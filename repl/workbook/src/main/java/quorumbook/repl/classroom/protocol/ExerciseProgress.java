@@ -4,14 +4,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far a learner is in an exercise that they have opened.
+ * A learner's progress in an exercise that they have opened.
  *
- * @param started whether they have typed, edited, predicted or checked anything in it
- * @param passed whether any check of it has passed
- * @param lastCheck empty if there was none since the workbook started
+ * @param started whether the learner has typed, edited, predicted or checked anything in the exercise
+ * @param passed whether any {@code /check} of the exercise has passed
+ * @param checks how often the learner has run {@code /check}
+ * @param lastCheck empty if there was no {@code /check} since the workbook started
  * @param predictions the latest answer to each question, by the question's id
- * @param quizChoices the first answer to each question of {@code /quiz}, as the option's position in the lesson's file, from 1; absent
- *     from an earlier release
+ * @param quizChoices the first answer to each question of {@code /quiz}, as the option's position in the lesson's file, from 1; absent if
+ *     the sender is of an earlier release
  */
 public record ExerciseProgress(
         String exercise,

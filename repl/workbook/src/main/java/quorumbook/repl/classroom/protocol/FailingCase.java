@@ -31,7 +31,7 @@ public record FailingCase(String check, List<Integer> events, String history, St
 
     private static final int MAX_UNPACKED_BYTES = 4 << 20;
 
-    /** Empty if it is too large to be sent. */
+    /** Compresses the data. Empty if the result is too large to be sent. */
     public static Optional<FailingCase> of(String check, List<Integer> events, History history, String submission) {
         return of(check, events, history, submission, MAX_CHARACTERS);
     }

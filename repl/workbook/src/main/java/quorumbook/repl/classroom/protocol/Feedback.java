@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Sentence;
 
-/** One learner's released grades. Sentences travel with their templates, so that a workbook can translate them. */
+/** The grades that the teacher has released to one learner. Sentences are sent with their templates, so a workbook can translate them. */
 public record Feedback(List<GradedAssignment> assignments) implements Json.Translatable {
     public static final Sentence NOTHING_HANDED_IN = Sentence.of("Nothing was handed in.");
 
-    /** The template of a note with the id of a check and the reason. */
+    /** The template of the note about a skipped check. Its arguments are the check's id and the reason. */
     public static final String SKIPPED = "{0} was skipped: {1}";
 
     public record GradedAssignment(String name, Instant due, Grade grade, List<GradedExercise> exercises) {
-        /** Leaves out what needs the receipts: the failing cases, and the texts of the failed and skipped checks. */
+        /** A copy without the data that comes from grading receipts: the failing cases, and the texts of failed and skipped checks. */
         public GradedAssignment withoutDetails() {
             return new GradedAssignment(
                     name,
@@ -47,7 +47,7 @@ public record Feedback(List<GradedAssignment> assignments) implements Json.Trans
         }
     }
 
-    /** @param earned empty while the points are open */
+    /** @param earned empty while the teacher has yet to decide the points */
     public record Grade(Optional<String> earned, String max) {}
 
     /**

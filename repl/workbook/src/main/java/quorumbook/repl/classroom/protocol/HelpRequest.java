@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A learner's request for help (a raised hand). The constructor sanitises and shortens its text, so both sides can safely show it.
+ * A learner's request for help (a raised hand). The constructor sanitises and shortens its text, so that it is safe to display.
  *
  * @param question may be empty
  * @param lines the last typed lines, if the learner chose to share them
- * @param program absent if the sender is of an earlier release
+ * @param program absent if the learner shares no program, or if the sender is of an earlier release
  */
 public record HelpRequest(String question, List<String> lines, Optional<SharedProgram> program)
         implements Json.Translatable {

@@ -9,7 +9,7 @@ public record Inbox(List<Message> messages) {
         messages = List.copyOf(messages);
     }
 
-    /** One message. The constructor sanitises its text, so both sides can safely show it. Ids increase from 1. */
+    /** One message. The constructor sanitises its text, so that it is safe to display. Ids increase from 1. */
     public record Message(int id, Instant sent, String text) {
         public Message {
             text = SafeText.line(text, Limits.MESSAGE_LENGTH);

@@ -11,7 +11,7 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.net.tls.Pin;
 
 /**
- * The address of a class, the pin of its certificate, and the code that permits joining it:
+ * The address of a class, the pin (hash) of its TLS certificate, and the code that permits joining the class:
  * {@code HOST[:PORT]/xxxx-xxxx-xxxx-xxxx-xxxx-xxxx}. The 24 characters are Crockford's base 32: 16 for the pin, 6 for the join code, and 2
  * for a checksum of everything.
  *

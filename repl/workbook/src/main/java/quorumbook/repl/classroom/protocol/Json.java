@@ -13,7 +13,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The JSON of messages and of stored files. Unknown fields are ignored, so a later release can add some. */
+/** Reads and writes classroom messages and files as JSON. Unknown fields are ignored, so that a later release can add fields. */
 public final class Json {
     private static final int FILE_VERSION = 1;
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -24,7 +24,7 @@ public final class Json {
 
     private Json() {}
 
-    /** A record whose composed texts keep their templates, so that the reader can translate them. */
+    /** Marks a record whose formatted messages are written together with their templates, so that the receiver can translate them. */
     public interface Translatable {}
 
     public static byte[] encode(Record message) {

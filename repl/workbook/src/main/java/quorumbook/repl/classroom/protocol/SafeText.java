@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.look.ForeignText;
 
-/** The classroom's limits for {@link ForeignText}: names, messages and shared code. */
+/** Sanitises names, messages and shared code from another machine for display, and applies the classroom's length limits. */
 public final class SafeText {
     private SafeText() {}
 
@@ -29,7 +29,7 @@ public final class SafeText {
     }
 
     /**
-     * A learner's name with single spaces.
+     * Validates a learner's name, and normalises its spaces.
      *
      * @throws IllegalArgumentException with a message for the learner
      */
@@ -47,9 +47,9 @@ public final class SafeText {
     }
 
     /**
-     * A question or a message, which is refused and not shortened if it is too long.
+     * Sanitises a typed question or message. A text that is too long is rejected instead of shortened.
      *
-     * @throws IllegalArgumentException with a message for its author
+     * @throws IllegalArgumentException with an explanation for the person who typed the text
      */
     public static String message(String typed) {
         return line(limited("A message", typed.strip(), Limits.MESSAGE_LENGTH), Limits.MESSAGE_LENGTH)

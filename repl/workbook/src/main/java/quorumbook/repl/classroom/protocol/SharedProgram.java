@@ -6,7 +6,7 @@ import quorumbook.labs.history.History;
 import quorumbook.repl.page.failure.FailedCheck;
 
 /**
- * The program that {@code /ask --share} sends. The constructor sanitises and shortens its text, so both sides can safely show it.
+ * The program that {@code /ask --share} sends. The constructor sanitises and shortens its text, so that it is safe to display.
  *
  * @param failure present if the last check ran this text, and failed
  */
@@ -25,7 +25,7 @@ public record SharedProgram(String exercise, String text, List<CompileError> err
         }
     }
 
-    /** @param steps empty if the failure has none, or if they are too large to be sent */
+    /** @param steps the events that led to the failure; empty if there are no such events, or if they are too large to be sent */
     public record Failure(String headline, String expected, String actual, Optional<FailingCase> steps) {
         public Failure {
             headline = SafeText.line(headline, Limits.MESSAGE_LENGTH);
@@ -33,7 +33,7 @@ public record SharedProgram(String exercise, String text, List<CompileError> err
             actual = SafeText.line(actual, Limits.MESSAGE_LENGTH);
         }
 
-        /** @param history empty if it has no steps that lead to the failure */
+        /** @param history empty if there are no events to show for the failure */
         public static Failure of(FailedCheck check, Optional<History> history) {
             return new Failure(
                     check.headline(),

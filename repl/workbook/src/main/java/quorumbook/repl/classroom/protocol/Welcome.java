@@ -12,7 +12,7 @@ import quorumbook.repl.file.Sha256;
  *
  * @param name the learner's name in the class, with a number if the name was taken
  * @param exercises the ids of the exercises of the teacher's course
- * @param knownMistakes the digests of the wrong answers that have a name; a workbook sends no other digest
+ * @param knownMistakes the digests that identify the course's known wrong answers; a workbook reports only mistakes from this set
  * @param dueDates absent if the server is of an earlier release
  * @param showsPrograms absent if the server would ignore a {@link SharedProgram}
  * @param handIns by exercise, the {@link #digest} of the work that the server has from this workbook; absent in an earlier release
@@ -29,7 +29,7 @@ public record Welcome(
         knownMistakes = Set.copyOf(knownMistakes);
     }
 
-    /** The SHA-256 of a submission without its notes, so texts that differ only in their notes have the same digest. */
+    /** The SHA-256 of a submission without the comment lines that Quorumbook adds to it, so that those lines do not affect the digest. */
     public static String digest(String submission) {
         return Sha256.of(Submission.withoutNotes(submission));
     }
