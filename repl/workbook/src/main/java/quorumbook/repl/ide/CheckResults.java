@@ -15,13 +15,13 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.page.failure.FailurePage;
 
-/** Writes a report for the generated JUnit tests, as a properties file, which they can read without a library. */
+/** Writes the verdicts of the checks to a properties file, which the generated JUnit tests can read without a library. */
 public final class CheckResults {
     private static final int MAX_FRAMES = 10;
 
     private CheckResults() {}
 
-    /** @param page where the page of the first failure that has one was written */
+    /** @param page the HTML file that explains a failure; it is linked from the first failed check for which such a page can be built */
     public static void write(Report report, Optional<Path> page, Path file) throws IOException {
         Map<String, String> values = new HashMap<>();
         values.put(

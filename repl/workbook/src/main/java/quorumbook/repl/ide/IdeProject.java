@@ -24,7 +24,7 @@ import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.StarterMark;
 import quorumbook.repl.runtime.ClassPaths;
 
-/** A Maven project with a class and a test for each exercise that has a starter. */
+/** A Maven project for the learner's IDE, with a class and a test for each exercise that has starter code. */
 public record IdeProject(Path folder) {
     private static final String WORKBOOK = "src/main/java/quorumbook/Workbook.java";
     private static final Pattern PLACEHOLDER = Pattern.compile("@(\\w+)@");
@@ -81,7 +81,8 @@ public record IdeProject(Path folder) {
         create(".gitignore", "gitignore", values);
         create("src/main/resources/simplelogger.properties", "simplelogger", values);
         create(WORKBOOK, "Workbook", values);
-        // The tests of an older project keep their Checks.java, which has other methods.
+        // Do not reuse the name Checks.java: an older project has that file, with different methods, and its tests
+        // still need it.
         create("src/test/java/quorumbook/CheckRun.java", "CheckRun", values);
         List<SolutionClass> solutions = solutions(content);
         int created = 0;
@@ -96,8 +97,8 @@ public record IdeProject(Path folder) {
     }
 
     /**
-     * Returns whether the solution class is new. The other types are created only with a new class, because the learner may have deleted
-     * them on purpose.
+     * Creates an exercise's missing test and solution class, and returns whether the solution class is new. The starter code's other types
+     * are created only with a new solution class, because the learner may have deleted them on purpose.
      */
     private boolean createClasses(SolutionClass solution) throws IOException {
         Map<String, String> values = new HashMap<>(solution.values());
@@ -127,7 +128,7 @@ public record IdeProject(Path folder) {
                 .toList();
     }
 
-    /** Returns false, and writes nothing, if the file exists. */
+    /** Creates a file from a template. Returns false, and writes nothing, if the file exists. */
     private boolean create(String name, String template, Map<String, String> values) throws IOException {
         Path file = folder.resolve(name);
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import quorumbook.labs.io.AtomicFiles;
 
 /**
- * Updates the installed libraries in a project's {@code pom.xml}. It edits the text, because an XML library would not preserve the
- * learner's formatting.
+ * Updates the libraries in the {@code pom.xml} of a learner's project; the constants are the possible results. The file is edited as text,
+ * because an XML library would not preserve the learner's formatting.
  */
 public enum PomUpdate {
     UNCHANGED,
     UPDATED,
-    /** The file no longer has our profiles, or is not UTF-8. It stays as it is. */
+    /** The file is left unchanged, because it lacks the Maven profiles that Quorumbook generated, or is not UTF-8. */
     NOT_POSSIBLE;
 
     private static final List<String> PROFILES = List.of("installed", "downloaded");
@@ -25,7 +25,7 @@ public enum PomUpdate {
     /** Also matches comments, so that a dependency inside a comment is skipped. */
     private static final Pattern DEPENDENCY = Pattern.compile("(?s)<!--.*?-->|\\s*+<dependency>.*?</dependency>");
 
-    /** @param fresh the text that a new project would get */
+    /** Updates the file. {@code fresh} is the {@code pom.xml} that a new project would get. */
     static PomUpdate of(Path pom, String fresh) throws IOException {
         String before;
         try {
@@ -45,7 +45,7 @@ public enum PomUpdate {
     }
 
     private static String renewed(String before, String fresh) {
-        // Only the release without H2 wrote trimStackTrace=true. In a project of a later release, that value is the
+        // Only the Quorumbook release without the H2 dependency wrote trimStackTrace=true. With H2, that value is the
         // learner's choice.
         String text = before.contains("com.h2database") ? before : withValue(before, "trimStackTrace", fresh);
         text = withValue(text, "quorumbook.lib", fresh);

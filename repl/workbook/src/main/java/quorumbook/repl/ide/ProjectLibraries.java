@@ -42,7 +42,7 @@ record ProjectLibraries(List<Path> jars) {
             </dependency>
             """;
 
-    /** For {@code javac @FILE} and {@code java @FILE}, in the project's folder. */
+    /** The content of the argument file for {@code javac @FILE} and {@code java @FILE}, when they run in the project's folder. */
     String argumentFile() {
         return Stream.concat(
                         Stream.of("target/classes", "src/main/resources"),

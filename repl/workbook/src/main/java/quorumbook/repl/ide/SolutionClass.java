@@ -26,8 +26,8 @@ import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.TaskText;
 
 /**
- * Converts an exercise's starter code to a class. Its methods and variables become instance members. The stages of a project share one
- * class, in a package of its own.
+ * Converts an exercise's starter code to a class, whose instance members are the starter's methods and variables. The exercises that are
+ * stages of one multi-part {@link Project} share one class, in a package of its own.
  *
  * @param lesson in the current language
  */
@@ -74,7 +74,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
                 .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT)));
     }
 
-    /** One method for each check, because Maven and IDEs name a dynamic test by its number. */
+    /** The source of one test method for each check. Dynamic tests are not used, because Maven and IDEs show only their numbers. */
     private String tests() {
         String template = """
 
@@ -161,7 +161,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
                 .stream().map(method -> method.group(1)).toList();
     }
 
-    /** For {@code main}: an H2 database with the task's tables, under the name of the starter's parameter. */
+    /** The code for {@code main} that creates an H2 database with the task's tables. Empty if the starter takes no DataSource. */
     private String database() {
         Matcher parameter = DATA_SOURCE.matcher(starter);
         if (!parameter.find()) {
