@@ -36,7 +36,7 @@ public record LessonPage(Location location, LessonId id, String title, List<Part
      */
     public record Example(String html, Optional<String> output, boolean followsPrediction) implements Part {}
 
-    /** @param run the address of the page with the recorded run */
+    /** A link to a recorded run of the exercise. {@code run} is the URL of the page that shows it. */
     public record Demo(String run) implements Part {}
 
     /** The hints of consecutive checks, shown as one group. */
@@ -109,7 +109,8 @@ public record LessonPage(Location location, LessonId id, String title, List<Part
                 .map(each ->
                         new Option(markdown.inline(each.text()), each.isRight(), markdown.inline(each.explanation())))
                 .toList());
-        // Authors tend to write the right option first. The order is the same in every build and language.
+        // Shuffle, because authors tend to write the right option first. The seed gives the same order in every build
+        // and language.
         Collections.shuffle(options, new Random(question.id().hashCode()));
         return new Quiz(markdown.html(question.text()), options);
     }
