@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.GeneratedNames;
 
 /**
- * Initializes each program's class, and keeps its one instance. Each worker has its own class loader, and so its own instance.
+ * Initializes each program's class, and holds its one instance. Each worker has its own class loader, and so its own instance.
  *
- * <p>Code from outside the program waits until the initializers have ended. The program's own threads do not, because an initializer may
- * wait for them. That is also why the JVM does not run the static initializers: it would block those threads.
+ * <p>Code from outside the program waits until the initializers have ended. The program's own threads do not wait, because an initializer
+ * may wait for them. The JVM's class initialization would block those threads, so this class runs the static initializers itself.
  */
 public final class ProgramInstances {
     private static final ClassValue<State> STATES = new ClassValue<>() {
@@ -32,7 +32,7 @@ public final class ProgramInstances {
             return withoutWaiting(type);
         }
 
-        /** The next use of the program initializes it again. */
+        /** Drops the instance, so that the next use of the program initializes it again. */
         public void clear() {
             STATES.get(type).instance = null;
             STATES.get(type).hasBegunStatics = false;
@@ -42,7 +42,7 @@ public final class ProgramInstances {
     private ProgramInstances() {}
 
     /**
-     * Returns the program's instance, and creates it at the first call. If the constructor throws, so does this, and the next call retries.
+     * Returns the program's instance, which the first call creates. If the constructor throws, so does this method; the next call retries.
      */
     public static <T> T of(Class<T> type) {
         State state = STATES.get(type);
@@ -63,15 +63,15 @@ public final class ProgramInstances {
     }
 
     /**
-     * Returns the instance even if its initializers are running. For an inner class that a library creates while an initializer waits for
-     * it.
+     * Returns the instance even if its initializers are running. An initializer may be waiting for a library to create an inner class's
+     * object.
      */
     public static Object withoutWaiting(Class<?> type) {
         Object instance = STATES.get(type).instance;
         return instance == null ? of(type) : instance;
     }
 
-    /** A program's class calls this before its initializers. */
+    /** Registers the instance. A program's class calls this before its initializers run. */
     public static void begin(Object program) {
         STATES.get(program.getClass()).instance = program;
     }

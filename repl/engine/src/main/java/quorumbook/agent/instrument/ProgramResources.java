@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.agent.thread.StoppableTask;
 
-/** The threads, executors, clients and shutdown hooks that the learner's code has created at the prompt. */
+/** Tracks the threads, executors, clients and shutdown hooks that the learner's code has created at the prompt. */
 public final class ProgramResources {
     private static final ThreadLocal<StoppableTask> SNIPPET = new InheritableThreadLocal<>();
 
@@ -36,8 +36,8 @@ public final class ProgramResources {
     /**
      * One tracked thread, executor, client or shutdown hook.
      *
-     * @param snippet the snippet that created it, on the snippet's thread or on a thread that the snippet started
-     * @param creators the owners of the code that was on the stack then; see {@link GeneratedNames#ownerOf}
+     * @param snippet the snippet that created the resource, on the snippet's thread or on a thread that the snippet started
+     * @param creators the programs, snippets and classes that were on the stack at the creation; see {@link GeneratedNames#ownerOf}
      */
     public record Resource(
             Object value, @Nullable StoppableTask snippet, Set<String> creators, AtomicBoolean isClosed) {
@@ -63,7 +63,7 @@ public final class ProgramResources {
 
     private ProgramResources() {}
 
-    /** Called by the learner's instrumented classes. A thread that is never started is a shutdown hook. */
+    /** Registers a resource. The learner's instrumented classes call this. A thread that is never started is a shutdown hook. */
     public static void track(Object value) {
         boolean isWorkerJvm = CodeVersions.started().isEmpty();
         if (!isWorkerJvm) {
@@ -96,7 +96,10 @@ public final class ProgramResources {
         Optional.ofNullable(ALL.get(receiver)).ifPresent(each -> each.isClosed().set(true));
     }
 
-    /** Called at the start of each of the learner's methods, because the JDK neither lists virtual threads nor tells who created a thread. */
+    /**
+     * Registers the current thread, since the JDK lists neither virtual threads nor a thread's creator. Each learner method calls this
+     * first.
+     */
     public static void enter() {
         var unused = IS_TRACKED.get();
     }
@@ -117,7 +120,7 @@ public final class ProgramResources {
         return snippet.equals(SNIPPET_BY_THREAD.get(thread));
     }
 
-    /** The owners of the learner's code that the thread is running. */
+    /** The programs, snippets and classes of the learner that are on the thread's stack. */
     public static Set<String> ownersOn(Thread thread) {
         return Stream.of(thread.getStackTrace())
                 .filter(frame -> "learner".equals(frame.getClassLoaderName()))
