@@ -23,7 +23,7 @@ import quorumbook.agent.tunnel.TunnelListener;
 import quorumbook.agent.worker.ReportSender;
 import quorumbook.agent.worker.WorkerLogs;
 
-/** The main class of an agent JVM. It reads frames until its standard input ends, and then halts. */
+/** The main class of an agent JVM. It reads the workbook's messages (frames) until its standard input ends, and then halts. */
 public final class Agent {
     /** The exit status of a JVM in which the agent itself ran out of memory. */
     public static final int OUT_OF_MEMORY = 77;

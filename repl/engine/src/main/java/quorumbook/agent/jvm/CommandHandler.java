@@ -48,7 +48,7 @@ final class CommandHandler {
         }
     }
 
-    /** Commands are numbered from 1 in the order of their arrival. */
+    /** Executes the command, and returns the reply. Commands are numbered from 1 in the order of their arrival. */
     byte[] perform(byte[] command) throws InterruptedException {
         currentNumber.incrementAndGet();
         try (DataInputStream in = Payload.open(command)) {
@@ -100,7 +100,7 @@ final class CommandHandler {
         }
     }
 
-    /** In a worker, each call runs on a new thread, and verdicts may depend on that. Other snippets share one thread. */
+    /** Runs a snippet. In a worker, each call gets a new thread, and verdicts may depend on that. Other snippets share one thread. */
     private byte[] perform(StoppableTask snippet) throws InterruptedException {
         return perform(snippet, isWorker ? new TaskThread() : TaskThread.SHARED);
     }

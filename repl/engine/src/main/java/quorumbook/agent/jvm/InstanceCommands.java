@@ -52,7 +52,7 @@ final class InstanceCommands {
         results = receiver;
     }
 
-    /** Replies with the number of threads in this JVM. */
+    /** Creates a worker instance, and replies with the number of threads in this JVM. */
     static byte[] open(DataInputStream in, StandardInput stdin) throws IOException {
         int id = in.readInt();
         WorkerInstance instance = Workers.open(id, Environment.read(in));

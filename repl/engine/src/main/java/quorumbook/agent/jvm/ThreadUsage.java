@@ -57,8 +57,8 @@ final class ThreadUsage {
     }
 
     /**
-     * Takes a sample, unless a fault search is being polled: its hundreds of commands never wait for the learner's code, and counting
-     * sockets is slow.
+     * Takes a sample, unless this JVM hosts a fault search and is already polling. A search sends hundreds of commands that never wait for
+     * the learner's code, and counting sockets is slow.
      */
     synchronized void afterCommand() {
         if (!(hostsInstances && isPolling)) {
@@ -99,7 +99,7 @@ final class ThreadUsage {
         return Thread.activeCount() + (open == null ? 0L : (long) THREADS_PER_CONNECTION * open.length);
     }
 
-    /** Always 0 on Windows, which has no such folder. */
+    /** The number of open sockets. Always 0 on Windows, which has no {@code /dev/fd}. */
     private static long sockets() {
         File[] open = new File("/dev/fd").listFiles();
         return open == null ? 0 : Stream.of(open).filter(ThreadUsage::isSocket).count();
