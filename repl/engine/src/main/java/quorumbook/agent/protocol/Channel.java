@@ -1,6 +1,6 @@
 package quorumbook.agent.protocol;
 
-/** The type of a frame's content. Its ordinal is the first byte of the frame. */
+/** The type of a {@link Frame}, a message between the workbook and an agent JVM. The ordinal is the first byte of the frame. */
 public enum Channel {
     /** To the agent: a {@link CommandType} with its operands. One at a time, each answered by one {@link #REPLY}. */
     COMMAND,
@@ -8,7 +8,7 @@ public enum Channel {
     INPUT,
     /** To the agent: stop the current command. */
     STOP,
-    /** To the agent: the report with that number has been handled. */
+    /** To the agent: the number of a {@link #REPORT} that has been handled. */
     REPORT_ACK,
     /** From the agent: a {@link ReplyType} with its details. */
     REPLY,
@@ -28,7 +28,7 @@ public enum Channel {
     TUNNEL,
     /** From the agent: an {@link InstanceResult}. */
     RESULT,
-    /** To the agent: the id of the instance whose log is wanted, or 0. From the agent: a {@link LogBatch}. */
+    /** To the agent: the id of the worker instance whose log is wanted, or 0 for the JVM's own log. From the agent: a {@link LogBatch}. */
     LOG,
     /** From the agent: the JVM needs more threads than a sandbox allows. No payload. */
     THREADS

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * A worker's use of its Kafka clients since its last {@link LogBatch}, and the stacks of its threads. Both the sender and the receiver
- * enforce the limits, since the sender may be untrusted.
+ * enforce the {@code MAX_} limits, since the sender may be untrusted.
  *
  * @param calls the calls that have begun or changed
  * @param threads empty unless the workbook requested the batch
@@ -52,7 +52,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
     /** A record that was sent or received. The partition and the offset are -1 while they are not known. */
     public record Item(String topic, int partition, long offset, String value) {}
 
-    /** @param times how often the call was made in a row; {@code ended} is the end of the last repetition */
+    /** @param times how often the call was made in a row; the end time is that of the last repetition */
     public record Call(
             int id,
             long began,

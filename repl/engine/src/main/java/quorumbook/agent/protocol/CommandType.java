@@ -12,7 +12,7 @@ public enum CommandType {
     RUN,
     /** Sets the cluster's addresses and the given values. Operand: an {@link Environment}. */
     CONNECT,
-    /** Returns the session id of {@code zk}. */
+    /** Returns the session id of the predefined ZooKeeper client {@code zk}. */
     SESSION,
     /** Closes the predefined clients, before the JVM is terminated. */
     CLOSE,
@@ -28,11 +28,9 @@ public enum CommandType {
     STOP_INSTANCE,
     /** Replaces all classes that javac compiled from source files. Operands: as for {@link #LOAD}. */
     LOAD_SOURCES,
-    /**
-     * Delays the return of the ZooKeeper call that gets an instance's next reply, until its watchers have run. Operand: the instance's id.
-     */
+    /** Makes the ZooKeeper call that gets an instance's next reply return only after the watchers have run. Operand: the instance's id. */
     DELAY_RETURN,
-    /** Makes an instance's current report fail. Operand: the instance's id. */
+    /** Makes an instance's current call of the predefined method {@code report} fail. Operand: the instance's id. */
     FAIL_REPORT,
     /**
      * Stops the code of all snippets and programs except the current ones. Operands: the current classes, then all classes that must stay

@@ -25,7 +25,7 @@ public final class FrameInput {
         this.maxPayload = maxPayload;
     }
 
-    /** Skips everything up to and including the greeting, since a JVM may print a line before {@code main} runs. */
+    /** Skips everything up to and including the agent's first bytes, {@code greeting}. A JVM may print a line before {@code main} runs. */
     public void awaitGreeting(byte[] greeting) throws IOException {
         int matched = 0;
         while (matched < greeting.length) {

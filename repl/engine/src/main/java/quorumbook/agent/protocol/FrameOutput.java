@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Writes and flushes whole frames. Thread-safe. */
+/** Writes and flushes whole {@link Frame}s, the messages between the workbook and an agent JVM. Thread-safe. */
 public final class FrameOutput {
     /** The agent's first bytes, so that the workbook knows where the frames begin. */
     static final String GREETING = "quorumbook-agent/1\n";

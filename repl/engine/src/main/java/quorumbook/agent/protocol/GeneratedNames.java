@@ -25,7 +25,7 @@ public final class GeneratedNames {
     private static final Pattern ALONE = Pattern.compile(CLASS);
 
     /**
-     * Matches a generated class's name. It includes the version after a snippet's number, but not the letter that marks a program's facade.
+     * Matches a generated class's name, with the version after a snippet's number, but without the suffix that {@code PromptFacade} adds.
      */
     private static final Pattern MENTION = Pattern.compile("REPL[./]\\$JShell\\$(?:0\\d+|[1-9]\\w*)");
 
@@ -38,13 +38,13 @@ public final class GeneratedNames {
         return ALONE.matcher(BEFORE_A_MEMBER.matcher(text).replaceAll("")).replaceAll("Program");
     }
 
-    /** Whether it is the class of a program, and not one that is nested in it. */
+    /** Whether the name is that of a program's top-level class, as opposed to a class nested in it. */
     public static boolean isProgram(String className) {
         return className.startsWith(PROGRAM_PREFIX)
                 && className.substring(PROGRAM_PREFIX.length()).matches("\\d+");
     }
 
-    /** Whether it is the frame of a program's field initializers and initializer blocks. */
+    /** Whether the stack frame is in a program's field initializers or initializer blocks. */
     public static boolean isInitializer(StackTraceElement frame) {
         return isProgram(frame.getClassName())
                 && List.of("<init>", STATIC_INITIALIZER).contains(frame.getMethodName());

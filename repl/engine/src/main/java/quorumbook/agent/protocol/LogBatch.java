@@ -8,9 +8,10 @@ import java.util.List;
  * The entries of a worker's log since its last batch.
  *
  * @param instance the id of the {@code WorkerInstance}, or 0 for a program that has its own JVM
- * @param nanos when the batch was sent, on the clock of the entries
+ * @param nanos when the batch was sent, by the worker's {@link System#nanoTime}
  * @param fetched whether the batch answers a request on {@link Channel#LOG}
- * @param requests all ZooKeeper requests so far, or none
+ * @param omitted how many entries were dropped because the log was full
+ * @param requests either all of the worker's ZooKeeper requests so far, or an empty list
  */
 public record LogBatch(
         int instance,

@@ -15,7 +15,7 @@ public record LogEntry(long nanos, Kind kind, String text, Optional<RemoteThrowa
     public static final int MAX_TEXT = 1_000;
     private static final int MAX_FRAMES = 8;
 
-    /** Mirrors {@code OutputEntry.Kind}, which is not on the agent's class path. */
+    /** A printed line, or the origin of an exception. Mirrors {@code OutputEntry.Kind}, which is not on the agent's class path. */
     public enum Kind {
         LINE,
         CALL,
@@ -25,7 +25,7 @@ public record LogEntry(long nanos, Kind kind, String text, Optional<RemoteThrowa
         CAUGHT
     }
 
-    /** Both the sender and the receiver enforce the limits, since the sender may be untrusted. */
+    /** Truncates the text and the stack trace. This happens in both the sender and the receiver, since the sender may be untrusted. */
     public LogEntry {
         text = cut(text);
         thrown = thrown.map(LogEntry::limited);

@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The last entries of a worker's log. Exceptions have their own limit, so that no amount of printing hides one. Not thread-safe. */
+/** The last entries of a worker's log. Exceptions have their own limit, so that printed lines never push them out. Not thread-safe. */
 public final class LogTail {
     public static final int MAX_LINES = 1_000;
     private static final int MAX_CHARACTERS = 64 * 1024;

@@ -6,7 +6,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A message from the agent to the learner. The agent sends its name and arguments, so that the workbook can translate the template. */
+/**
+ * A message from the agent to the learner. The agent sends the constant's name and arguments, so the workbook can translate the template.
+ */
 public enum Notice {
     WATCH_FIRED("watch fired: {0} {1}"),
     NOT_CONNECTED(
@@ -27,7 +29,7 @@ public enum Notice {
     CLIENTS_CLOSED("The clients that the stopped code created end with it."),
     CLIENT_NOT_CLOSED("A client of the stopped code could not be closed. /java restart ends it.");
 
-    /** Precedes each argument in a frame. No path or address contains it. */
+    /** Precedes each argument in the encoded notice. No path or address contains this character. */
     public static final String SEPARATOR = "\0";
 
     public static final int MAX_ARGUMENTS = 2;

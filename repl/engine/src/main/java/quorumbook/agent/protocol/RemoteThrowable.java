@@ -42,7 +42,7 @@ public record RemoteThrowable(
         }
     }
 
-    /** The simple name of its class, and its message. */
+    /** The exception's simple class name and message. */
     public String summary() {
         String simple = className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
         return simple + message.map(text -> ": " + text).orElse("");

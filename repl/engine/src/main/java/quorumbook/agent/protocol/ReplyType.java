@@ -13,7 +13,7 @@ public enum ReplyType {
     /** The code called a declaration that has unresolved references. That snippet's id and the stack trace follow. */
     UNRESOLVED,
     STOPPED,
-    /** Some classes could not be defined. The reason, a count and a flag for each class follow. */
+    /** Some classes could not be defined. The reason and the number of classes follow, then for each class whether it was defined. */
     NOT_INSTALLED,
     /** A tool has exited. Its exit status follows. */
     EXIT,

@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * One call of the predefined {@code report}.
+ * One call of the predefined method {@code report(what, value)}, with which the learner's program sends a value to the trial.
  *
  * @param number identifies the report in its acknowledgement
- * @param overlaps how many earlier reports had not returned when this one was called
+ * @param overlaps how many earlier calls of {@code report} had not returned when this call was made
  * @param instance the id of the {@code WorkerInstance} that reports, or 0 for a program that has its own JVM
  */
 public record ReportMessage(int number, String what, String value, int overlaps, int instance) {
@@ -28,7 +28,7 @@ public record ReportMessage(int number, String what, String value, int overlaps,
         }
     }
 
-    /** The payload of its acknowledgement. */
+    /** The payload of the message that acknowledges this report. */
     public byte[] acknowledgement() {
         return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
     }

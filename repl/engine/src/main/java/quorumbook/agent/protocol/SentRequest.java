@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 /**
  * A request that a ZooKeeper client has queued.
  *
- * @param xid its number on the wire; 0 if it was never sent
- * @param overlaps whether an earlier request for that path was still unanswered
- * @param caller the innermost frame of the learner's code
- * @param usesDefaultWatcher whether it sets a watch for the client's default watcher
+ * @param xid the request's number in ZooKeeper's protocol; 0 if the request was never sent
+ * @param overlaps whether an earlier request for the same path was still unanswered
+ * @param caller the innermost stack frame of the learner's code
+ * @param usesDefaultWatcher whether the request sets a watch for the client's default watcher
  */
 public record SentRequest(
         int type,

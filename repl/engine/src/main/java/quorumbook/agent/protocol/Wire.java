@@ -93,7 +93,7 @@ public final class Wire {
         return in.readBoolean() ? Optional.of(reader.read(in)) : Optional.empty();
     }
 
-    /** Class files by their binary names, in the map's order. */
+    /** Writes class files with their binary names, in the map's order. */
     public static void writeClasses(DataOutput out, Map<String, byte[]> classes) throws IOException {
         writeList(out, classes.entrySet(), (stream, each) -> {
             writeText(out, each.getKey());
