@@ -7,7 +7,7 @@ import org.apache.zookeeper.ZooKeeper;
 import quorumbook.agent.instrument.ProgramResources;
 import quorumbook.agent.protocol.Notice;
 
-/** A snippet task that, when stopped, also stops the threads and closes the clients that it created. Those of earlier snippets remain. */
+/** Runs a snippet. Stopping this task also stops the threads and closes the clients that it created, but not those of earlier snippets. */
 final class ProgramTask extends SnippetTask {
     /** Gives an interrupted Curator recipe time to delete its znode. */
     private static final Duration INTERRUPT_TIMEOUT = Duration.ofMillis(500);
@@ -24,7 +24,9 @@ final class ProgramTask extends SnippetTask {
         return super.work();
     }
 
-    /** Tries a single interrupt first, which lets the thread survive. The thread may hold a lock that an earlier snippet acquired. */
+    /**
+     * Tries one interrupt before a forced stop, so that the thread survives. The thread may hold a lock that an earlier snippet acquired.
+     */
     @Override
     protected Optional<Duration> requestEnd(Thread running) throws InterruptedException {
         shutdown.askToEnd();

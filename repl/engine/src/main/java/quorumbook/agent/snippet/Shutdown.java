@@ -21,7 +21,7 @@ import quorumbook.agent.thread.Daemons;
 import quorumbook.agent.thread.StoppableTask;
 import quorumbook.agent.thread.TaskThread;
 
-/** Shuts down part of the learner's code as Ctrl-C would a program: runs its shutdown hooks, stops its threads, and closes its clients. */
+/** Shuts down selected code of the learner, like Ctrl-C: runs its shutdown hooks, stops its threads, and closes its clients. */
 final class Shutdown {
     private static final Duration HOOK_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration WAKEUP_TIMEOUT = Duration.ofSeconds(1);
@@ -42,8 +42,8 @@ final class Shutdown {
     }
 
     /**
-     * Shuts down the snippet's resources, and those of its other threads that run the learner's code. Library threads are spared, because a
-     * consumer from an earlier snippet starts its heartbeat thread in the snippet that first polls it.
+     * A shutdown of the snippet's resources, and of any other thread of the snippet that runs the learner's code. Library threads keep
+     * running, because a consumer from an earlier snippet starts its heartbeat thread in the snippet that first polls it.
      */
     static Shutdown ofSnippet(StoppableTask snippet) {
         return new Shutdown(
@@ -89,9 +89,7 @@ final class Shutdown {
         }
     }
 
-    /**
-     * Polls until no thread runs this code. A join is not enough, because the shared thread leaves the learner's code but does not exit.
-     */
+    /** Polls until {@link #threads} is empty. A join is not enough, because {@link TaskThread#SHARED} leaves the code but does not exit. */
     private void awaitReturn(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         for (List<Thread> left = threads(); !left.isEmpty() && System.nanoTime() < end; left = threads()) {
@@ -99,7 +97,7 @@ final class Shutdown {
         }
     }
 
-    /** Uses reflection, because Kafka's two kinds of consumer share no interface. */
+    /** Calls the client's {@code wakeup}, if it has one. Uses reflection, because Kafka's two kinds of consumer share no interface. */
     private static boolean wakeUp(AutoCloseable client) {
         try {
             client.getClass().getMethod("wakeup").invoke(client);
@@ -159,8 +157,8 @@ final class Shutdown {
     }
 
     /**
-     * Interrupts each thread, and then stops it by force. It takes several rounds, because a virtual thread may start only after another
-     * has freed its carrier.
+     * Interrupts each thread, and then stops it by force. This takes several rounds, because a virtual thread may start only after another
+     * has freed its carrier thread. Returns the threads that it tried to stop.
      */
     private Set<Thread> stopThreads() throws InterruptedException {
         Map<Thread, Integer> requests = new HashMap<>();

@@ -61,8 +61,8 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     }
 
     /**
-     * Returns the loader for these source classes. A loader cannot redefine a class, so unless classes are only added, this is a new loader
-     * that takes over the snippets.
+     * Returns the loader for these source classes. A loader cannot redefine a class, so unless classes are only added, the result is a new
+     * loader that takes over the snippets.
      */
     SnippetLoader withSources(Map<String, byte[]> classes) {
         boolean onlyAdds = classes.size() > sources.size()
@@ -82,7 +82,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
 
     /**
      * Returns a new loader with only these snippet classes, because the JVM unloads classes only together with their loader. Returns this
-     * loader if an object may still run its code.
+     * loader instead if objects of its classes may still be in use.
      */
     SnippetLoader withOnly(Set<String> keptClasses) {
         boolean isInUse = Stream.of(snippets, sources)
@@ -219,7 +219,9 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         return defineClass(name, bytes, 0, bytes.length);
     }
 
-    /** A class without a package is compiled into JShell's package, so that prefix is removed from the names of its resources. */
+    /**
+     * Finds a resource without the prefix {@code REPL/}, which appears because a class without a package is compiled into JShell's package.
+     */
     @Override
     protected @Nullable URL findResource(String name) {
         return name.startsWith("REPL/") ? getParent().getResource(name.substring("REPL/".length())) : null;

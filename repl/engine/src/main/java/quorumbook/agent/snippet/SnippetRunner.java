@@ -31,7 +31,7 @@ public final class SnippetRunner {
         this.loader = new SnippetLoader(instance);
     }
 
-    /** Gives source files the same {@code zk} or {@code admin} that the calling snippet gets. */
+    /** Gives the learner's source files the same predefined client, {@code zk} or {@code admin}, that the calling snippet gets. */
     public static <T> T share(String variable, T client) {
         if (Thread.currentThread().getContextClassLoader() instanceof SnippetLoader loader) {
             loader.setClient(variable, client);
@@ -43,7 +43,7 @@ public final class SnippetRunner {
         return loader;
     }
 
-    /** Returns the reply to {@code CommandType.LOAD}. */
+    /** Defines the classes, and returns the reply to {@code CommandType.LOAD}. */
     public byte[] load(Map<String, byte[]> classes) {
         classes.forEach(loader::declare);
         // Do not link if there are source files, because an outdated snippet may refer to a source class that has since
@@ -74,7 +74,7 @@ public final class SnippetRunner {
         return Payload.done();
     }
 
-    /** Returns the reply to {@code CommandType.END_VERSION}. */
+    /** Stops all snippets and programs except the current ones, and returns the reply to {@code CommandType.END_VERSION}. */
     public byte[] endVersion(List<String> current, List<String> kept) throws InterruptedException {
         Set<String> ended = new HashSet<>(CodeVersions.started());
         ended.removeIf(owner -> !GeneratedNames.isGenerated(owner));
@@ -93,7 +93,8 @@ public final class SnippetRunner {
     }
 
     /**
-     * Shuts down the code of these owners. A client or executor that a variable of the prompt holds, such as a new {@code zk}, stays open.
+     * Shuts down the programs, snippets or classes named in {@code owners}. A client or executor that a variable of the prompt holds, such
+     * as a new {@code zk}, stays open.
      */
     private static void end(Set<String> owners, Map<Field, Object> variables) throws InterruptedException {
         Predicate<Object> staysOpen = resource -> !(resource instanceof Thread)

@@ -15,7 +15,7 @@ import quorumbook.agent.worker.WorkerLogs;
 
 /** Runs one snippet, and replies with its value or its exception. */
 class SnippetTask extends StoppableTask {
-    /** The class is referred to by name, because it is in jdk.jshell, which a JRE does not have. */
+    /** The exception for an unresolved reference. It is used by name, because it is in jdk.jshell, which a JRE does not have. */
     static final String UNRESOLVED = "jdk.jshell.spi.SPIResolutionException";
 
     private static final int ATTEMPTS_BETWEEN_STOPS = 10;
@@ -74,8 +74,8 @@ class SnippetTask extends StoppableTask {
             $Cancel$.stop(running);
             forceToStop(running);
         }
-        // Interrupt last. Otherwise the thread could wake up, pass its stop check before the flag is set, and sleep
-        // again.
+        // Interrupt last. Otherwise the thread could wake up, pass its stop check before $Cancel$.stop takes effect,
+        // and sleep again.
         running.interrupt();
     }
 

@@ -1,8 +1,8 @@
 package quorumbook.agent.snippet;
 
 /**
- * JShell compiles a method with a forward reference into one that throws {@code jdk.jshell.spi.SPIResolutionException}. A
- * JRE, such as the sandbox's, lacks that class, so {@link SnippetLoader} defines this one under that name.
+ * JShell compiles a method with a forward reference so that it throws {@code jdk.jshell.spi.SPIResolutionException}. A JRE, such as the
+ * sandbox's, lacks that exception class, so {@link SnippetLoader} defines this class under that name.
  */
 public final class UnresolvedReference extends RuntimeException {
     private static final long serialVersionUID = 1L;

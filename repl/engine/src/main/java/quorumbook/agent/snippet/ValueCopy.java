@@ -16,7 +16,7 @@ public final class ValueCopy {
 
     private ValueCopy() {}
 
-    /** Empty if the value is not serializable or too large, or has an object of the learner's classes, whose names differ between JVMs. */
+    /** Serializes the value. Empty if it is not serializable, too large, or uses the learner's classes, whose names differ between JVMs. */
     static String write(@Nullable Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes) {
@@ -35,7 +35,7 @@ public final class ValueCopy {
         return text.length() <= MAX_LENGTH ? text : "";
     }
 
-    /** Called by the variable's declaration in the job. */
+    /** Deserializes the value. The variable's declaration in the background job calls this. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public static <T> T read(String text) {
         try (ObjectInputStream in = new ObjectInputStream(
