@@ -39,7 +39,7 @@ public final class StandardInput extends InputStream {
         return wasRead;
     }
 
-    /** Discards unread input, before the next program. */
+    /** Discards unread input and resets the state, before the next program runs. */
     public synchronized void clear() {
         ended = false;
         wasRead = false;

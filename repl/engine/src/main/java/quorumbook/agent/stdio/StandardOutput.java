@@ -9,8 +9,9 @@ import quorumbook.agent.protocol.FrameOutput;
 import quorumbook.agent.thread.Daemons;
 
 /**
- * Sends standard output and error as frames. A printing thread only fills a small buffer, and another thread sends it. So a thread that is
- * stopped while it prints cannot truncate a frame, small prints share a frame, and excessive output blocks instead of filling the heap.
+ * Sends standard output and error to the workbook as messages (frames). A printing thread only fills a small buffer, and another thread
+ * sends it. So a thread that is stopped while it prints cannot truncate a frame, small prints share a frame, and excessive output blocks
+ * instead of filling the heap.
  */
 public final class StandardOutput {
     private final FrameOutput frames;
