@@ -17,7 +17,8 @@ public abstract class StoppableTask {
     private volatile byte[] reply = new byte[0];
     private final CompletableFuture<Thread> thread = new CompletableFuture<>();
     /**
-     * Completes with false if the task was stopped before it returned. A later stop is ignored, as the thread may be running the next task.
+     * True if the task returned, false if it was stopped first. A stop after the return is ignored: the thread may be running the next
+     * task.
      */
     private final CompletableFuture<Boolean> hasReturned = new CompletableFuture<>();
 
@@ -42,13 +43,15 @@ public abstract class StoppableTask {
         return Optional.empty();
     }
 
-    /** Tries to terminate the thread. Called every 50 ms while the thread is alive; {@code times} counts the earlier calls. */
+    /** Tries to terminate the thread. Called every 50 ms while the thread is alive. */
     protected abstract void requestStop(Thread running, int times);
 
     /** Called when the thread has ended after a stop, before the reply is sent. */
     protected void afterStop() throws InterruptedException {}
 
-    /** Runs the task and returns the reply. Only the shared thread outlives the task, and only if it was not stopped by force. */
+    /**
+     * Runs the task and returns the reply. Afterwards the thread ends, unless it is {@link TaskThread#SHARED} and was not stopped by force.
+     */
     public final byte[] run(ClassLoader loader, TaskThread runner) throws InterruptedException {
         Thread running = runner.execute(() -> body(loader));
         thread.complete(running);
@@ -67,7 +70,7 @@ public abstract class StoppableTask {
         return !hasReturned.getNow(true);
     }
 
-    /** Returns at once. If {@link #requestEnd} is not enough, it calls {@link #requestStop} until the thread ends. */
+    /** Stops the task in the background. If {@link #requestEnd} is not enough, calls {@link #requestStop} until the thread ends. */
     public final void stop() {
         if (hasReturned.complete(false)) {
             Daemons.start("quorumbook-stop", () -> requestStopUntilEnded(thread.join()));

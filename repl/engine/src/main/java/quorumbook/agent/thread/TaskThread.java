@@ -15,7 +15,7 @@ public final class TaskThread {
 
     private record Loop(Thread thread, BlockingQueue<Runnable> tasks) {}
 
-    /** Returns the thread that runs the task. */
+    /** Queues the task, and returns the thread that will run it. */
     synchronized Thread execute(Runnable task) {
         Loop loop = current.filter(each -> each.thread().isAlive()).orElseGet(TaskThread::start);
         current = Optional.of(loop);
@@ -45,8 +45,8 @@ public final class TaskThread {
                 if (task.equals(END)) {
                     return;
                 }
-                // Clear the interrupt flag, so that an interrupt left by one statement or its stop does not fail the
-                // next.
+                // Clear the interrupt flag, so that an interrupt from the previous statement, or from stopping it, does
+                // not fail this task.
                 var unused = Thread.interrupted();
                 task.run();
             } catch (InterruptedException ignored) {
