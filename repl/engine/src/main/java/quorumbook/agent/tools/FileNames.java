@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Expands file names as users type them. It is in the agent because a tool in a sandbox has its own home folder. */
+/** Expands file names as users type them. This class is in the agent because a tool in a sandbox has its own home folder. */
 public final class FileNames {
     private static final Pattern URL = Pattern.compile("file://[^/]*(?:/(?=[A-Za-z]:/))?(.+)");
 
@@ -24,7 +24,7 @@ public final class FileNames {
         return isAtHome ? home() + name.substring(1) : name;
     }
 
-    /** Java 17 sets {@code user.home} to "?" for a user id without an account. */
+    /** The home folder. Falls back to {@code HOME}, because Java 17 sets {@code user.home} to "?" for a user id without an account. */
     private static String home() {
         String home = System.getProperty("user.home");
         return home.equals("?") ? System.getenv().getOrDefault("HOME", home) : home;

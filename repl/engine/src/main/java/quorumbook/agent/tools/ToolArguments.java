@@ -11,11 +11,11 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Replaces the files that a tool must not read directly with temporary copies, which last until {@link #close}. */
+/** Replaces the files in a Kafka tool's arguments that it must not read directly with temporary copies, which {@link #close} deletes. */
 final class ToolArguments implements AutoCloseable {
     private static final String STANDARD_INPUT = "/dev/stdin";
 
-    /** {@code --command-config}, the older {@code --producer.config}, and the prefixes of them that some tools accept. */
+    /** Matches {@code --command-config}, the older {@code --producer.config}, and the abbreviations that some tools accept. */
     private static final Pattern CLIENT_CONFIG = Pattern.compile("(--(?:co|pro|admin)[a-z.-]*)(?:=(.*))?");
 
     private final List<Path> copies = new ArrayList<>();

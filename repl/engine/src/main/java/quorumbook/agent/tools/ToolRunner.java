@@ -6,7 +6,7 @@ import quorumbook.agent.thread.StoppableTask;
 
 /** Creates the tasks that run Kafka's tools. */
 public final class ToolRunner {
-    /** Kafka's exit procedures are global. They are replaced when this class is first used, which needs Kafka's jars. */
+    /** Replaces Kafka's exit procedures, which are global. That happens when this class is first used, and needs Kafka's jars. */
     private static final ToolExit EXIT = new ToolExit();
 
     static {

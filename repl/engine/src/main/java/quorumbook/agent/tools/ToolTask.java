@@ -8,7 +8,7 @@ import quorumbook.agent.protocol.ReplyType;
 import quorumbook.agent.stdio.StandardInput;
 import quorumbook.agent.thread.StoppableTask;
 
-/** One run of a command-line tool's main class, whose exit ends the run and not the JVM. */
+/** Runs a command-line tool's main class once. When the tool exits, only this run ends, and not the JVM. */
 final class ToolTask extends StoppableTask {
     /** The exit status that a shell reports after Ctrl-C. */
     private static final int INTERRUPTED = 130;
