@@ -28,7 +28,7 @@ public final class ProducerLimits {
         return !limits.isEmpty();
     }
 
-    /** The settings for the producer that this thread creates next. */
+    /** Returns {@code requested} with the limits applied, for the producer that this thread creates next. */
     static Map<String, Object> imposeOn(Map<String, Object> requested) {
         if (!areSet()) {
             return requested;
@@ -51,7 +51,7 @@ public final class ProducerLimits {
         return capped;
     }
 
-    /** A value that is not a number counts as 0, so it is left unchanged and the producer rejects it. */
+    /** The setting's value. A non-numeric value counts as 0, so {@link #imposeOn} leaves it unchanged and the producer rejects it. */
     private static long number(Map<String, Object> settings, String name) {
         Object value = settings.getOrDefault(name, DEFAULTS.get(name));
         String text = String.valueOf(value).strip();

@@ -8,7 +8,7 @@ import quorumbook.agent.worker.ClientTrace;
 
 /** Remembers which records were acknowledged, so that a check can compare that with what the program reports. */
 public final class SendOutcomes {
-    /** Whether each value whose send has completed was acknowledged. */
+    /** Maps the value of each record whose send has completed to whether the record was acknowledged. */
     private static final Map<String, Boolean> OUTCOMES = new ConcurrentHashMap<>();
 
     /** Set when a send begins, because a program that does not wait may return before any send has completed. */
@@ -16,7 +16,9 @@ public final class SendOutcomes {
 
     private SendOutcomes() {}
 
-    /** Implements {@code GivenKafka.fates}. */
+    /**
+     * How many sends of values with that prefix completed, and how many were acknowledged: {@code "300 214"}. Empty if nothing is tracked.
+     */
     public static String count(String prefix) {
         List<Boolean> completed = OUTCOMES.entrySet().stream()
                 .filter(outcome -> outcome.getKey().startsWith(prefix))
