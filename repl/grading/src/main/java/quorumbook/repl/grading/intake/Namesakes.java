@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.repl.file.Sha256;
 
 /**
- * Gives distinct keys to learners with the same name. From the first run that sees two of them, each key includes the name of the class's
- * folder, as in {@code ana@monday}. That key is also used in later runs without the namesake, or the two people would share a row.
+ * Gives distinct keys to learners with the same name. A key identifies a learner in the results. When a grading run sees two such learners,
+ * each key gets the name of the class's folder, as in {@code ana@monday}. Later runs retain that key, or both would share one result.
  *
- * @param earlier whether an earlier run has graded a learner with that key
+ * @param earlier whether an earlier run has graded a learner with the given key
  */
 record Namesakes(Predicate<String> earlier) {
     /** The most parent folders that are used to name a class. The nearest parent often has the same name in each class. */
     private static final int MAX_PARENT_FOLDERS = 4;
 
-    /** @param alone the submissions whose parent folder could be either a class's folder or the learner's own */
+    /** @param alone the paths of submissions whose parent folder could be either a class's folder or the learner's own folder */
     List<Intake> withDistinctKeys(Map<Path, Intake> opened, Set<Path> alone) {
         Map<String, Set<Path>> classes = new HashMap<>();
         opened.forEach((path, intake) -> classes.computeIfAbsent(Names.folded(intake.learner()), any -> new HashSet<>())

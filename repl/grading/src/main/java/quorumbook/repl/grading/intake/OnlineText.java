@@ -19,7 +19,7 @@ final class OnlineText {
     }
 
     /**
-     * The answers by exercise. Each begins with the header line that {@code /submit} writes. Other text may be a message to the teacher.
+     * The answers by exercise. Each begins with the header comment that {@code /submit} writes. Other text may be a message to the teacher.
      */
     static Map<String, String> answers(String html, Collection<String> known) {
         List<String> exercises = List.copyOf(known);
@@ -36,8 +36,8 @@ final class OnlineText {
                 preamble += line + "\n";
             }
         }
-        // If the learner changed the program's first lines, the header line is at its end. The text before it then
-        // belongs to that answer.
+        // If the learner changed the program's first lines, the header comes after the program. That code then belongs
+        // to the first answer.
         String program = preamble;
         answers.keySet().stream()
                 .findFirst()

@@ -3,7 +3,7 @@ package quorumbook.repl.grading.intake;
 import java.io.IOException;
 import java.util.List;
 
-/** An item under another name, such as the one that it had before a course site put a prefix on it. */
+/** A submitted file or folder under another name, such as the name that it had before a course site added a prefix. */
 record Renamed(String name, Item item) implements Item {
     @Override
     public String shown() {

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** One version of an answer, which a later one may have replaced. */
+/** One version of a learner's answer to an exercise. A later version may have replaced it. */
 public record Revision(String exercise, Handed.Text text, Arrival arrival) {
 
-    /** Reads a classroom's file like any submission, so that the same file gives the same text. Empty if it is not an answer. */
+    /** Decodes a file from the classroom server like any other submission, so that it gives the same text. Empty if it is not an answer. */
     public static Optional<Revision> of(String exercise, byte[] file, Arrival arrival) {
         List<Item> items = new ArrayList<>();
         Tar.visit(exercise + ".jsh", Item.Kind.FILE, new ByteArrayInputStream(file), (path, item) -> items.add(item));
@@ -23,7 +23,7 @@ public record Revision(String exercise, Handed.Text text, Arrival arrival) {
                 : Optional.empty();
     }
 
-    /** The versions in one learner's uploads, the oldest first. Files that arrived together are one hand-in. */
+    /** The versions in one learner's uploads, the oldest first. Files that arrived at the same time are read as one submission. */
     static List<Revision> in(List<Upload> uploads, Function<List<Upload>, Intake> open) {
         Map<String, List<Upload>> handIns = uploads.stream()
                 .collect(

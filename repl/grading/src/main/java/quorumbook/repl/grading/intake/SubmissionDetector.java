@@ -20,7 +20,7 @@ record SubmissionDetector(Collection<String> known) {
                 : Set.of();
     }
 
-    /** Whether two of these answer the same exercise. That indicates two learners, and not one learner's folders for different weeks. */
+    /** Whether two items contain answers to the same exercise. That indicates two learners, and not one learner's weekly folders. */
     boolean shareAnExercise(List<Item> items) {
         Set<String> seen = new HashSet<>();
         return items.stream().flatMap(item -> exercisesIn(item).stream()).anyMatch(exercise -> !seen.add(exercise));
@@ -42,8 +42,8 @@ record SubmissionDetector(Collection<String> known) {
                             .filter(child -> !isSubmitted(child))
                             .allMatch(child -> child.kind() == Item.Kind.FILE && !Archives.isArchive(child.name()));
         }
-        // Tolerate some other entries: a learner may keep drafts beside the track folders, and in a class a learner may
-        // be named like a track.
+        // Tolerate a few other answers: a learner may keep drafts beside the track folders, and a learner in a class
+        // may have a track's name.
         long allowed = Math.max(
                 own.isEmpty() ? 0 : 1, own.stream().filter(this::isTrack).count());
         return visible.stream()
@@ -56,7 +56,7 @@ record SubmissionDetector(Collection<String> known) {
                 <= allowed;
     }
 
-    /** Whether it is an answer with a learner's name, such as {@code ana_tree.jsh}. {@code tree (1).jsh} has no such name. */
+    /** Whether the item is an answer with a learner's name, such as {@code ana_tree.jsh}. {@code tree (1).jsh} has no such name. */
     private boolean isLooseAnswer(Item item) {
         AnswerName name = AnswerName.of(item.name(), "", known);
         return name.form() == AnswerName.Form.CODE
@@ -64,7 +64,7 @@ record SubmissionDetector(Collection<String> known) {
                 && AnswerName.owner(item.name(), known).codePoints().anyMatch(Character::isLetter);
     }
 
-    /** True for the parts of one learner's submission: an exactly named answer, a track's folder with one, or a Maven project's sources. */
+    /** True for a file named exactly after an exercise, a track's folder with such a file, and a {@code src} folder with answers. */
     private boolean isPartOfOneSubmission(Item child) {
         if (child.kind() != Item.Kind.FOLDER) {
             return AnswerName.of(child.name(), "", known).isExact();
@@ -85,7 +85,7 @@ record SubmissionDetector(Collection<String> known) {
         return known.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase);
     }
 
-    /** Whether it has the name of the folder or archive that {@code /submit} writes. */
+    /** Whether the item has the name of the folder or archive that {@code /submit} writes. */
     private static boolean isSubmitted(Item item) {
         return Archives.withoutEnding(item.name()).equalsIgnoreCase("submission");
     }

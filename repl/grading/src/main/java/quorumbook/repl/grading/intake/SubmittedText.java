@@ -6,7 +6,7 @@ import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.SubmissionText;
 
-/** Decodes a submitted file as {@code check} does, and turns what is not plain text into a {@link Refusal}. */
+/** Decodes a submitted file as the {@code check} command does, and throws a {@link Refusal} if the file is not plain text. */
 final class SubmittedText {
     static final int MAX_BYTES = SavedText.MAX_SUBMISSION_BYTES;
 

@@ -36,10 +36,10 @@ final class Submitters {
     /** Sorted by path, so that a learner's key does not depend on the order of the command's arguments. */
     private final Map<Path, Intake> opened = new TreeMap<>();
 
-    /** Learners in a folder that was one of several paths and has answers of at most one learner. */
+    /** The submissions in each folder that was one of several arguments and has answers of at most one learner. */
     private final Set<Path> alone = new HashSet<>();
 
-    /** By site and key. */
+    /** The files in course sites' downloads, grouped by site and learner key. */
     private final Map<String, List<Upload>> uploads = new TreeMap<>();
 
     Submitters(Collection<String> exercises, Collection<String> known, KnownLearners knownLearners) {
@@ -68,7 +68,7 @@ final class Submitters {
         uploads.forEach((id, all) -> {
             List<Upload> own = latest(all);
             String key = knownLearners.keyOf(own);
-            // If two learners match the same earlier key, the second gets a new one.
+            // If two learners match the same key of an earlier run, the second learner gets a new key.
             String unusedKey = taken.add(key) ? key : Names.key(own.get(0).key());
             opened.put(place(Path.of("downloads"), id), intake(unusedKey, all));
         });
@@ -112,9 +112,7 @@ final class Submitters {
         }
     }
 
-    /**
-     * Without --exercise, an unreadable archive would count for the whole course. This limits it to exercises that a learner has handed in.
-     */
+    /** Drops the exercises that no learner has handed in. Without --exercise, an unreadable archive would count for every exercise. */
     private List<Intake> limitedToExercisesInUse(List<Intake> all) {
         Set<String> inUse = all.stream()
                 .flatMap(intake -> intake.exercises().entrySet().stream()
@@ -165,7 +163,8 @@ final class Submitters {
             if (openAsDownload(given.path(), inside)) {
                 return true;
             }
-            // One of several zips may be a learner's upload, and must not create results for other learners.
+            // If this zip is one of several arguments, it may be one learner's upload, and must not create results for
+            // other learners.
             if (besideOthers || detector.isOneSubmission(inside) || !detector.shareAnExercise(visible(inside))) {
                 return false;
             }
@@ -229,8 +228,8 @@ final class Submitters {
         }
         List<Path> places = new ArrayList<>();
         for (List<Item> items : byOwner.values()) {
-            // Two archives with the same base name may be two people's. Each key keeps the extension, except .zip, as
-            // in the first release.
+            // Two archives with the same base name may be two people's. Each key retains its extension (except .zip),
+            // as in Quorumbook's first release.
             boolean keepSeparate = items.size() > 1 && items.stream().allMatch(item -> Archives.isArchive(item.name()));
             for (List<Item> own : keepSeparate ? items.stream().map(List::of).toList() : List.of(items)) {
                 Item first = own.get(0);
@@ -266,7 +265,7 @@ final class Submitters {
         if (name.equalsIgnoreCase("submission") && parent != null && parent.getFileName() != null) {
             name = parent.getFileName().toString();
         }
-        // The first release kept every file extension except .zip in the key.
+        // Quorumbook's first release left every file extension except .zip in the key.
         String firstReleaseKey = Names.key(String.valueOf(place.getFileName()));
         String key = knownLearners.knows(firstReleaseKey)
                         && !knownLearners.knows(Names.key(name))
@@ -327,9 +326,7 @@ final class Submitters {
         }
     }
 
-    /**
-     * Recognises an output folder. Either file is enough: a run stopped before its first verdict has no index, and a copy may lack .lock.
-     */
+    /** Recognises the grader's output folder. It may lack the index (if stopped before the first verdict) or .lock (if copied). */
     private static boolean isOutput(Item item) {
         return item instanceof DiskItem folder
                 && Files.isDirectory(folder.path().resolve("receipts"))

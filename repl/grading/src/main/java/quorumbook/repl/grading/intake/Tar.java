@@ -29,7 +29,7 @@ final class Tar {
         void visit(List<String> path, Item item);
     }
 
-    /** @throws Refusal if it is damaged or too large; some entries may have been visited by then */
+    /** @throws Refusal if the archive is damaged or too large; some entries may have been visited by then */
     static void read(byte[] bytes, Visitor visitor) throws Refusal {
         try (TarArchiveInputStream tar =
                 new TarArchiveInputStream(new ByteArrayInputStream(inflated(bytes)), UTF_8.name())) {

@@ -14,10 +14,10 @@ import quorumbook.lessons.text.DecodedText;
 /**
  * Decodes the names of a zip's entries.
  *
- * @param encoding of the names that the zip does not give in Unicode
+ * @param encoding used for the names that the zip does not give in Unicode
  */
 record ZipNames(Charset encoding) {
-    /** Guesses from all names together, because a single GBK name can be valid UTF-8 too. */
+    /** Guesses the encoding from all names together, because a single name in GBK (Chinese) can be valid UTF-8 too. */
     static ZipNames of(List<ZipArchiveEntry> entries) {
         ByteArrayOutputStream names = new ByteArrayOutputStream();
         for (ZipArchiveEntry entry : entries) {
@@ -33,7 +33,7 @@ record ZipNames(Charset encoding) {
         return unicodeName(entry).orElseGet(() -> new String(entry.getRawName(), encoding));
     }
 
-    /** Present if the encoding is a guess. */
+    /** A warning that names the guessed encoding; empty for UTF-8. */
     Optional<String> remark(String zip) {
         return encoding.equals(UTF_8)
                 ? Optional.empty()
