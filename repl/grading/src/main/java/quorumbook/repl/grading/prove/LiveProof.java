@@ -35,11 +35,11 @@ import quorumbook.repl.proof.ProofResult.Status;
 import quorumbook.repl.runtime.AppContext;
 
 /**
- * Runs answers on real servers. It hands them to the grader, so they are scheduled, limited and retried exactly as a
- * class's submissions are.
+ * Runs an author's right and wrong answers on real servers. The grader schedules, limits and retries them exactly like a class's
+ * submissions.
  *
  * @param jobs how many answers run at the same time, each on its own cluster
- * @param walks see {@link SearchListener#walks}
+ * @param walks the number of additional cases with random faults in each fault search; see {@link SearchListener#walks}
  */
 public record LiveProof(AppContext app, CourseContent content, int jobs, int walks) {
     /** The time limit for one answer, including the start of its servers. */
@@ -47,7 +47,7 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
 
     private static final Duration TIME_PER_WALK = Duration.ofSeconds(5);
 
-    /** With at least this many answers, the faster server starts make up for the time that it takes to build the CDS archives. */
+    /** With at least this many answers, building the JVM's class data sharing (CDS) archives saves more start-up time than it takes. */
     private static final int ANSWERS_WORTH_ARCHIVES = 20;
 
     private static final int TRANSCRIPT_LINES = 30;
@@ -62,8 +62,9 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
         if (answers.size() >= ANSWERS_WORTH_ARCHIVES) {
             buildArchives(answers);
         }
-        // Retry an answer whose lesson lines failed unexpectedly. On a busy machine a correct line can fail once, such
-        // as the first request to a server that is still starting. A wrong line fails the second time too.
+        // Retry an answer if only the lesson's example commands did not behave as expected. On a busy machine a correct
+        // command can fail once, such as the first request to a server that is still starting. A wrong command fails
+        // the second time too.
         Queue<Answer> again = new ConcurrentLinkedQueue<>();
         grade(answers, result -> {
             if (result.isAsDeclared() && !result.withLessonLinesCompared().isAsDeclared()) {
