@@ -44,9 +44,9 @@ public final class Chunk {
         private final Map<Long, SortedMap<Integer, byte[]>> incomplete = new HashMap<>();
 
         /**
-         * Returns the message once it has all of its chunks.
+         * Adds a chunk, and returns the whole message if that was its last missing chunk.
          *
-         * @throws IOException if it is not a chunk
+         * @throws IOException if the bytes are too short to be a chunk
          */
         public Optional<byte[]> add(byte[] chunk) throws IOException {
             if (chunk.length < HEADER) {

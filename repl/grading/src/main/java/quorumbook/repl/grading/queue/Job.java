@@ -8,10 +8,11 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.run.GradingTask;
 
 /**
- * One submission to be judged. It does not specify the sandbox, which each worker chooses itself.
+ * One submission that a queue worker is to judge. The job does not specify a sandbox, because each worker chooses its own.
  *
  * @param id derived from the content, so that a result is still valid after the coordinator has restarted
  * @param limit how long the submission may run
+ * @param extended whether the exercise's extended checks are judged too
  */
 public record Job(
         String id, String learner, String exercise, String text, long seed, Duration limit, boolean extended) {
@@ -30,12 +31,12 @@ public record Job(
         return new Job(id, task.learner(), exercise, task.text(), task.seed(), limit, task.extended());
     }
 
-    /** @throws IOException if it is not a job */
+    /** @throws IOException if the bytes are not an encoded job */
     public static Job decode(byte[] bytes) throws IOException {
         return MessageCodec.decode(bytes, Job.class);
     }
 
-    /** A job needs no chunks, because even the largest allowed submission fits into one record. */
+    /** Encodes the job as one Kafka record. Even the largest allowed submission fits into one record. */
     public ProducerRecord<String, byte[]> toRecord(RunTopics run) {
         return new ProducerRecord<>(run.jobs().topic(), id, MessageCodec.encode(this));
     }

@@ -13,7 +13,7 @@ import quorumbook.repl.grading.result.ResultJson;
 import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.RunRecord;
 
-/** The result that a worker sends back for one job. */
+/** The result that a queue worker sends back for one job. {@code spent} is the time that each stage of grading took. */
 public record JobResult(String job, String worker, RunRecord record, StageTimes spent) {
     /** One run in its serialised form. The result and the history have the same text as in a receipt. */
     private record SerialisedRun(String result, Optional<String> history, Map<String, String> serverLogs) {
@@ -51,7 +51,7 @@ public record JobResult(String job, String worker, RunRecord record, StageTimes 
                 .toList();
     }
 
-    /** @throws IOException if it is not a result */
+    /** @throws IOException if the bytes are not an encoded result */
     public static JobResult decode(byte[] bytes) throws IOException {
         Message message = MessageCodec.decode(bytes, Message.class);
         try {

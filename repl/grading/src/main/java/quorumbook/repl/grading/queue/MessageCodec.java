@@ -26,8 +26,8 @@ final class MessageCodec {
     static byte[] encode(Record message) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes)) {
-            // Serialise to a string first, as for a receipt. Truncated output may end in half a surrogate pair, which
-            // getBytes replaces.
+            // Serialise to a string first, as for a receipt: a learner's truncated output may end in half a surrogate
+            // pair, which getBytes replaces.
             out.write(JSON.writeValueAsString(message).getBytes(UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -35,7 +35,7 @@ final class MessageCodec {
         return bytes.toByteArray();
     }
 
-    /** @throws IOException if it is not such a message */
+    /** @throws IOException if the bytes are not an encoded message of that type */
     static <T extends Record> T decode(byte[] bytes, Class<T> type) throws IOException {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
             return JSON.readValue(in, type);

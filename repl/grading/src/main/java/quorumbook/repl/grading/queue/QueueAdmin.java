@@ -23,7 +23,7 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import quorumbook.labs.await.Cause;
 
-/** The admin requests of the queue. Each method throws a {@link KafkaException} if its request fails or times out. */
+/** Sends the grading queue's admin requests to Kafka. Each method throws a {@link KafkaException} if its request fails or times out. */
 public final class QueueAdmin implements AutoCloseable {
     static final String NEEDS_SHARE_GROUPS =
             "The queue needs Kafka 4.2 or newer, with share groups enabled (share.version=1). --queue embedded starts such a broker.";
@@ -45,9 +45,9 @@ public final class QueueAdmin implements AutoCloseable {
     private final String bootstrap;
 
     /**
-     * The share group's progress, as the broker last stored it. A job is finished when it is accepted, rejected or out of deliveries.
+     * The share group's progress, as the broker last stored it. A job is finished when it is accepted, rejected or at its delivery limit.
      *
-     * @param finishedBelow all jobs with a lower offset are finished. It lags behind by one acknowledgement.
+     * @param finishedBelow all jobs with a lower offset are finished. This offset lags behind by one acknowledgement.
      * @param unfinished the number of unfinished jobs at or above that offset
      */
     public record Backlog(long finishedBelow, long unfinished) {}
@@ -72,7 +72,7 @@ public final class QueueAdmin implements AutoCloseable {
         return parse(await(admin.listTopics().names()), RunTopics.JOBS_PREFIX);
     }
 
-    /** The runs that have a results topic. If the cluster creates topics on demand, a late worker can recreate that of a finished run. */
+    /** The runs that have a results topic. If topics are auto-created, a late worker can recreate the topic of a finished run. */
     public List<RunTopics> runsWithResults() throws InterruptedException {
         return parse(await(admin.listTopics().names()), RunTopics.RESULTS_PREFIX);
     }
@@ -105,7 +105,7 @@ public final class QueueAdmin implements AutoCloseable {
             try {
                 await(deleted);
             } catch (UnknownTopicOrPartitionException e) {
-                // Nothing is left to delete.
+                // The topic is already deleted.
             }
         }
     }

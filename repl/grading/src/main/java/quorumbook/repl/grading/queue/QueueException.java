@@ -24,7 +24,7 @@ public final class QueueException extends ClusterException {
         super(message, cause);
     }
 
-    /** Returns normally if the failure may be temporary, such as a timeout. */
+    /** Throws a {@link QueueException} with advice if the failure is permanent. Returns if it may be temporary, such as a timeout. */
     public static void throwIfPermanent(KafkaException failure, String bootstrap) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             Optional<String> advice = advice(cause);

@@ -9,10 +9,10 @@ import org.apache.kafka.common.TopicPartition;
 import quorumbook.repl.file.Sha256;
 
 /**
- * The two topics of one start of {@code grade --queue}. Their names say all that a worker needs to choose a run, so listing
- * the topics finds the runs.
+ * The jobs topic and the results topic of one run of {@code grade --queue}. The topic names contain all that a worker needs to choose a
+ * run, so a worker finds the runs by listing the topics.
  *
- * @param folder identifies the output folder, so that a resumed run finds the topics of a killed one
+ * @param folder identifies the output folder, so that a resumed run finds the topics of a run that was killed
  * @param started in milliseconds since the epoch
  */
 public record RunTopics(GraderVersion version, String folder, long started) {
@@ -39,7 +39,7 @@ public record RunTopics(GraderVersion version, String folder, long started) {
                         new GraderVersion(name.group(1), name.group(2)), name.group(3), Long.parseLong(name.group(4))));
     }
 
-    /** One partition, because the share group spreads its members over partitions and would leave some idle. */
+    /** The jobs topic's only partition. With several, the share group would divide the workers among them and leave some workers idle. */
     public TopicPartition jobs() {
         return new TopicPartition(JOBS_PREFIX + suffix(), 0);
     }

@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * A worker's heartbeat, for the coordinator's progress display. Workers of other versions send it too, so fields may only be
- * added, as optional ones.
+ * A worker's heartbeat, for the coordinator's progress display. Workers of other versions send it too, so the only allowed change is a new
+ * optional field.
  *
- * @param slots how many jobs it judges at once; 0 if it is leaving or refuses the run
- * @param jobs the ids of the jobs that it holds
- * @param refusal why it takes no jobs of this run
+ * @param slots how many jobs the worker judges at once; 0 if it is leaving or refuses the run
+ * @param jobs the ids of the jobs that the worker is judging
+ * @param refusal why the worker takes no jobs of this run
  */
 public record WorkerStatus(String worker, int slots, List<String> jobs, Optional<String> refusal) {
     /** The record key that distinguishes a status from a result. */
@@ -25,7 +25,7 @@ public record WorkerStatus(String worker, int slots, List<String> jobs, Optional
         jobs = List.copyOf(jobs);
     }
 
-    /** @throws IOException if it is not a status */
+    /** @throws IOException if the bytes are not an encoded status */
     public static WorkerStatus decode(byte[] bytes) throws IOException {
         return MessageCodec.decode(bytes, WorkerStatus.class);
     }
