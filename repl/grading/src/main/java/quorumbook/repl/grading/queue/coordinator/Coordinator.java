@@ -82,12 +82,12 @@ public final class Coordinator {
                 parts.tick();
             }
         }
-        // This is deliberately skipped after an exception, so that the next start can read the results that have no
+        // An exception deliberately skips deleting the topics, so that the next run can read the results that have no
         // receipt yet.
         endRun();
     }
 
-    /** May be called from any thread. */
+    /** Makes {@link #run} return. May be called from any thread. */
     public void stop() {
         parts.stopping().countDown();
     }
@@ -108,7 +108,9 @@ public final class Coordinator {
         }
     }
 
-    /** Reads and deletes the topics of earlier starts. Workers continue without their coordinator, so these may hold hours of results. */
+    /**
+     * Reads and deletes the topics of earlier runs. Workers continue without their coordinator, so the topics may hold hours of results.
+     */
     private void takeOverEarlierTopics(QueueAdmin admin) throws IOException, InterruptedException {
         for (RunTopics run : ofThisFolder(admin.runsWithResults())) {
             try (ResultReader reader = new ResultReader(

@@ -21,12 +21,12 @@ final class ExhaustedJobs {
     }
 
     /**
-     * The pending jobs that the group has finished. Their results may still be unread.
+     * The pending jobs that the share group has finished. The caller must still read any unread results before it gives these jobs up.
      *
      * @param held the ids of the jobs that the workers report they are judging
      */
     List<Job> candidates(List<Job> pending, Optional<QueueAdmin.Backlog> backlog, Set<String> held) {
-        // Require two readings of zero, because the broker computes the count from two numbers that concurrent
+        // Require the unfinished count to be zero twice: the broker computes it from two numbers that concurrent
         // acknowledgements change.
         boolean isDrained = backlog.filter(known -> known.unfinished() <= 0).isPresent();
         boolean allFinished = isDrained && wasDrained;

@@ -12,7 +12,7 @@ final class Inbox implements ResultReader.Handler {
     private final CoordinatorListener listener;
     private final boolean live;
 
-    /** @param live false for the topic of an earlier start, whose statuses are outdated and whose inconclusive results are retried */
+    /** @param live false for the topic of an earlier run, whose statuses are outdated and whose inconclusive results are retried */
     Inbox(PendingJobs pending, WorkerTable workers, CoordinatorListener listener, boolean live) {
         this.pending = pending;
         this.workers = workers;
@@ -30,8 +30,7 @@ final class Inbox implements ResultReader.Handler {
     @Override
     public void result(JobResult result) throws IOException {
         AttemptResult judged = result.record().result();
-        // Drop an earlier start's result that is undecided or an infrastructure failure, so that the job is judged
-        // again.
+        // Drop an earlier run's result that is undecided or an infrastructure failure, so that the job is judged again.
         if (!live && (judged.blame() == AttemptResult.Blame.INFRASTRUCTURE || judged.hasUndecidedCheck())) {
             return;
         }

@@ -35,7 +35,7 @@ public final class PendingJobs {
     private final int earlier;
     private StageTimes times = StageTimes.empty();
 
-    /** @param results creates the results that the coordinator has to write itself, for jobs that it gives up */
+    /** @param results creates the results for jobs that the coordinator gives up */
     public PendingJobs(
             List<GradingTask> tasks,
             ReceiptResultStore ledger,
@@ -75,7 +75,7 @@ public final class PendingJobs {
     }
 
     /**
-     * Writes the receipt, unless the job has one.
+     * Writes the receipt and returns the stored result; empty if the job is not pending.
      *
      * @throws IllegalArgumentException if the result is not about the job that it names
      */
@@ -121,7 +121,7 @@ public final class PendingJobs {
         return List.copyOf(finished);
     }
 
-    /** The time of all workers, added up. */
+    /** The time for each stage of grading, added up over all workers. */
     public StageTimes spent() {
         return times;
     }

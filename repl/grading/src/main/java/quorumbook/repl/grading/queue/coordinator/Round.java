@@ -13,7 +13,7 @@ import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueAdmin;
 import quorumbook.repl.grading.queue.RunTopics;
 
-/** Works with one pair of topics: publishes the pending jobs, and collects results until none is pending or the topics are unusable. */
+/** Publishes the pending jobs to a new jobs topic, and reads the results topic until no job is pending or the topics are unusable. */
 final class Round {
     private static final Duration TICK = Duration.ofSeconds(1);
 
@@ -87,7 +87,7 @@ final class Round {
         }
     }
 
-    /** Gives up exhausted jobs. Returns false if the rest must be published again. */
+    /** Gives up the jobs that have reached their delivery limit. Returns false if the remaining jobs must be published again. */
     private boolean inspect(ResultReader reader, ExhaustedJobs exhaustedJobs) throws IOException, InterruptedException {
         if (!admin.runs().contains(topics)) {
             return !hasPassed(MISSING_TOPIC_TIMEOUT, listedAt) || republish("The run's topics are gone.");
