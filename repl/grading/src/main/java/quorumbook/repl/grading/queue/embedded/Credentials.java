@@ -14,7 +14,7 @@ import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.net.tls.ServerIdentity;
 
 /**
- * The embedded broker's certificate and the workers' password. They persist, so that a worker's file has to be copied only once.
+ * The embedded broker's certificate and the workers' password. They persist, so that worker.properties is copied to a worker only once.
  *
  * @param folder the folder that stores them, which only its owner can read
  */
@@ -58,7 +58,7 @@ record Credentials(Path folder, String keyStorePassword, String workerPassword, 
         return folder.resolve("worker.properties");
     }
 
-    /** A client trusts only this certificate, so it does not need to verify the host name. */
+    /** The Kafka settings for a client. The client trusts only this certificate, so it does not need to verify the host name. */
     Map<String, String> clientSettings(String user, String password) {
         return Map.of(
                 "security.protocol", "SASL_SSL",

@@ -85,7 +85,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /** Binds the port once as a test, because the broker would report a port in use only in its log. */
+    /** Creates the settings. First binds the workers' port as a test, because the broker would report a port in use only in its log. */
     private static BrokerSettings settings(ListenOptions listen, List<PortClaim> claims) {
         int wanted = listen.port().orElse(DEFAULT_PORT);
         try (ServerSocket probe = new ServerSocket()) {
@@ -125,7 +125,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /** Workers may read jobs and write results, and nothing else. */
+    /** Creates the ACLs that let workers read jobs and write results, and nothing else. Returns true, or throws. */
     private static boolean allowWorkers(Admin admin) throws InterruptedException {
         List<AclBinding> rules = List.of(
                 allow(ResourceType.TOPIC, RunTopics.JOBS_PREFIX, AclOperation.READ),
