@@ -89,7 +89,7 @@ final class JobConsumer implements AutoCloseable {
         }
     }
 
-    /** The absolute value, so that it is positive even if the clock was set back. */
+    /** The time since the last renewal, as an absolute value, because the clock may have been set back. */
     private Duration sinceRenewal() {
         return Duration.between(renewed, Instant.now()).abs();
     }
@@ -99,7 +99,10 @@ final class JobConsumer implements AutoCloseable {
         held = null;
     }
 
-    /** Avoids {@code commitSync}, which can outlast its timeout (KAFKA-21485). The client runs the callback inside {@code commitAsync}. */
+    /**
+     * Sends an acknowledgement and waits for the broker's answer. Avoids {@code commitSync}, which can exceed its timeout (KAFKA-21485).
+     * The Kafka client runs the commit callback inside {@code commitAsync}.
+     */
     private void acknowledge(AcknowledgeType how) throws InterruptedException {
         consumer.acknowledge(held(), how);
         answered = false;

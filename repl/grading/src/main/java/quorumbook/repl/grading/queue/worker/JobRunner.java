@@ -15,7 +15,7 @@ import quorumbook.repl.grading.run.GradedRun;
 import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.RetryingGrader;
 
-/** Runs the slow steps of one {@link Slot} on a separate thread, so that the slot can renew its job's lock meanwhile. */
+/** Judges jobs and runs other slow calls for one {@link Slot} on a separate thread, so that the slot can renew its job's lock meanwhile. */
 final class JobRunner implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(1);
 
@@ -26,7 +26,9 @@ final class JobRunner implements AutoCloseable {
     // Accessed only on the executor's thread.
     private @Nullable RetryingGrader grader;
 
-    /** @param fixedPorts held during an exercise in which the submission chooses the ports, since two submissions may choose the same */
+    /**
+     * @param fixedPorts locked during an exercise in which the submission chooses the ports, since two submissions may choose the same port
+     */
     JobRunner(WorkerSetup setup, Lock fixedPorts) {
         this.setup = setup;
         this.fixedPorts = fixedPorts;

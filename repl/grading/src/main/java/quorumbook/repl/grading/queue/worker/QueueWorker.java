@@ -66,7 +66,7 @@ public final class QueueWorker {
         }
     }
 
-    /** May be called from any thread. */
+    /** Makes {@link #run} return. May be called from any thread. */
     public void stop() {
         stopping.countDown();
     }
