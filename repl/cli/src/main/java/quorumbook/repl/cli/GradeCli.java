@@ -208,7 +208,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                 .toList();
     }
 
-    /** The given file, or else the one that the grades folder remembers. */
+    /** Returns the file given for the option, or else the file from an earlier run that the grades folder remembers. */
     private Optional<Path> file(String option, Optional<Path> given) {
         if (remembered.isEmpty()) {
             remembered = Optional.of(new RememberedFiles(
@@ -233,7 +233,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         worksheets = formats.worksheets(oneEach ? List.of() : submissions);
         Optional<Roster> roster = file("--roster", formats.rosterFile().filter(each -> !worksheets.contains(each)))
                 .map(Roster::read);
-        // A rubric that the term names replaces one that an earlier command was given.
+        // A rubric that the term's file names replaces a rubric that was given to an earlier command.
         Optional<Path> rubricFile =
                 term.rubric().filter(any -> rubric.file().isEmpty()).or(() -> file("--rubric", rubric.file()));
         rubricFile.ifPresent(each -> usedFiles.put("--rubric", each));

@@ -22,7 +22,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.AppContext;
 
-/** Judges on this machine, or through the queue if there is one. */
+/** Runs the grading tasks of {@code grade}: on this machine, or through the queue if one is configured. */
 record GradeJudging(
         AppContext app,
         ReceiptResultStore ledger,
@@ -32,7 +32,7 @@ record GradeJudging(
         Path out,
         ProgressScreen screen)
         implements GradeRun.Judge {
-    /** From this many grading tasks on, CDS archives are worth the minute of processor time that it takes to create them. */
+    /** From this many tasks on, the JVM's class data sharing archives are worth the minute of processor time that their creation takes. */
     static final int MIN_TASKS_FOR_ARCHIVES = 50;
 
     @Override

@@ -16,7 +16,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** The terminal's part of {@code grade --web}. */
+/** The terminal's side of {@code grade --web}: runs the marking server, and prints its address and warnings. */
 record GradeMarking(GradeRun run, GradeOptions options, StoredAttempts attempts, ProgressScreen screen) {
     /** Serves the marking page until the process receives a signal. */
     void serve(GradeRun.Finished finished) throws IOException, InterruptedException {
@@ -41,7 +41,7 @@ record GradeMarking(GradeRun run, GradeOptions options, StoredAttempts attempts,
         server.changedWeeks().forEach(line -> screen.show(Page.of(Span.warning(line))));
         try {
             for (ClassRecords classroom : run.input().classes()) {
-                // This releases nothing, and warns if learners see earlier grades.
+                // With an empty list this releases nothing. It only warns if the grades that learners see are outdated.
                 screen.show(new GradeRelease(classroom, server.scores(), attempts)
                         .release(server.scores().request().term(), List.of()));
             }

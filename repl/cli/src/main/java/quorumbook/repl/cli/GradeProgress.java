@@ -60,7 +60,7 @@ final class GradeProgress implements Grading.ProgressListener, GradeListener {
                 "Stopped. What is judged is kept in " + out + "; type the same command to go on from there.")));
     }
 
-    /** Kept short, so that 80 columns also show who is being judged. The bar and the count include the tasks of earlier runs. */
+    /** Returns a line that is short enough for 80 columns to include who is being judged. Bar and count include earlier runs' tasks. */
     static String line(GradingProgress progress) {
         return bar(progress) + " " + (progress.earlier() + progress.done()) + " of " + progress.all() + rate(progress)
                 + "  " + String.join(", ", progress.running());

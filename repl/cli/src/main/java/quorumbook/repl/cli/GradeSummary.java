@@ -42,7 +42,7 @@ final class GradeSummary {
 
     private GradeSummary() {}
 
-    /** {@code commandWarnings} has warnings that the command may not be what the teacher meant. */
+    /** Returns the summary. {@code commandWarnings} are warnings that the command may not be what the teacher meant. */
     static Page page(GradeRun.Finished run, List<String> commandWarnings, boolean isServed) {
         Path out = run.scores().request().out();
         ClassScores scores = run.scores();
@@ -96,13 +96,13 @@ final class GradeSummary {
                     "There are {0} more. The report and {1} have them all.",
                     notices.size() - MAX_NOTICES, out.resolve(Remarks.FILE))));
         }
-        // These warnings come last and are never cut off: a wrong command causes many other notices, which would push
-        // them off the screen.
+        // These warnings come last and are never cut off, because the many notices that a wrong command causes would
+        // push them off screen.
         commandWarnings.forEach(each -> page.indented(2, Span.warning("- " + each)));
         return page.build();
     }
 
-    /** Describes the results whose points are open. Drafts are skipped, because they have a notice of their own. */
+    /** Describes the results whose points are open (undecided). Drafts are skipped, because they have a notice of their own. */
     private static List<String> open(ClassScores scores) {
         List<AttemptResult> open = scores.shown().stream()
                 .filter(Scored::needsReview)
@@ -134,7 +134,7 @@ final class GradeSummary {
         return result.learner() + ", " + result.exercise() + ": " + why;
     }
 
-    /** The totals of this run's assignments, or a single sum if there are none or too many. */
+    /** Returns a total for each of this run's assignments, or a single sum if the run has no assignments or too many. */
     private static List<Total> totals(ClassScores scores) {
         List<Total> current = scores.exercises().assignments().stream()
                 .filter(each -> !Collections.disjoint(each.exercises(), scores.focus()))

@@ -98,7 +98,7 @@ final class LabCli implements Callable<Integer> {
         return project;
     }
 
-    /** The attempt stays open until the process ends, since its session may own ephemeral znodes of the exercise. */
+    /** Starts an attempt and never closes it, since its ZooKeeper session may own ephemeral znodes of the exercise. */
     private static Page prepare(Lab lab, Cluster cluster, IdeProject project) throws Exception {
         Attempt attempt = Attempt.begin(lab, cluster, System.nanoTime());
         DebugLab.publish(attempt, project);

@@ -9,13 +9,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.net.ListenOptions;
 
-/** Parses {@code --listen}, {@code --port} and {@code --advertise}, which the classroom and the embedded broker both take. */
+/** Parses {@code --listen}, {@code --port} and {@code --advertise}, for the classroom and for the grading queue's embedded broker. */
 final class ListenArguments {
     static final String LOOPBACK = "127.0.0.1";
 
     private ListenArguments() {}
 
-    /** @throws picocli.CommandLine.ParameterException if one of them is invalid */
+    /** @throws picocli.CommandLine.ParameterException if one of the three options is invalid */
     static ListenOptions parse(String listen, Optional<Integer> port, Optional<String> advertise, CommandSpec spec) {
         if (port.filter(number -> number < 0 || number > Invitation.MAX_PORT).isPresent()) {
             throw Usage.wrong(spec, "--port takes a number from 0 to " + Invitation.MAX_PORT + ".");

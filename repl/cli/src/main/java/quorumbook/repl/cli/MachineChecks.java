@@ -59,7 +59,7 @@ final class MachineChecks {
                 "Add the lines '127.0.0.1 NAME' and '::1 NAME' to /etc/hosts, with the name that the command hostname prints.");
     }
 
-    /** A shortage is only a note, because none of them prevents all exercises from running. */
+    /** Checks the resource limits. A shortage has only the level {@code NOTE}, because no shortage prevents all exercises from running. */
     private static List<Finding> limits(Path state) {
         Resources resources = Resources.of(state);
         List<Finding> findings = Stream.concat(
@@ -153,7 +153,7 @@ final class MachineChecks {
         }
     }
 
-    /** Checks that a closed port refuses connections. If it does not, every client waits for its timeout on each stopped server. */
+    /** Checks that a closed port refuses connections. Otherwise every client waits for its timeout on each stopped server. */
     static Finding closedPort(InetSocketAddress address) {
         try (Socket client = new Socket()) {
             client.connect(address, REFUSAL_MILLIS);

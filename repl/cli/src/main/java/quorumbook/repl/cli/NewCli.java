@@ -48,7 +48,7 @@ final class NewCli implements Callable<Integer> {
         return 0;
     }
 
-    /** A fresh clone of an empty repository counts as empty. */
+    /** Rejects a folder that is not empty. Hidden files are ignored, so a fresh clone of an empty repository is accepted. */
     private void requireEmpty() throws IOException {
         if (Files.exists(folder)) {
             try (Stream<Path> files = Files.list(folder)) {

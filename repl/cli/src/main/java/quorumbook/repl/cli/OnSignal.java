@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Stops some work on Ctrl-C or SIGTERM, and gives it a few seconds to clean up before the JVM exits. */
+/** Stops a running task on Ctrl-C or SIGTERM, and gives the task a few seconds to clean up before the JVM exits. */
 final class OnSignal implements AutoCloseable {
     private static final Duration GRACE = Duration.ofSeconds(5);
 

@@ -57,7 +57,7 @@ import quorumbook.repl.workbook.quiz.RecordedAnswers;
 final class ProveCli implements Callable<Integer> {
     private static final int STOPPED = 130;
 
-    /** The number of walks is limited, because the proxies of all cases stay open until the trial ends. */
+    /** Limits the fault search's random walks, because the proxies of all cases stay open until the trial ends. */
     private static final int MAX_WALKS = 500;
 
     @Parameters(
@@ -213,7 +213,7 @@ final class ProveCli implements Callable<Integer> {
         return recordings.replay(answer);
     }
 
-    /** Returns false if it was stopped. */
+    /** Runs the answers on real servers. Returns false if the thread was interrupted. */
     private boolean runLive(
             List<Answer> answers,
             CourseContent content,
@@ -241,7 +241,7 @@ final class ProveCli implements Callable<Integer> {
         }
     }
 
-    /** Replays the new recording at once, so that a changed page is reported now and not only in the next build. */
+    /** Stores the recording and replays it at once, so that a changed verdict page is reported now and not only in the next build. */
     private ProofResult recorded(ProofResult live, Recordings recordings, Places places) {
         ProofResult stored = recordings.store(live, MachineNames.ofThisMachine(places));
         return stored.isAsDeclared() ? replayed(live.answer(), recordings) : stored;

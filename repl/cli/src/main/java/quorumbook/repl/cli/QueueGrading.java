@@ -19,7 +19,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.AppContext;
 
 /**
- * Runs the coordinator of {@code grade --queue}, and the embedded broker if that is the target.
+ * Runs the coordinator of {@code grade --queue}, and also an embedded Kafka broker for {@code --queue embedded}.
  *
  * @param course the folder that {@code --course} names
  */
@@ -30,7 +30,7 @@ record QueueGrading(
         Path out,
         Optional<Path> course,
         ProgressScreen screen) {
-    /** Returns false if it was stopped. */
+    /** Lets the queue's workers judge the pending jobs. Returns false if the run was stopped before all jobs were judged. */
     boolean judge(PendingJobs pending) throws IOException, InterruptedException {
         if (pending.isEmpty()) {
             return true;
@@ -75,7 +75,7 @@ record QueueGrading(
         return pending.isEmpty();
     }
 
-    /** Plain text, because a page would wrap the lines that people copy. */
+    /** Returns how to start workers, as plain text, because a {@code Page} would wrap the lines that people copy. */
     private String instructions(EmbeddedBroker broker, ListenOptions listen) throws IOException {
         String command = "  quorumbook worker --queue " + broker.address()
                 + course.map(folder -> " --course " + ShellWord.of(folder)).orElse("") + " --command-config ";

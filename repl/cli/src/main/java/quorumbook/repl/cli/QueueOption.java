@@ -54,7 +54,7 @@ final class QueueOption {
         record Embedded(ListenOptions listen) implements Target {}
     }
 
-    /** Empty for a local run. */
+    /** Returns the queue's cluster, or empty if grading runs on this machine without a queue. */
     Optional<Target> target(Screen screen) {
         boolean isEmbedded = queue.filter(EMBEDDED::equals).isPresent();
         if (!isEmbedded && (listen.isPresent() || port.isPresent() || advertise.isPresent())) {

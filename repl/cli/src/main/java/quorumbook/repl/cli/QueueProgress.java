@@ -13,11 +13,11 @@ import quorumbook.repl.grading.run.GradingProgress;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Shows the progress of a distributed run: a block that is redrawn in a terminal, and otherwise new lines every ten seconds. */
+/** Shows the progress of distributed grading: lines that are redrawn in a terminal, and otherwise new lines every ten seconds. */
 final class QueueProgress implements CoordinatorListener {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** The block must fit a terminal of 24 rows. */
+    /** The progress lines must fit a terminal of 24 rows. */
     private static final int MAX_ROWS = 16;
 
     private static final int PER_ROW = 3;

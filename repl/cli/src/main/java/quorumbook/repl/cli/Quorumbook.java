@@ -179,7 +179,8 @@ public final class Quorumbook implements Callable<Integer> {
                     ? USAGE
                     : INFRASTRUCTURE_FAILURE;
         });
-        // This handles a failure that reaches neither handler above. Picocli's own exit code for it would be 1.
+        // This handles a failure that reaches neither handler above. Picocli's own exit code for such a failure would
+        // be 1.
         line.setExitCodeExceptionMapper(failure -> {
             line.getErr().println(errorMessage(failure));
             return INFRASTRUCTURE_FAILURE;
@@ -189,7 +190,7 @@ public final class Quorumbook implements Callable<Integer> {
 
     static CommandLine line(Prompt prompt) {
         CommandLine line = new CommandLine(new Quorumbook(prompt)).registerConverter(Path.class, SavedText::path);
-        // The --help of each sub-command lists --version too, so each needs a version provider.
+        // The --help of each sub-command lists --version too, so each sub-command needs a version provider.
         line.getSubcommands().values().forEach(each -> each.getCommandSpec().versionProvider(new Version()));
         HelpPages.install(line);
         return line;

@@ -14,7 +14,7 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.StateFile;
 
-/** Remembers the roster, term's file and rubric that a grades folder was last given. It stores paths, so edits to the files apply. */
+/** Remembers the roster, term file and rubric last used with a grades folder. Only paths are stored, so edits to the files apply. */
 final class RememberedFiles {
     private static final StateFile<Content> FILE = new StateFile<>("options.json", Content.class);
 
@@ -26,13 +26,13 @@ final class RememberedFiles {
     private final Map<String, StoredPath> used = new TreeMap<>();
 
     /**
-     * @param files by option
-     * @param command identifies the submissions and exercises of the last command
+     * @param files the remembered files, by the name of their option
+     * @param command a hash that identifies the submissions and exercises of the last command
      */
     record Content(Map<String, StoredPath> files, String command) {}
 
     /**
-     * @param relative the path relative to the grades folder, which still finds the file after both were moved together
+     * @param relative the path relative to the grades folder, which stays valid if the file and the folder are moved together
      * @param given whether the last command had the option
      */
     record StoredPath(String relative, String absolute, boolean given) {}
@@ -57,7 +57,7 @@ final class RememberedFiles {
     }
 
     /**
-     * Returns the given file, or else the remembered one.
+     * Returns the given file, or else the remembered file.
      *
      * @throws IllegalArgumentException if the remembered file no longer exists
      */
@@ -72,8 +72,8 @@ final class RememberedFiles {
 
     private Optional<Path> remembered(String option) {
         StoredPath stored = before.get(option);
-        // Releases up to 1.11.0 dropped an option when the command was repeated without it and with --accept-changes.
-        // That still works.
+        // As in releases up to 1.11.0, repeating the command with --accept-changes and without an option drops that
+        // option.
         if (stored == null || (acceptsChanges && repeatsLastCommand && stored.given())) {
             return Optional.empty();
         }
@@ -89,7 +89,7 @@ final class RememberedFiles {
         return found.map(each -> each.startsWith(here) ? here.relativize(each) : each);
     }
 
-    /** Windows has no relative path to another drive. */
+    /** Returns the path relative to the grades folder, or the absolute path for a file on another Windows drive. */
     private String relative(Path file) {
         boolean hasSameRoot = Objects.equals(file.getRoot(), out.getRoot());
         return (hasSameRoot ? out.relativize(file) : file).toString().replace('\\', '/');

@@ -11,7 +11,7 @@ import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 
-/** The option {@code --rubric} of {@code grade} and {@code export}. Its default is the rubric that the term's file names. */
+/** The option {@code --rubric} of {@code grade} and {@code export}. Its default is the rubric named in the file of {@code --term}. */
 final class RubricOption {
 
     @Option(
@@ -29,7 +29,7 @@ final class RubricOption {
         return file.map(checks::rubric).orElseGet(() -> Rubric.defaults(checks.exercises()));
     }
 
-    /** Returns a warning if {@code --rubric} overrides a different rubric of the term. */
+    /** Returns a warning if {@code --rubric} overrides a different rubric that the file of {@code --term} names. */
     Optional<String> remark(GradeRun run) throws IOException {
         Optional<Path> ofTerm = run.request().term().rubric();
         if (given.isPresent() && ofTerm.isPresent() && !Files.isSameFile(given.get(), ofTerm.get())) {

@@ -43,7 +43,7 @@ final class SandboxOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    /** Returns {@code container} or {@code none}. Throws a usage error for another value, and for none without {@code --trust}. */
+    /** Returns "container" or "none". Throws a usage error for another value, and for "none" without {@code --trust}. */
     String word() {
         String wanted = word.orElse(trusts ? NONE : CONTAINER);
         if (!wanted.equals(NONE) && !wanted.equals(CONTAINER)) {
@@ -79,7 +79,7 @@ final class SandboxOption {
         }
     }
 
-    /** Adds a hint about {@code --trust}: users who grade their own answers need no sandbox, and should not install one for that. */
+    /** Adds a hint about {@code --trust}: users who grade their own answers need no sandbox, and should not have to install one. */
     static ClusterException withTrustHint(ClusterException noSandbox) {
         return new ClusterException(
                 noSandbox.getMessage() + " For submissions that are your own, --trust goes without a sandbox: "

@@ -101,7 +101,7 @@ final class SiteCli implements Callable<Integer> {
         return 0;
     }
 
-    /** For a custom course, leaves out the built-in lessons that it lists, because a course must not change their files. */
+    /** Returns the lessons. Leaves out the built-in lessons that a custom course lists, because a course must not change their files. */
     private static List<Lesson> ownLessons(CourseContent content) {
         return content.syllabus().lessons().stream()
                 .map(content::lesson)
@@ -183,7 +183,7 @@ final class SiteCli implements Callable<Integer> {
         return exitCode;
     }
 
-    /** Lessons with equal clusters follow each other, so that they can reuse the servers. */
+    /** Sorts lessons with equal clusters next to each other, so that they can reuse the servers. */
     private static List<Lesson> byCluster(List<Lesson> lessons, CourseContent content) {
         List<?> clusters = lessons.stream()
                 .map(lesson -> content.servers(lesson.id()).map(lab -> lab.cluster()))

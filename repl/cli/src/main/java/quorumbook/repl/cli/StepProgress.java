@@ -13,8 +13,8 @@ import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.store.Progress;
 
 /**
- * Shows a step of {@code grade} once it has taken more than a second, with its elapsed time and its count, if any. If the output is not a
- * terminal, it prints a line every ten seconds after the first. Thread-safe.
+ * Shows a step of {@code grade} once the step has taken more than a second, with its elapsed time and any count of finished items. If the
+ * output is not a terminal, further lines follow only every ten seconds. Thread-safe.
  */
 final class StepProgress implements GradeListener.Step, AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(1);

@@ -21,7 +21,7 @@ import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** The option {@code --term} of {@code grade}, and the options that refer to its assignments. */
+/** The option {@code --term} of {@code grade}, which names the file of an academic term's assignments, and the related options. */
 final class TermOption {
     @Option(
             names = "--term",
@@ -56,7 +56,7 @@ final class TermOption {
         return file;
     }
 
-    /** @param used the given file, or the one that the grades folder remembers */
+    /** Reads the term from {@code used}: the file given as an option, or the file that the grades folder remembers. */
     Term read(CourseContent content, Optional<Path> used) {
         this.used = used;
         if (used.isEmpty() && !names.isEmpty()) {
@@ -109,7 +109,7 @@ final class TermOption {
         return release ? named(term) : List.of();
     }
 
-    /** A remark for each assignment whose due time is probably that of an earlier term. */
+    /** Returns a warning for each assignment whose due time is probably left over from an earlier academic term. */
     List<String> monthsLate(List<Assignment> assignments, GradeClass group) {
         return assignments.stream()
                 .filter(each -> !dueTimesConfirmed && each.isMonthsLate(group.firstArrivals(each)))
@@ -128,7 +128,7 @@ final class TermOption {
         }
     }
 
-    /** A table of each due time as it was parsed, with the extensions of the assignments that have these exercises. */
+    /** Returns a table of the parsed due times. Extensions are listed for the assignments that have an exercise of {@code graded}. */
     static Page dueTimes(Term term, List<String> graded) {
         List<List<Span>> rows = new ArrayList<>();
         for (Assignment each : term.assignments()) {

@@ -17,7 +17,7 @@ import quorumbook.repl.course.translation.Extractor;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.Languages;
 
-/** Creates or updates the catalogues of a language. */
+/** The command {@code translate}: creates or updates the translation catalogues of a language. */
 @Command(
         name = "translate",
         description = "Create or update the gettext catalogues of a language.",

@@ -18,7 +18,10 @@ final class Usage {
         return new ParameterException(spec.commandLine(), Translator.current().text(sentence));
     }
 
-    /** Picocli's own suggestions miss {@code --wbe}, and offer commands that share only two letters with the word. */
+    /**
+     * Explains the error. Picocli's suggestions are not used: they miss the typo {@code --wbe}, and offer commands that share only two
+     * letters with the typed word.
+     */
     static String explain(ParameterException wrong) {
         CommandSpec spec = wrong.getCommandLine().getCommandSpec();
         return wrong.getCommandLine().getUnmatchedArguments().stream()
