@@ -21,7 +21,7 @@ import quorumbook.repl.runtime.AppContext;
 final class AllExercisesBenchmark implements SpeedBenchmark {
     private static final Figure WALL = new Figure(
             "mixed-wall", "all exercises graded, side by side, from no servers", Unit.SECONDS, Optional.empty());
-    /** This sum includes waiting for processors that other attempts use. To see one exercise's own overhead, measure it alone. */
+    /** This sum includes waiting for processors that other attempts use. To see an exercise's own overhead, measure that exercise alone. */
     private static final Figure ATTEMPTS =
             new Figure("mixed-attempts", "the same, from ready servers, added up", Unit.SECONDS, Optional.empty());
 
@@ -96,6 +96,6 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
 
     @Override
     public void close() {
-        // Nothing to close: each graded class stops its own servers.
+        // Nothing to close: each grading run stops its own servers.
     }
 }

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.labs.history.Event;
 
-/** The categories into which an attempt's time is split. Each interval of its history counts for the kind of event that ends it. */
+/** The categories into which an attempt's time is split. The event that ends an interval of the history decides its category. */
 enum AttemptPart {
     START("start"),
-    /** Intervals that end with any other event, such as a client's request or its reply. */
+    /** Intervals that end with an event of no other category, such as a client's request or its reply. */
     LOAD("load"),
     /** Intervals that end when a fault was proved or healed. */
     FAULT("fault"),

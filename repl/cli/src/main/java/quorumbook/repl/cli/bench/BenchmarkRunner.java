@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.page.Span;
 
-/** Runs one benchmark several times, and formats its rows of the table. Quorumbook and the baseline take turns to go first. */
+/** Runs one benchmark several times, and formats its rows of the result table. Quorumbook and the baseline alternate in going first. */
 final class BenchmarkRunner {
     private final SpeedBenchmark benchmark;
     private final List<Figure> figures;
@@ -18,7 +18,9 @@ final class BenchmarkRunner {
     private final MeasuredValues baselineValues = new MeasuredValues();
     private Optional<String> failure = Optional.empty();
 
-    /** {@code wanted} has the names of figures, or prefixes that end before a hyphen. If it is empty, all figures are measured. */
+    /**
+     * {@code wanted} has names of figures (measurements), or prefixes that end before a hyphen. If it is empty, all figures are measured.
+     */
     BenchmarkRunner(SpeedBenchmark benchmark, Set<String> wanted) {
         this.benchmark = benchmark;
         this.figures = benchmark.figures().stream()
