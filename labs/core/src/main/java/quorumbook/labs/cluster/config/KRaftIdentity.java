@@ -8,7 +8,7 @@ import quorumbook.labs.cluster.NodeSpec;
 
 /**
  * The files that {@code kafka-storage format} would create in a node's data folder. Writing them directly saves one JVM start per node. A
- * cluster would also start with {@code meta.properties} alone, but then only {@code metadata.version} would be finalised, unlike in any
+ * cluster would also start without the checkpoint file, but then Kafka would enable no feature except {@code metadata.version}, unlike any
  * real cluster.
  */
 public final class KRaftIdentity {
@@ -28,7 +28,8 @@ public final class KRaftIdentity {
     /**
      * Creates the identity of a new cluster, with a random cluster id.
      *
-     * @param checkpoint the {@link #CHECKPOINT} for this version of Kafka; with static voters it names no node, so all nodes can share it
+     * @param checkpoint the {@link #CHECKPOINT} for this version of Kafka; with a static quorum it contains no node id, so all nodes can
+     *     share it
      */
     public static KRaftIdentity fresh(byte[] checkpoint) {
         return new KRaftIdentity(Uuid.randomUuid().toString(), checkpoint.clone());

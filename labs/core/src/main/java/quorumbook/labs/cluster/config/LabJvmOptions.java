@@ -14,7 +14,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import quorumbook.labs.cluster.ServerSettings;
 
-/** The JVM options that an exercise's {@link ServerSettings} add to a server. They come after {@link JvmFlags}, and so override those. */
+/** The JVM options that an exercise's {@link ServerSettings} add to a server. They come last, and so override {@link JvmFlags}. */
 record LabJvmOptions(ServerSettings settings) {
     private static final String AGENT_JAR = "metrics-agent.jar";
 
@@ -36,7 +36,7 @@ record LabJvmOptions(ServerSettings settings) {
         return options;
     }
 
-    /** The files that the options name, by their names in the data folder. */
+    /** The files that the options refer to (the metrics agent's jar), by their names in the data folder. */
     Map<String, byte[]> dataFiles() {
         return settings.metrics().isEmpty() ? Map.of() : Map.of(AGENT_JAR, agentJar());
     }

@@ -50,7 +50,7 @@ final class Listeners {
                         advertisedListeners.get(advertisedListeners.size() - 1).name());
     }
 
-    /** During a migration, brokers in ZooKeeper mode and the KRaft controller connect to each other's listeners. */
+    /** Adds the settings with which brokers in ZooKeeper mode and the KRaft controller connect to each other during a migration. */
     static PropertiesText forMigration(PropertiesText text, Layout layout) {
         List<Listener> ofBrokers = brokerListeners(layout.addressOf(NodeId.kafka(1)));
         return new PropertiesText(new ConfigFile(text.text())

@@ -15,8 +15,8 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
- * Runs inside a server's JVM, and copies numeric MBean attributes to a file in its data folder. A file can be read in both runtimes,
- * and needs no JMX port that others on the machine could use. Only this one class is shipped, so it may use nothing but the JDK.
+ * A Java agent in a server's JVM that copies numeric MBean attributes to a file in the data folder. A file can be read in both runtimes,
+ * and needs no JMX port that other users could reach. The agent's jar has only this class, so it may use nothing but the JDK.
  */
 public final class MetricsAgent {
     /** Each line has an object name, an attribute and its value, separated by tabs. */
@@ -28,7 +28,6 @@ public final class MetricsAgent {
 
     private MetricsAgent() {}
 
-    /** Called by the JVM. */
     public static void premain(String patterns) {
         Path folder = Path.of(System.getProperty(FOLDER_PROPERTY, "."));
         Future<?> unused = Executors.newSingleThreadScheduledExecutor(work -> {

@@ -30,10 +30,10 @@ public final class Placeholders {
     /** What each placeholder stands for in this node's file. */
     private final Map<String, String> values = new TreeMap<>();
 
-    /** The placeholder for each quorum address in any node's file. As processes, each server reaches a peer through its own proxy. */
+    /** Maps each quorum address in any node's file to its placeholder. With proxies, one server has a different address in each file. */
     private final Map<String, String> peers = new HashMap<>();
 
-    /** Only containers have this listener, so a portable value leaves it out. */
+    /** The listener between brokers. Only containers have it, so {@link #portable} leaves it out and {@link #resolve} adds it again. */
     private final Optional<String> brokersListener;
 
     /** @param originals the file of each node, before any change */
@@ -127,7 +127,7 @@ public final class Placeholders {
         return lacksBrokers && brokersListener.isPresent() ? value + "," + brokersListener.get() : value;
     }
 
-    /** Whether the files have different addresses for the same ZooKeeper server. */
+    /** Whether the nodes reach each other through proxies, which shows as different addresses for one ZooKeeper server. */
     public boolean hasProxies() {
         return peers.values().stream().distinct().count() < peers.size();
     }

@@ -33,7 +33,8 @@ public final class StandaloneFiles {
                 "share.coordinator.state.topic.min.isr", "1",
                 "share.coordinator.state.topic.num.partitions", "1"));
         all.putAll(settings);
-        // Kafka reads the file as ISO-8859-1. The stream variant escapes all other characters of a path.
+        // Kafka reads the file as ISO-8859-1. Properties.store(OutputStream) escapes all other characters, such as
+        // those in a path.
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         all.store(text, null);
         return new NodeFiles(

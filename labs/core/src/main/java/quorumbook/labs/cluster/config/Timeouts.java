@@ -2,7 +2,7 @@ package quorumbook.labs.cluster.config;
 
 import java.time.Duration;
 
-/** The timeouts with which the servers are configured to detect a failure. A server cannot react to a fault sooner than these allow. */
+/** The timeouts with which the servers are configured to detect a failure. They are the lower bounds for a reaction to a fault. */
 public final class Timeouts {
     /** The tick, which is the unit in which ZooKeeper counts session timeouts. */
     public static final Duration ZOOKEEPER_TICK = Duration.ofMillis(500);

@@ -49,7 +49,8 @@ record ZooKeeperConfig(Ensemble ensemble) {
             servers = servers.with("DigestAuthenticationProvider.superDigest", SuperUser.digest());
         }
         servers = servers.comment("host:quorum port:election port:duty;client port");
-        // A spare server lists the members and itself, so that spare servers cannot form a majority of their own.
+        // A spare (not yet a member) is listed only in its own file, so that spare servers cannot form a majority of
+        // their own.
         List<NodeSpec> listed = ensemble.nodes().stream()
                 .filter(peer -> peer.equals(self) || !ensemble.isSpare(peer.id()))
                 .toList();
