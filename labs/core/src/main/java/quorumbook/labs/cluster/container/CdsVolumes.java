@@ -19,8 +19,9 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.driver.DriverCluster;
 
 /**
- * Manages the CDS archives, in one Docker volume per image. An archive halves the work of starting a server. The image's own JVM must write
- * it, so a small cluster is started once as a training run. A node with a missing or incompatible archive starts normally.
+ * Manages the class data sharing (CDS) archives, in one Docker volume per image. An archive halves the work of starting a server. The
+ * image's own JVM must write it, so a small cluster is started once as a training run. A node with a missing or incompatible archive starts
+ * normally.
  */
 record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
     private static final Logger LOG = LoggerFactory.getLogger(CdsVolumes.class);
@@ -54,14 +55,14 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
                 .orElseThrow();
     }
 
-    /** The choice of archives for a training run: one node writes the archive for this software, and the others read existing ones. */
+    /** Chooses the archives for a training run: one node writes the archive for this software, and other nodes read existing archives. */
     ContainerLaunch.Archives writing(Software software) {
         return (node, image) ->
                 node.equals(writer(software)) ? new ContainerSpec.Archive.Write(volume(image)) : of(image);
     }
 
     /**
-     * Does the training run: starts the cluster, waits until it is ready, and stops the writer gracefully so that it writes the archive.
+     * Does the training run: starts the cluster, waits until it is ready, and gracefully stops the node that writes the archive on exit.
      */
     void create(Software software, ImageStore.LocalImage image, ContainerLaunch launch) {
         removeVolume(volume(image));
@@ -111,7 +112,8 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
             engine.call(
                     "removing a volume", docker -> docker.removeVolumeCmd(name).exec());
         } catch (NotFoundException | ConflictException e) {
-            // The volume does not exist, or a cluster still uses it. In that case a later clean-up removes it.
+            // The volume does not exist, or a cluster still uses it. A volume that is still in use is removed by a
+            // later clean-up.
         }
     }
 

@@ -135,7 +135,7 @@ public final class ContainerBackend implements Backend {
                 launch(spec, run, progress, (node, image) -> archives.of(image)).begin(clientPorts));
     }
 
-    /** A cluster that is stopped at first would reveal a broken image too late, so a temporary cluster tests each image beforehand. */
+    /** If the servers are stopped at first, a broken image would be noticed too late, so a temporary cluster tests each image first. */
     @Override
     public Cluster bringUp(ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> launched) {
         Set<Software> software = spec.software();
@@ -156,7 +156,7 @@ public final class ContainerBackend implements Backend {
 
     /**
      * The backend for servers that the learner installs. Their configuration names folders and ports of this machine, which a container
-     * does not have, so it would have to be rewritten to run in one.
+     * does not have. To run them in containers, the configuration would have to be rewritten.
      */
     private static Backend processBackend() {
         return Backends.named("processes")
@@ -217,7 +217,8 @@ public final class ContainerBackend implements Backend {
             return List.of();
         }
         try {
-            // Connect without engine(), which would start Ryuk although this run may not use containers at all.
+            // Do not call engine(): it would start Ryuk (Testcontainers' clean-up container), although this run may use
+            // no containers.
             return new ContainerLeftovers(Engine.connect(address), labels, run).removeOfDeadRuns();
         } catch (DockerException e) {
             throw new ClusterException(

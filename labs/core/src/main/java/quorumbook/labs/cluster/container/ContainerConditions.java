@@ -54,7 +54,10 @@ final class ContainerConditions {
                         ContainerNode::id, node -> listed(node, states.getOrDefault(node.container(), ""))));
     }
 
-    /** Docker's list lags while a container starts or exits. So a container that is not in the expected state is inspected directly. */
+    /**
+     * The condition for a state from Docker's container list. That list lags, so an unexpected state is checked by inspecting the
+     * container.
+     */
     private Condition listed(ContainerNode node, String state) {
         boolean expectedDown = down.contains(node.id());
         return switch (state) {

@@ -48,7 +48,7 @@ final class ContainerDriver implements ClusterDriver {
                 });
     }
 
-    /** See {@link ContainerNode#tryPorts}. */
+    /** Verifies that Docker can publish the ports of nodes that are not started yet; see {@link ContainerNode#tryPorts}. */
     void tryPorts() {
         ContainerNode.tryPorts(List.copyOf(resources.nodes()), resources.networks());
     }

@@ -18,7 +18,7 @@ import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.driver.FileDriver;
 import quorumbook.labs.text.Texts;
 
-/** Accesses a server's files in its container, whether or not that is running. A backup is the tar archive that Docker returns. */
+/** Accesses a server's files in its container, even if the container is stopped. A backup is the tar archive that Docker returns. */
 record ContainerFiles(ContainerNode node) implements FileDriver {
     @Override
     public NodeFiles original() {

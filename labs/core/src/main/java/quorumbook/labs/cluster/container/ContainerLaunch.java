@@ -46,13 +46,13 @@ final class ContainerLaunch {
     private final String ipToolImage;
     private final Progress progress;
 
-    /** Chooses the CDS archive for a node. */
+    /** Chooses the class data sharing (CDS) archive for a node. */
     @FunctionalInterface
     interface Archives {
         ContainerSpec.Archive of(NodeSpec node, ImageStore.LocalImage image);
     }
 
-    /** @param ipToolImage an image with the ip command */
+    /** @param ipToolImage an image with the {@code ip} command, which is used to cut links between nodes */
     ContainerLaunch(
             Engine engine,
             Run run,
@@ -78,8 +78,8 @@ final class ContainerLaunch {
     /** Creates the cluster and returns its driver. The nodes are running, unless the spec says that they are stopped at first. */
     ContainerDriver begin(ClientPorts clientPorts) {
         for (int attempt = 1; ; attempt++) {
-            // Retry on random ports, because the engine may refuse a standard port that appears free to this JVM, and
-            // would do so each time.
+            // Retry on random ports, because Docker may refuse a standard port every time, although it appears free to
+            // this JVM.
             ClientPorts wanted = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
             ContainerDriver driver = ShutdownGuard.runProtected(() -> create(wanted));
             try {
@@ -149,7 +149,7 @@ final class ContainerLaunch {
         }
     }
 
-    /** The last of these messages is Docker Desktop's, which it also gives for a port that Windows has reserved. */
+    /** Docker Desktop reports "ports are not available", and does so for a port that Windows has reserved too. */
     static boolean isPortTaken(DockerException e) {
         String message = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
         return Stream.of(
