@@ -26,7 +26,10 @@ import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.text.Texts;
 
-/** Compares the learner's table with the experiment. A cell is empty where the history does not decide it. */
+/**
+ * Compares the learner's table of predictions with the experiment in which brokers are killed. Each cell says whether writes or reads work
+ * with a number of dead brokers, and is empty if the history does not show that.
+ */
 record TableChecks(Evidence run) {
     private static final int LABEL_WIDTH = 16;
 
@@ -80,7 +83,7 @@ record TableChecks(Evidence run) {
                 .toList();
     }
 
-    /** The label remains a separate text, so that it can be translated and then padded again. */
+    /** Formats one table row. The label remains a separate text, so that it can be translated and then padded again. */
     private static String line(String label, IntFunction<String> cell) {
         String cells = IntStream.rangeClosed(0, NMinusOne.BROKERS)
                 .mapToObj(dead -> "%5s".formatted(cell.apply(dead)))
@@ -120,7 +123,8 @@ record TableChecks(Evidence run) {
                                     .filter(records -> records.lost().isEmpty())
                                     .isPresent());
         }
-        // With enough brokers alive, a refusal only shows that one was out of the ISR for a moment.
+        // With enough brokers alive, a refused write only shows that a broker was briefly out of the ISR, so it does
+        // not count.
         boolean refused = NMinusOne.BROKERS - dead < row.topic().minimum()
                 && tries.stream()
                         .anyMatch(each -> each.outcome().equals(new Outcome.Failed("NotEnoughReplicasException")));
