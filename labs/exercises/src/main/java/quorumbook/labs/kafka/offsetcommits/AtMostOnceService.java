@@ -10,7 +10,10 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** In the extended check, {@code atMostOnce} may lose the batch of a fault. It must process later records, and repeat none. */
+/**
+ * Runs the learner's {@code atMostOnce} under the faults of the extended check. The method may lose the batch that it is handling during a
+ * fault, but it must process later records, and must not repeat any record.
+ */
 final class AtMostOnceService implements KafkaFaults.Service {
     /** More than one, so that a batch has records that a {@code seek} in the failed record's partition does not cover. */
     static final int PARTITIONS = 2;

@@ -18,9 +18,9 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.program.Report;
 
-/** The scenarios for one of the learner's two consumers, on a topic and a group of their own. */
+/** The scenarios for the learner's {@code atLeastOnce} or {@code atMostOnce}. Each uses a new topic and a new consumer group. */
 final class CommitScenarios {
-    /** Both differ from the round numbers after which a program might commit. */
+    /** FIRST_BATCH and RECORDS are not round numbers, because a program might commit after a round number of records. */
     private static final int FIRST_BATCH = 4;
 
     private static final int RECORDS = 17;
@@ -39,7 +39,7 @@ final class CommitScenarios {
     private final Worker first;
     private final Call consume;
 
-    /** Each value ends with its offset. The last one is written after the crash. */
+    /** The records' values, each ending with its offset. The last record is written after the crash. */
     private final List<String> values;
 
     private volatile boolean crashed;
@@ -151,7 +151,7 @@ final class CommitScenarios {
                 "it has committed none");
     }
 
-    /** It waits, since a thread pool may finish the last record before the others. */
+    /** Expects every record to be processed. Waits briefly, since a thread pool may finish the last record before earlier records. */
     void expectNoneLost() throws Exception {
         run.await(
                 Duration.ofSeconds(2),

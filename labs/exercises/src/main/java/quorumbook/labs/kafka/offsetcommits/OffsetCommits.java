@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.search.Causes;
 
-/** Whether a consumer commits before or after processing decides whether a crash loses records or repeats them. */
+/** The exercise that shows how committing before or after processing decides whether a crash loses records or repeats them. */
 public final class OffsetCommits extends Exercise {
     private static final Claim PROCESSED = Claim.of(
                     "records-are-processed", "without a crash, atLeastOnce processes the records of a topic")
