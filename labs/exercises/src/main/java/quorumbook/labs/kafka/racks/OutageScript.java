@@ -20,8 +20,8 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.ReplicaProbe;
 
 /**
- * Kills rack a, and writes to every partition. The other racks have one broker each, so rack a has at least one of any three replicas, and
- * no other rack has more.
+ * Kills the running brokers of rack a, and writes to every partition. Testing rack a is enough: the other racks have one broker each, so no
+ * rack has more of a partition's three replicas than rack a.
  */
 final class OutageScript {
     static final String PHASE = "rack a fails";
@@ -77,7 +77,7 @@ final class OutageScript {
         }
     }
 
-    /** Throws for a refusal that the placement does not explain, as when a busy machine has delayed a running broker. */
+    /** Whether the partition accepts a write. Throws for a failure that the replica placement does not explain, such as a slow broker. */
     private static boolean accepts(Bench bench, Producer<String, String> producer, Event.PartitionSeen partition)
             throws ExecutionException, InterruptedException {
         try {

@@ -30,7 +30,7 @@ import quorumbook.labs.probe.ReplicaProbe;
 
 /** The learner spreads replicas over racks, raises a replication factor and retires a broker. Then the trial kills a rack. */
 public final class Racks extends Exercise {
-    /** With three brokers, rack a can hold all replicas of a partition. To survive its failure, a minimum ISR of 2 needs two more racks. */
+    /** Rack a has three brokers, so it can hold all replicas of a partition. An ISR of 2 without rack a needs racks b and c. */
     private static final ServerSettings SETTINGS = Replication.SETTINGS
             .with("broker.rack", "a")
             .with(NodeId.kafka(4), "broker.rack", "b")
@@ -79,7 +79,7 @@ public final class Racks extends Exercise {
                         (e, topic) -> isPlaced(e, topic, brokers -> !brokers.contains(Shop.RETIRED.number()))));
     }
 
-    /** Only kafka4 and kafka5 are outside rack a. */
+    /** Whether the topic has min.insync.replicas=2, and each partition has 3 or more replicas, including kafka4 and kafka5 (racks b, c). */
     private static boolean isOnAllRacks(Evidence evidence, String topic) {
         return evidence.get(Shop.MINIMUM.of(topic)) == 2
                 && isPlaced(evidence, topic, brokers -> brokers.size() >= 3 && brokers.containsAll(List.of(4, 5)));

@@ -40,12 +40,13 @@ final class Shop {
     private Shop() {}
 
     static void setUp(Bench bench) throws Exception {
-        // A reset keeps Kafka's internal topics, wherever their replicas are.
+        // Resetting a cluster for reuse would keep Kafka's internal topics, with their replicas wherever the learner
+        // has moved them.
         bench.forbidClusterReuse();
         Map<String, String> minimum = Map.of("min.insync.replicas", "2");
         Topics.createOn(bench, "orders", Map.of(0, List.of(1, 2, 3), 1, List.of(4, 1, 2)), minimum);
         Topics.createOn(bench, "payments", Map.of(0, List.of(2, 4), 1, List.of(5, 3)), minimum);
-        // Kafka would create it for the first consumer, on brokers that differ when a submission is replayed.
+        // Kafka would create this topic for the first consumer, on brokers that differ when a submission is replayed.
         Topics.createOn(bench, "__consumer_offsets", Map.of(0, List.of(3, 4, 5)), Map.of("cleanup.policy", "compact"));
         new ReplicaProbe(bench).await(TOPICS, TIMEOUT, "get its leaders", ReplicaProbe::isFullyInSync);
         for (String topic : TOPICS) {
@@ -118,7 +119,10 @@ final class Shop {
         trial.note(LOST, deleted);
     }
 
-    /** Uses end offsets, since the load may have written for hours. Below its minimum ISR, a new leader may not report an end offset. */
+    /**
+     * Counts lost records by the end offsets, since the producer may have written for hours. A new leader whose ISR is below the minimum
+     * may not report an end offset.
+     */
     static long missingRecords(Bench bench) throws ExecutionException, InterruptedException {
         long missing = Load.of(bench).acknowledged();
         for (String topic : WRITTEN) {
