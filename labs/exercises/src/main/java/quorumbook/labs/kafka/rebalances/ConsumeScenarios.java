@@ -33,7 +33,7 @@ final class ConsumeScenarios {
     /** A cooperative rebalance has two rounds, each of which waits for a heartbeat. */
     private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(45);
 
-    /** Below the limit for a poll, after which the coordinator ends a rebalance without the member that is held. */
+    /** Shorter than max.poll.interval.ms, after which the coordinator would end the rebalance without the delayed member. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(4);
 
     private final Case run;
@@ -69,7 +69,10 @@ final class ConsumeScenarios {
         run.expect(memberIds().equals(before), "the member stays in its group", "it has left, and joined again");
     }
 
-    /** Only the classic protocol can be held. The consumer protocol has no JoinGroup request, and its members never wait for each other. */
+    /**
+     * Starts member 2, and stalls the rebalance by holding back member 1's JoinGroup reply. That works only with the classic protocol: the
+     * consumer protocol has no JoinGroup request, and its members never wait for each other.
+     */
     private Worker startSecondAndHoldTheRebalance() throws Exception {
         run.closeAtEnd(joinReply::goOn);
         first.link(NodeId.kafka(1)).meanwhile(RequestKind.JOIN_GROUP, "", () -> {
@@ -129,7 +132,7 @@ final class ConsumeScenarios {
         expectNoneRepeatedAfter(earlier);
     }
 
-    /** In the undisturbed case, the instance is asked to stop while it waits in {@code poll}. */
+    /** Asks member 1 to stop while it processes a record or commits, or, in the case without a disturbance, while it waits in poll. */
     void stopAnywhere() throws Exception {
         Trial.Action stop = () -> service.askToStop(first);
         disturbABacklog(
@@ -192,7 +195,9 @@ final class ConsumeScenarios {
                 now);
     }
 
-    /** The slow records give an automatic commit the time to overtake another thread's work. */
+    /**
+     * Kills member 1 after some slow records, which give an automatic commit time to cover records that another thread has not finished.
+     */
     void crashWithABacklog() throws Exception {
         holdFirstInABacklog(slowDownFor(Duration.ofSeconds(6)) + 3, 1);
         run.pauseForProgram(Duration.ofMillis(600), "a commit that the program does not wait for arrives");
@@ -214,7 +219,10 @@ final class ConsumeScenarios {
                 run, PARTITIONS, (topic, instance) -> Call.of("consume", topic, topic, instance, running));
     }
 
-    /** The disturbances do not wait for member 2, because a slow start would make member 1 exceed its limit between two polls. */
+    /**
+     * Delays a record or a commit of member 1, and starts member 2. The delay does not last until member 2 has joined, because a slow start
+     * would make member 1 exceed max.poll.interval.ms.
+     */
     void joinAnywhere() throws Exception {
         disturbABacklog(
                 delay("this record takes {0} ms", slowRecordDuration(first)),
@@ -263,7 +271,7 @@ final class ConsumeScenarios {
         return records;
     }
 
-    /** Writes a backlog, and holds member 1 in the report of its first record that is not slow. */
+    /** Writes a backlog, and blocks member 1 when it reports that it has processed its first record that is not slow. */
     private void holdFirstInABacklog(int records, int partitions) throws Exception {
         first.holdAt(report -> report.what().equals(PROCESSED) && slowRecords.get() <= 0);
         service.append(records, partitions);

@@ -10,9 +10,9 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** Slow work and restarts cause no rebalance, and a new member stops only the partitions that it takes over. */
+/** The exercise in which slow records and restarts must cause no rebalance, and a new member may pause only the partitions that move. */
 public final class Rebalances extends Exercise {
-    /** All consumers share one JVM, whose threads the sandbox limits. */
+    /** How many cases run at once. It is low because all consumers share one JVM, whose thread count the sandbox limits. */
     private static final int PARALLELISM = 3;
 
     private static final Claim SLOW = Claim.of("slow-member-stays", "a member with slow records stays in its group")
@@ -74,7 +74,7 @@ public final class Rebalances extends Exercise {
                 .extended(KafkaFaults.searches(ConsumeScenarios::neverStopped)));
     }
 
-    /** The starter code already loses no record, so that claim alone earns no points. */
+    /** The starter code already loses no record, so the claim NONE_LOST alone earns no points. */
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit().shares(3, SLOW, JOIN, RESTART).onlyWith(NONE_LOST, SLOW, JOIN, RESTART));

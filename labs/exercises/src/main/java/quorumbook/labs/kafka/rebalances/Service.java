@@ -22,7 +22,7 @@ import quorumbook.labs.probe.GroupStatus;
 final class Service {
     static final int PARTITIONS = 4;
 
-    /** How long a commit may be held, as the lesson announces. */
+    /** How long a commit may be delayed, according to the lesson. */
     static final Duration SHORT_DELAY = Duration.ofMillis(500);
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
@@ -43,7 +43,8 @@ final class Service {
 
     Worker start(String name, String instance) throws Exception {
         Worker worker = group.member(name);
-        // A system property holds the request to stop. The first call that sees "soon" still returns true.
+        // A system property holds the stop request: "stop" makes this supplier return false, and "soon" does so after
+        // one more true.
         Call isRunning = Call.of("String.valueOf", topic + name)
                 .as("(java.util.function.BooleanSupplier) () -> System.getProperties().replace({0}, \"soon\", \"stop\")"
                         + " || !\"stop\".equals(System.getProperty({0}))");
@@ -56,20 +57,20 @@ final class Service {
         return worker;
     }
 
-    /** Makes {@code running} false, and waits a moment, in which another thread of the program can call {@code wakeup()}. */
+    /** Makes the program's {@code running} supplier false, and pauses so that another thread of the program can call {@code wakeup()}. */
     void askToStop(Worker worker) throws Exception {
         running.remove(worker);
         jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "stop"));
         Eventually.pause(SHORT_DELAY, "another thread of the program notices the stop");
     }
 
-    /** Lets {@code running} return true once more, so that the program begins another poll. */
+    /** Lets the program's {@code running} supplier return true only once more, so that the program begins another poll. */
     void askToStopAfterItsNextTest(Worker worker) throws Exception {
         running.remove(worker);
         jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "soon"));
     }
 
-    /** Ends the worker when its method has returned. */
+    /** Waits until the learner's {@code consume} has returned, and then kills the worker. */
     void awaitStopped(Worker worker) throws Exception {
         worker.awaitReturn();
         run.step("{0} has stopped", worker::kill, worker.name());
@@ -80,7 +81,7 @@ final class Service {
         group.crash(worker, isOfThatWorker);
     }
 
-    /** Writes {@code count} records to the first partitions in turn, and returns their values. */
+    /** Writes {@code count} records to the first {@code partitions} partitions in turn, and returns their values. */
     List<String> append(int count, int partitions) throws Exception {
         List<String> batch = IntStream.range(0, count)
                 .mapToObj(each -> "video" + (values.size() + each) + "-p" + each % partitions)
@@ -90,7 +91,7 @@ final class Service {
         return batch;
     }
 
-    /** Writes new records first. When they are processed, each partition's owner has repeated every record that it is going to repeat. */
+    /** Writes a new record to each partition, and waits for all records. Any repeated processing comes before the new records. */
     void awaitAllProcessed() throws Exception {
         awaitProcessed(append(PARTITIONS, PARTITIONS), Worker.CALL_TIMEOUT, () -> false);
         awaitProcessed(values, Worker.REACTION_TIMEOUT, () -> false);

@@ -5,8 +5,8 @@ import java.util.Optional;
 import quorumbook.labs.output.ClientSettings;
 
 /**
- * Chooses how long a slow record takes. If a consumer's settings allow the longest records by only a small margin, the records take half
- * that time. Otherwise the load on the machine would decide the verdict.
+ * Chooses how long the processing of a slow record takes: {@link #LONGEST}, or half of it if a full poll of such records would stay only
+ * slightly below max.poll.interval.ms. With so small a margin, the load on the machine would decide the verdict.
  */
 final class SlowRecord {
     /** The longest processing time that the lesson announces. */
