@@ -31,7 +31,7 @@ final class Addresses {
     static final Note<List<String>> LOST = Note.words("customers without their address", ", ");
     static final Note<Boolean> EXPIRING = Note.flag("the current addresses expire within minutes");
 
-    /** With a retention up to this, the speed of the machine decides whether a grader still finds the records. */
+    /** With a retention this short or shorter, the speed of the machine decides whether the grader still finds the records. */
     private static final Duration SHORT_RETENTION = Duration.ofMinutes(10);
 
     private static final List<String> OTHERS = List.of("ana", "ben", "cleo");
@@ -107,7 +107,10 @@ final class Addresses {
         return settings;
     }
 
-    /** Derived from the settings. An experiment cannot measure it, because the topic is so small that any new records are half of it. */
+    /**
+     * The percentage of new data that the log cleaner waits for. It is derived from the settings and not measured, because the topic is so
+     * small that any new records are half of it.
+     */
     private static long dirtyPercent(Bench bench, String topic) throws Exception {
         long lag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
         double ratio = Double.parseDouble(TopicProbe.setting(bench.admin(), topic, "min.cleanable.dirty.ratio"));
@@ -129,7 +132,10 @@ final class Addresses {
                 .map(TopicRecord::value);
     }
 
-    /** The trial's own records roll the segment, so the result does not depend on the pauses between the learner's commands. */
+    /**
+     * Writes until compaction has removed the outdated values or the timeout expires. These writes roll the segment, so the result does not
+     * depend on the pauses between the learner's commands.
+     */
     private static void writeUntilCleaned(Trial trial, String topic, Duration timeout) throws Exception {
         trial.phase("records keep arriving");
         try (var producer = Topics.producer(trial.bench(), Map.of())) {
@@ -155,7 +161,7 @@ final class Addresses {
         }
     }
 
-    /** The keys that have a record up to that offset, and a later one. */
+    /** The keys that have more than one record, of which at least one is at or before the offset {@code upTo}. */
     private static List<String> outdated(List<TopicRecord> records, long upTo) {
         return records.stream()
                 .filter(each -> each.offset() <= upTo)
