@@ -16,7 +16,10 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Together;
 import quorumbook.labs.text.Texts;
 
-/** Removes the containers and networks that dead runs have left, and finds them by their labels. Several processes may do so at once. */
+/**
+ * Removes the containers and networks that dead runs (exited Quorumbook processes) have left, and finds them by their labels. Several
+ * processes may do so at once.
+ */
 public record ContainerLeftovers(Engine engine, Labels labels, Run run) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** The HTTP status with which Docker refuses to remove a network that still has containers. */
@@ -76,7 +79,7 @@ public record ContainerLeftovers(Engine engine, Labels labels, Run run) {
         return removed;
     }
 
-    /** If the network still has containers, another process is removing them, and will remove the network afterwards. */
+    /** Removes the network unless it still has containers. In that case another process is removing them, and then the network. */
     private void removeUnused(Network network) {
         try {
             Networks.remove(engine, network.getId());

@@ -26,7 +26,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
     private static final int TERM_SECONDS = 10;
     private static final Map<String, String> BOUNDED_LOG = Map.of("max-size", "8m", "max-file", "2");
 
-    /** Creates the container, connects it to the access network and the peer network, and copies its files in. Does not start it. */
+    /** Creates the container, connects it to the networks for clients and for peers, and copies its files in. Does not start it. */
     static ContainerNode create(
             Engine engine, ContainerSpec containerSpec, String name, Networks networks, Labels labels) {
         NodeId id = containerSpec.node().id();
@@ -59,8 +59,8 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         CreateContainerCmd command = docker.createContainerCmd(
                         containerSpec.image().name())
                 .withName(name)
-                // Docker also resolves the host name on the access network, where peers cannot connect. So it must
-                // differ from the alias.
+                // Docker also resolves a host name on the clients' network, where peers cannot connect. So it must
+                // differ from the name that peers use.
                 .withHostName("server-" + alias)
                 .withEntrypoint("java")
                 .withCmd(containerSpec.arguments())
@@ -73,7 +73,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
 
     /**
      * Tests that the ports of these nodes can be published, without starting a server. Docker binds a port only when its container starts,
-     * and by then it is too late to choose another.
+     * and by then it is too late to choose another port.
      */
     static void tryPorts(List<ContainerNode> nodes, Networks networks) {
         ContainerNode any = nodes.get(0);

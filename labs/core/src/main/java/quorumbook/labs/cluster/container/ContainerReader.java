@@ -51,8 +51,8 @@ record ContainerReader(Engine engine, String container, String displayName) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         return engine.call(Texts.of("reading the server log of {0}", displayName), docker -> {
             try (ResultCallback.Adapter<Frame> frames = new FrameCollector(bytes)) {
-                // No timeout here: the engine call has one, which throws. A partial log would look as if the rest had
-                // not happened.
+                // Wait without a timeout, because a partial log would mislead the caller. engine.call() has its own
+                // timeout, and then throws.
                 docker.logContainerCmd(container)
                         .withStdOut(true)
                         .withStdErr(true)

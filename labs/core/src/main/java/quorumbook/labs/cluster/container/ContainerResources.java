@@ -100,7 +100,7 @@ final class ContainerResources {
             ports.close();
             Folders.delete(copyFolder);
         } catch (IOException | RuntimeException e) {
-            // If Docker has stopped, so have the servers. A later run removes the leftovers.
+            // Only log the error. If Docker has stopped, so have the servers, and a later run removes the leftovers.
             LOG.warn("closing {} was not complete", spec.describe(), e);
         }
     }

@@ -26,7 +26,7 @@ record ContainerSpec(
         Supplier<NodeFiles> freshFiles,
         int port,
         Archive archive) {
-    /** How the container uses the CDS archive of its image: not at all, for reading, or for writing. */
+    /** How the container uses the class data sharing (CDS) archive of its image: not at all, for reading, or for writing. */
     sealed interface Archive {
         Optional<String> volume();
 

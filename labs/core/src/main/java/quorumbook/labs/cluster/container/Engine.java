@@ -43,11 +43,11 @@ public final class Engine {
     }
 
     /**
-     * Avoids Testcontainers' own start-up, which would wait for Ryuk's image (two minutes where it cannot be pulled) and, inside a
-     * container, for yet another image.
+     * Creates the client without Testcontainers' own start-up. That start-up would wait for the image of its clean-up container Ryuk (two
+     * minutes where it cannot be pulled) and, if this JVM runs in a container, for a second image.
      *
      * <p>Testcontainers treats any failed ping as a sign of an old engine, and falls back to an API version that new engines refuse. So a
-     * client is cached only after the engine has answered it.
+     * client is cached only after the engine has answered its ping.
      */
     private DockerClient client() throws IOException {
         Optional<DockerClient> known = client;
@@ -65,7 +65,7 @@ public final class Engine {
         return fresh;
     }
 
-    /** For TLS, Testcontainers finds the certificates. */
+    /** The connection settings. For a TLS address they come from Testcontainers, which finds the certificates. */
     static TransportConfig transport(EngineAddress address) {
         return address instanceof EngineAddress.TlsOrPipe && address.uri().getHost() != null
                 ? DockerClientFactory.instance().getTransportConfig()

@@ -69,7 +69,7 @@ public sealed interface EngineAddress {
     }
 
     private static EngineAddress parse(String named, boolean tls) {
-        // Docker takes the rest as a path, which may have spaces.
+        // Do not parse it as a URI: Docker takes the rest as a path, which may have spaces.
         if (named.startsWith("unix://")) {
             return new UnixSocket(Path.of(named.substring("unix://".length())));
         }

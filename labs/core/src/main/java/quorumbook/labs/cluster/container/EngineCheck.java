@@ -23,7 +23,7 @@ import quorumbook.labs.text.Texts;
 public record EngineCheck(EngineAddress address, Images images) {
     /** Docker Desktop's Resource Saver takes up to 10 s to wake. Where nothing listens, the probe fails at once. */
     private static final Duration WAKE_UP_TIMEOUT = Duration.ofSeconds(15);
-    /** Under {@code --runtime auto}, processes are better than a long wait. */
+    /** Under {@code --runtime auto}, it is better to run the servers as processes than to wait long for Docker. */
     private static final Duration AUTO_TIMEOUT = Duration.ofSeconds(2);
 
     private static final String ALTERNATIVE_ADVICE = "or use --runtime processes";
@@ -44,7 +44,7 @@ public record EngineCheck(EngineAddress address, Images images) {
         }
     }
 
-    /** Why no sandbox can run on this engine, and what to do; empty if one can. */
+    /** Why no sandbox can run on this engine, and what to do about it. Empty if a sandbox can run. */
     public Optional<String> sandboxObstacle() {
         EngineStatus engine = engine();
         if (!engine.isReachable()) {
@@ -63,7 +63,7 @@ public record EngineCheck(EngineAddress address, Images images) {
                         limits, Texts.of(CGROUPS_ADVICE)));
     }
 
-    /** If a cgroup controller is missing, Docker drops a limit on memory or processes with only a warning, and refuses a limit on CPU. */
+    /** The missing cgroup controllers. Without them, Docker only warns and ignores a memory or process limit, and refuses a CPU limit. */
     private Optional<String> unenforcedLimits() {
         String info = reply("/info");
         String lacking = Stream.of(
@@ -249,7 +249,7 @@ public record EngineCheck(EngineAddress address, Images images) {
                         Level.NOTE, "engine's memory", found, "Give the engine 2 GB; six servers take half of that.");
     }
 
-    /** Looks only at local images. With mirrors and credentials, only a real pull shows whether a registry can supply an image. */
+    /** The images that are not stored locally. No registry is queried: with mirrors and credentials, only a real pull gives an answer. */
     private List<String> missingImages() {
         EngineProbe probe = new EngineProbe(address);
         return images.all().stream().filter(image -> !probe.hasImage(image)).toList();

@@ -32,7 +32,7 @@ record EngineProbe(EngineAddress address) {
     private static final String PODMAN_HEADER = "Libpod-Api-Version";
     private static final Pattern PODMAN_VERSION = Pattern.compile("(?im)^" + PODMAN_HEADER + ": *(\\S+)");
 
-    /** @param podman its version, if the engine is Podman */
+    /** @param podman the version of Podman, if the engine is Podman */
     record Reply(int status, String body, Optional<String> podman) {}
 
     /**
@@ -68,7 +68,7 @@ record EngineProbe(EngineAddress address) {
         }
     }
 
-    /** Also returns false if the engine does not answer. */
+    /** Whether the engine has the image locally. False if the engine does not answer. */
     boolean hasImage(String image) {
         try {
             return get("/images/" + image + "/json", Duration.ofSeconds(5)).status() == 200;

@@ -26,10 +26,9 @@ import quorumbook.labs.text.Texts;
  * @param user the user to run as, or empty for the image's default
  */
 public record ImageLayout(String data, String libraries, Optional<String> user) {
-    /** The folder for the generated configuration files. */
     static final String CONFIG = "/quorumbook";
 
-    /** Where the CDS archive is mounted. */
+    /** Where the JVM's class data sharing archive is mounted. */
     static final String ARCHIVE_FOLDER = "/quorumbook-archive";
 
     static final String ARCHIVE = ARCHIVE_FOLDER + "/classes.jsa";
@@ -37,7 +36,7 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
     /** The id of the user who owns the data folder in both images. */
     static final int OWNER = 1000;
 
-    /** The id of the user {@code nobody}, who owns no file in any image. */
+    /** The id of the Unix user {@code nobody}, which owns no file in any image. */
     public static final int NOBODY = 65534;
 
     private static final String ALL_INTERFACES = "";
@@ -48,7 +47,7 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
 
     static ImageLayout of(Software software) {
         return software == Software.ZOOKEEPER
-                // The image's entry point would switch from root to this user, but the container runs java directly.
+                // Set the user here: the image's entry point, which would switch from root to this user, is bypassed.
                 ? new ImageLayout("/data", "lib/*", Optional.of(OWNER + ":" + OWNER))
                 : new ImageLayout("/var/lib/kafka/data", "/opt/kafka/libs/*", Optional.empty());
     }
@@ -77,7 +76,8 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
     }
 
     /**
-     * All nodes see the same addresses, except for ZooKeeper's client port. Servers bind it on all interfaces, and brokers use a host name.
+     * The paths and addresses for the configuration of {@code self}. All nodes get the same addresses, except for ZooKeeper's client port:
+     * a ZooKeeper server's file lists it without a host (all interfaces), and a broker's file lists it with a host name.
      */
     static Layout layout(ClusterSpec spec, NodeSpec self, ToIntFunction<NodeId> publishedOn) {
         Map<NodeId, NodeAddresses> seen = new HashMap<>();
