@@ -13,7 +13,7 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Together;
 
-/** The containers, networks, ports and links of one cluster, whether or not it has started. */
+/** The containers, networks, ports and backups of one cluster, whether or not it has started. */
 final class ContainerResources {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerResources.class);
 
