@@ -21,16 +21,17 @@ final class Clicks {
     static final long FIRST_KEPT = 5;
 
     /**
-     * The segment of {@link #FIRST_KEPT} expires 27 hours after the setup. The three spare hours allow for a broker clock that is ahead.
+     * How long after the setup the record at {@link #FIRST_KEPT} certainly exists. With a retention of three days its segment expires after
+     * 27 hours. The three spare hours allow for a broker clock that is ahead.
      */
     static final Duration KEPT_FOR = Duration.ofDays(1);
 
     static final Note<Long> RETENTION = Note.number("retention of the clicks in ms");
 
-    /** -1 if the topic has no records. */
+    /** The offset of the topic's first record, or -1 if the topic has no records. */
     static final Note<Long> FIRST = Note.number("first offset of the clicks");
 
-    /** The lesson lists these. A segment rolls by the records' timestamps, so it spans at most two days of them. */
+    /** The lesson lists these ages. Segments roll by record timestamp, so the records of one segment span at most two days. */
     private static final List<Integer> AGES_IN_HOURS = List.of(240, 230, 220, 150, 140, 90, 80, 60, 45, 20, 2);
 
     private Clicks() {}
@@ -62,7 +63,8 @@ final class Clicks {
         long retention = exists ? Retention.retentionMillis(bench.admin(), topic) : -1;
         trial.note(RETENTION, retention);
         if (retention == THREE_DAYS) {
-            // A topic that was created again has none of the old records to wait for.
+            // Wait until the old segments are deleted. A topic that the learner has created again has no old records to
+            // wait for.
             var seen = Eventually.look(
                     Worker.CALL_TIMEOUT,
                     Duration.ofMillis(300),

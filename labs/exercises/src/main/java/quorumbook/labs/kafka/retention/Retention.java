@@ -23,16 +23,16 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.probe.TopicProbe;
 
-/** Retention removes whole segments by age. Compaction keeps the last record of each key, and a tombstone deletes a key. */
+/** The exercise on retention, which removes whole segments by age, and on compaction, which keeps the last record of each key. */
 public final class Retention extends Exercise {
     private static final Question<Long> FIRST_OFFSET = new Question<>(
             "first-offset",
             "With a retention of three days, what will be the first offset that a consumer can read?",
             AnswerType.number());
-    /** The task says "about five seconds". */
+    /** The longest time that the log cleaner may wait. The task says "about five seconds". */
     private static final Duration MAX_DELAY = Duration.ofSeconds(6);
 
-    /** By the wall clock, because records also age while the machine sleeps. */
+    /** When the setup ran. This is wall-clock time, because records also age while the machine sleeps. */
     private static final Note<Long> WRITTEN = Note.number("time of the set-up in ms");
 
     static final Note<Long> AGE = Note.number("time since the set-up in ms");
@@ -144,7 +144,7 @@ public final class Retention extends Exercise {
                 .actual("some of them were deleted in another way");
     }
 
-    /** A record that may have expired on its own does not count against the learner. Histories of earlier releases lack the age. */
+    /** Makes the verdict unknown if the attempt is so old that records may have expired. Histories of earlier releases lack AGE. */
     private static void requireYoungerThan(Duration lifetime, Evidence evidence) {
         if (evidence.find(AGE).orElse(0L) >= lifetime.toMillis()) {
             throw stopWith(unknownThen(
