@@ -9,7 +9,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ShareGroup;
 import quorumbook.labs.kit.Topics;
 
-/** Workers of a share group take tasks from one partition, and acknowledge each task by its outcome. */
+/** The exercise in which the workers of a share group take tasks from one partition, and acknowledge each task by its outcome. */
 public final class ShareGroups extends Exercise {
     private static final Claim SHARED = Claim.of(
                     "workers-share-a-partition", "two workers take tasks from one partition")
@@ -44,7 +44,8 @@ public final class ShareGroups extends Exercise {
                                         run -> new WorkScenarios(run).crashAnywhere(),
                                         run -> new WorkScenarios(run).killBusyWorker())
                                 .budget(12))
-                // More failures could reach the broker's delivery limit.
+                // Processing throws only twice, because more failures could reach the broker's limit on delivery
+                // attempts.
                 .extended(KafkaFaults.processingThrows(2, WorkScenarios::new)));
     }
 

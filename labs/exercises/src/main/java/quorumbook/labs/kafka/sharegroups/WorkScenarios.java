@@ -20,7 +20,7 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** The scenarios for the learner's worker, on a topic and a group of their own. Each task is named after its offset. */
+/** The scenarios for the learner's worker, each with a new topic and share group. A task is a record, named after its offset. */
 final class WorkScenarios implements KafkaFaults.Service {
     private static final int BATCH = 5;
     private static final int ATTEMPTS = 5;
@@ -51,7 +51,7 @@ final class WorkScenarios implements KafkaFaults.Service {
         expectDoneExcept();
     }
 
-    /** After the kill, the other worker must accept a task that is older than the tasks that it has completed. */
+    /** Kills worker 1 in its first task. Worker 2 must then accept that task, although it has already completed newer tasks. */
     void killBusyWorker() throws Exception {
         overtakeFirstWorker();
         workers.forget(tasks.get(0));
@@ -66,7 +66,8 @@ final class WorkScenarios implements KafkaFaults.Service {
         Worker second = workers.member("worker 2");
         run.step("worker 1 stays inside the handler; worker 2 starts, and tasks arrive", () -> start(second, WORKING));
         workers.await("worker 2", "doing tasks", Worker.CALL_TIMEOUT, () -> {
-            // Append a task in each attempt, since a fetch of worker 1 may still be waiting at the broker and take one.
+            // Append a task on each retry, since a fetch of worker 1 may still be waiting at the broker and take a
+            // task.
             append(1);
             return Eventually.holds(
                             Duration.ofSeconds(1),
@@ -113,8 +114,8 @@ final class WorkScenarios implements KafkaFaults.Service {
     void crashAnywhere() throws Exception {
         Disturbance inHandler = Disturbance.changeAt("worker 1 is killed inside this call of the handler", report -> {
                     workers.forget(report.details());
-                    // An acknowledgement that the program does not wait for arrives in this time, even behind a waiting
-                    // fetch.
+                    // This leaves time for an asynchronous acknowledgement to reach the broker, even if it is queued
+                    // behind a fetch.
                     crashAfter(Duration.ofMillis(700));
                 })
                 .where(report -> !crashed);
