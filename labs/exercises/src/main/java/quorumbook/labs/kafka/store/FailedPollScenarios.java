@@ -9,8 +9,9 @@ import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
 
 /**
- * The extended check of all stages. The trial cannot inject an exception into the code that applies a command, but every design calls
- * {@code poll}. After {@code poll} has thrown, each call on the instance must return a correct result or throw.
+ * The extended check of every stage of the key-value store exercise. The trial cannot inject an exception into the learner's code that
+ * applies a command, so it makes the consumer's {@code poll} throw, which every design calls. After that, each call on that instance of the
+ * store must return a correct result or throw.
  */
 final class FailedPollScenarios {
     private final Case run;
@@ -65,7 +66,7 @@ final class FailedPollScenarios {
         }
     }
 
-    /** One exception does not excuse the later calls, since they may come from other clients. */
+    /** Reads several times, because one exception does not excuse stale results of later calls, which may come from other clients. */
     private void expectNothingStale(Worker instance, String x) throws Exception {
         expectValueOrException(instance, "x", x);
         store.call(store.instance(1), store.put("y", "1"));

@@ -8,7 +8,7 @@ import quorumbook.labs.kit.ConcurrentCalls;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Worker;
 
-/** A fault in which one instance receives no records from any broker, while its writes still reach the brokers. */
+/** A fault in which one instance of the learner's store receives no records, while its writes still reach the brokers. */
 final class Lag {
     /** Together with the wait in {@link #finish}, this adds up to the three seconds that the lessons announce. */
     static final Duration LONG = Duration.ofMillis(2500);
@@ -40,7 +40,10 @@ final class Lag {
                 () -> lag.links.forEach(ConsumerLag::refuseNext), instance.name());
     }
 
-    /** Waits until a fetch reply is held, so that later records need another fetch. A program that polls only in a call may not fetch. */
+    /**
+     * Waits for a limited time until the proxy holds back a fetch reply, so that later records need another fetch. That may never happen,
+     * because a program may poll only during a call.
+     */
     void awaitFetch() throws InterruptedException {
         // An instance that is starting has to create its clients first.
         run.bench()
@@ -56,7 +59,8 @@ final class Lag {
     }
 
     /**
-     * Whether the current call ends within this time. Only the last moment is extended on a busy machine, since calls may have timeouts.
+     * Whether the current call ends within this time. Only the final {@link Idle#MOMENT} of the wait is extended on a busy machine, since
+     * the program's calls may have timeouts.
      */
     boolean callEndsWithin(Duration time) throws InterruptedException {
         instance.awaitEnd(run.bench().patience(), time.minus(Idle.MOMENT));
@@ -64,12 +68,12 @@ final class Lag {
         return instance.end().isPresent();
     }
 
-    /** Returns the result of a call on the lagging instance. If the call waits for records, the lag ends. */
+    /** Returns the result of a call on the lagging instance. Ends the lag if the call has not ended within {@link Store#HOLD}. */
     String finish(ConcurrentCalls<StoreCall>.Started call) throws Exception {
         return finishAfter(Store.HOLD, call);
     }
 
-    /** Like {@link #finish}, but the lag continues for the given time. */
+    /** Like {@link #finish}, but gives the call {@code time} before it ends the lag. */
     String finishAfter(Duration time, ConcurrentCalls<StoreCall>.Started call) throws Exception {
         if (!callEndsWithin(time)) {
             end();

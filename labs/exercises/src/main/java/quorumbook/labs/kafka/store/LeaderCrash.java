@@ -14,14 +14,17 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.PartitionProbe;
 import quorumbook.labs.probe.ReplicaProbe;
 
-/** Kills the leader of a topic with three replicas while it alone has the newest records. */
+/** Kills the leader of a partition with three replicas while only the leader has the newest records. */
 final class LeaderCrash {
     /** Longer than replica.fetch.wait.max.ms. A paused follower would still receive the reply to its last fetch. */
     private static final Duration LAST_FETCH = Duration.ofMillis(700);
 
     private LeaderCrash() {}
 
-    /** Returns when another broker leads, and all three are in sync again. */
+    /**
+     * Runs the writes with both followers paused, then kills and restarts the leader. Returns when another broker leads, and all three
+     * replicas are in sync again.
+     */
     static void after(Case run, String topic, Trial.Action writes) throws Exception {
         PartitionProbe partition = new PartitionProbe(run.bench(), topic);
         Event.PartitionSeen before = partition.awaitFullyReplicated();

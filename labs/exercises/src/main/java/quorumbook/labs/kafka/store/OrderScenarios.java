@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios of the first stage, in which a read may be stale. */
+/** The scenarios of the first stage of the key-value store exercise: writes have one order, but a read may be stale. */
 final class OrderScenarios {
     private OrderScenarios() {}
 
@@ -82,7 +82,7 @@ final class OrderScenarios {
         writeDuringLag(run, store, store.compareAndSet("x", "1", "2"), store.put("x", "1"));
     }
 
-    /** If the lagging instance sends its command again, and that record is applied too, it undoes the other instance's write. */
+    /** If the lagging instance resends its command, and the duplicate is applied too, the duplicate undoes the other instance's write. */
     private static void writeDuringLag(Case run, Store store, StoreCall lagging, StoreCall other) throws Exception {
         Lag lag = Lag.begin(run, store.instance(2));
         var first = store.start(store.instance(2), lagging);
@@ -107,7 +107,7 @@ final class OrderScenarios {
         expectFinalValue(store, 2, results.get(0).equals("true") ? "1" : "2");
     }
 
-    /** Writes a marker and waits for it. An instance that shows the marker has applied all earlier writes, so its x is final. */
+    /** Writes a marker key, and waits until every instance shows it. Each has then applied all earlier writes, so x is final. */
     private static void awaitAllWrites(Store store, int instances) throws Exception {
         store.call(store.instance(instances), store.put("last", "1"));
         store.awaitEverywhere("last", "1");

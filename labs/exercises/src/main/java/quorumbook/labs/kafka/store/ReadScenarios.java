@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.ConcurrentCalls;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios of the second stage, in which all calls must be linearizable. */
+/** The scenarios of the second stage of the key-value store exercise, in which all calls must be linearizable. */
 final class ReadScenarios {
     private static final int ROUNDS = 6;
 
@@ -18,7 +18,7 @@ final class ReadScenarios {
     static void laggingGet(Case run) throws Exception {
         Store store = Store.of(run, 2);
         Lag lag = Lag.begin(run, store.instance(2));
-        // If reads go through the log, the lagging instance must not mistake this read for its own.
+        // If reads go through the log, the lagging instance must not mistake this read of instance 1 for its own read.
         store.call(store.instance(1), get("x"));
         store.call(store.instance(1), store.put("x", "1"));
         lag.awaitFetch();
@@ -31,7 +31,7 @@ final class ReadScenarios {
         store.expectLinearizable(store.instance(2));
     }
 
-    /** The write to x is not the last one, so a get that stops one record too early still sees it. */
+    /** The write to x is not the last write, so even a get that stops reading the log one record too early sees that write. */
     static void getFarBehind(Case run) throws Exception {
         Store store = Store.of(run, 2);
         Lag lag = Lag.begin(run, store.instance(2));
@@ -64,7 +64,7 @@ final class ReadScenarios {
         store.expectLinearizable(store.instance(1), "x");
     }
 
-    /** In each round, the three methods run at once on different instances. */
+    /** In each round, get, compareAndSet and put run concurrently on different instances. */
     static void threeClients(Case run) throws Exception {
         Store store = Store.of(run, StoreProject.INSTANCES);
         for (int round = 0; round < ROUNDS; round++) {

@@ -9,7 +9,7 @@ import quorumbook.labs.kit.ConcurrentCalls;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios of the third stage, in which clients repeat their calls. */
+/** The scenarios of the third stage of the key-value store exercise, in which clients repeat their calls with the same id. */
 final class RetryScenarios {
     private RetryScenarios() {}
 
@@ -71,7 +71,7 @@ final class RetryScenarios {
         store.expectLinearizable(store.instance(2), "x");
     }
 
-    /** The first attempt may reach the log after the repeat, and after a later write. */
+    /** The first attempt of a call may reach the log only after the call's repetition and after a later write. */
     static void slowFirstAttempt(Case run) throws Exception {
         Store store = Store.of(run, 2);
         StoreCall compare = store.compareAndSet("x", "0", "1");

@@ -6,11 +6,11 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.ConcurrentCalls;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios of the last stage, in which instances delete the start of the log. */
+/** The scenarios of the last stage of the key-value store exercise, in which instances save snapshots and delete the start of the log. */
 final class SnapshotScenarios {
     private SnapshotScenarios() {}
 
-    /** The first restart needs a snapshot and the log, and the second one finds the log empty. */
+    /** The first restart needs a snapshot and the log. The second restart finds the log empty. */
     static void twoRestarts(Case run) throws Exception {
         Store store = Store.of(run, 1);
         writeAndSnapshot(store, store.instance(1), "1");

@@ -19,9 +19,9 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 
-/** The store of one case: its topics, the instances of the learner's program, and the calls that clients make on them. */
+/** The key-value store of one test case: its topics, the instances of the learner's program, and the clients' calls on them. */
 final class Store {
-    /** Time for a program that does not wait for a held request to take its next steps. */
+    /** How long to give a program to continue while the proxy delays one of its requests, in case it does not wait for the reply. */
     static final Duration HOLD = Duration.ofMillis(700);
 
     private final Case run;
@@ -38,7 +38,7 @@ final class Store {
         this.calls = new ConcurrentCalls<>(run, StoreCall.MODEL, StoreCall::toCall);
     }
 
-    /** Starts {@code count} instances, and returns when x is 0 in all of them. */
+    /** Starts {@code count} instances, writes 0 to the key x, and returns when every instance shows that value. */
     static Store of(Case run, int count) throws Exception {
         Replication.requireAllRunning(run.bench());
         Store store = new Store(run);
@@ -136,7 +136,7 @@ final class Store {
                 actual);
     }
 
-    /** Waits for the attempt. If another attempt of the same call has returned, the results must be equal. */
+    /** Waits for this attempt of a call, and expects the same result as from the attempt of that call that returned first. */
     void expectFirstResult(ConcurrentCalls<StoreCall>.Started attempt) throws Exception {
         String result = attempt.awaitReturn();
         var first = attempt.firstReturned();
@@ -178,7 +178,7 @@ final class Store {
         }
     }
 
-    /** These reads may be stale, so they are not among the calls that must be linearizable. */
+    /** Calls get until it returns the value. These reads may be stale, so the linearizability check ignores them. */
     void awaitValue(Worker instance, String key, String value) throws Exception {
         StoreCall get = StoreCall.get(key);
         run.step(
@@ -186,7 +186,7 @@ final class Store {
                 () -> instance.awaitResult(get.toCall(), value), get, instance.name(), value);
     }
 
-    /** Makes the call, and kills the instance at a request that the search chooses, or else after the call. */
+    /** Makes the call, and kills the instance at a request that the fault search chooses, or else after the call. */
     ConcurrentCalls<StoreCall>.Started killDuring(Worker instance, StoreCall call) throws Exception {
         Trial.Action delayAndKill = () -> {
             run.bench().patience().quiet(HOLD, () -> instance.end().isPresent());
@@ -225,7 +225,8 @@ final class Store {
             for (StoreCall other : others) {
                 var started = start(instance(2), other);
                 begun.add(started);
-                // A correct program may wait for the held call, for example for the end of its transaction.
+                // A correct program may block here until the delayed call on instance 1 continues, for example to end
+                // its transaction.
                 run.bench()
                         .patience()
                         .quiet(HOLD.multipliedBy(3), () -> instance(2).end().isPresent());

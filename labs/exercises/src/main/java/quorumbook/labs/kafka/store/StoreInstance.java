@@ -10,9 +10,12 @@ import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
-/** One instance of the store in a random walk, with its current call and its delay. Its worker changes when it is replaced. */
+/**
+ * One instance of the learner's store in a random walk (a test of randomly chosen steps), with its current call and injected delay. A delay
+ * is either lag (it gets no records) or a paused request. Its worker changes when it is replaced.
+ */
 final class StoreInstance {
-    /** Limits a delay, because the lessons announce only a few seconds, and a correct program may have timeouts. */
+    /** The longest injected delay. The lessons announce only a few seconds, and a correct program may have timeouts. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(6);
 
     private static final Duration MAX_DELAY_OF_A_CALL = Duration.ofSeconds(3);
@@ -131,7 +134,7 @@ final class StoreInstance {
                         () -> worker.end().isPresent());
     }
 
-    /** The key of the write that has returned since the last use of this method, if there is one. */
+    /** Returns the key of the latest write that has returned since this method was last called, or an empty list. */
     List<String> takeWrittenKeys() {
         List<String> keys = writtenKeys;
         writtenKeys = List.of();
@@ -170,7 +173,7 @@ final class StoreInstance {
         }
     }
 
-    /** Kills the worker and starts a new one. If the old worker lagged, the new one lags from its start. */
+    /** Kills the worker and starts a new worker. If the old worker lagged, the new worker lags from its start. */
     void replace() throws Exception {
         call.ifPresent(started -> started.abandon());
         worker.kill();
