@@ -22,9 +22,7 @@ public final class MainMethod {
     private static final Pattern CALL = Pattern.compile(
             "(?:new )?([\\p{javaJavaIdentifierPart}.]+)(?:\\(\\))?\\.main\\((?:new String(?:\\[0]|(\\[] \\{.*})))?\\);");
 
-    /**
-     * A rank penalty for Java 25's new forms of {@code main}, so that a static {@code main(String[])} still wins, as in earlier releases.
-     */
+    /** A rank penalty for the forms of {@code main} that Java 25 added, so that a static {@code main(String[])} is preferred. */
     private static final int NEWER_FORM_PENALTY = 100;
 
     private MainMethod() {}
@@ -56,7 +54,7 @@ public final class MainMethod {
         }
     }
 
-    /** @param rank the candidate with the lowest rank is run */
+    /** A {@code main} method that can be run. The method with the lowest {@link #order}, which is based on {@code rank}, is chosen. */
     private record Main(String type, MethodTree method, int rank) {
         boolean readsArguments() {
             JavaWords body = new JavaWords(String.valueOf(method.getBody()));
@@ -105,7 +103,7 @@ public final class MainMethod {
     }
 
     /**
-     * The name of a type whose method {@code main} has the wrong signature. Empty if the input has a {@code main} that can run, or none.
+     * The name of a type whose {@code main} has the wrong signature. Empty if the input has a runnable {@code main}, or no {@code main}.
      */
     public static Optional<String> typeWithWrongSignature(String input) {
         JavaFile file = file(input);
@@ -118,7 +116,10 @@ public final class MainMethod {
                         .findFirst();
     }
 
-    /** JShell accepts an import without its semicolon. A named source file always counts, because javac has reported its errors. */
+    /**
+     * Whether the input only declares things. An import may lack its semicolon. A named source file always qualifies, because javac has
+     * reported its errors.
+     */
     private static boolean onlyDeclares(JavaFile file) {
         return !file.name().isEmpty()
                 || file.structure().hasOnlyDeclarations()
@@ -138,12 +139,12 @@ public final class MainMethod {
                 .toList();
     }
 
-    /** Of several source files, only the one that the learner named is run. A snippet has no file name. */
+    /** The file to search for {@code main}: of several source files, the file that the learner named. A snippet has no file name. */
     private static JavaFile file(String input) {
         return JavaSources.of(input).map(sources -> sources.files().get(0)).orElseGet(() -> new JavaFile("", input));
     }
 
-    /** The public class comes first, then the one that the file is named after, then other top-level classes, then nested ones. */
+    /** The {@code main} methods, ranked by class: public, then named like the file, then other top-level classes, then nested classes. */
     private static Stream<Main> mains(JavaFile file) {
         return file.types().stream().flatMap(type -> {
             String name = type.getSimpleName().toString();

@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * An input with what it declares and what it uses.
+ * One input (a command or a piece of Java), with the names that it declares and uses.
  *
  * @param declarations empty for a statement or a command
- * @param uses see {@link UsedNames#in}
+ * @param uses the names that it needs from other inputs; a call {@code f(a, b)} adds {@code f(} and {@code f(2} ({@link UsedNames#in})
  */
 public record ParsedInput(String text, List<Declaration> declarations, Set<String> uses) {
     /** The packages that are also on this JVM's class path, so that their classes can be looked up. */
@@ -24,15 +24,15 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
     private static final Pattern BLOCK_START = Pattern.compile("\\s*+(?:static\\s*+)?\\{");
 
     public static ParsedInput of(String input) {
-        // Remove leading comments. A class with a package includes the comments above it, which may be the exercise's
-        // task.
+        // Remove leading comments. An input with a package declaration includes the comments above it, such as the
+        // exercise's task.
         String text = input.replaceFirst("\\A(?:\\s*+//(?!// file ).*+)++", "").strip();
         return Language.of(text) == Language.JAVA
                 ? new ParsedInput(text, Declaration.in(text), UsedNames.in(text))
                 : new ParsedInput(text, List.of(), Set.of());
     }
 
-    /** A method's heading on one line, without its {@code throws} clause. */
+    /** A method's header on one line, without its {@code throws} clause. */
     public String signature() {
         return JavaOutline.of(text)
                 .code()
@@ -64,7 +64,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
         return declarations.stream().map(Declaration::name).collect(Collectors.toSet());
     }
 
-    /** The names of its methods, or of the methods of its classes. A check can call either. */
+    /** The names of the input's methods, or of the methods of its classes. An exercise's check can call both kinds. */
     public Set<String> methods() {
         return isMethod()
                 ? names()
@@ -89,8 +89,8 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
     }
 
     /**
-     * Whether the program replaces this definition, or has its own overloads for all calls of it. JShell would bind a call to this
-     * one if the program's own comes further down.
+     * Whether the program redefines this definition, or has its own overloads for all calls of it. If the program's overload were declared
+     * after a call, JShell would bind that call to this definition.
      */
     public boolean isHiddenBy(List<ParsedInput> program) {
         if (program.stream().noneMatch(this::overloads)) {
@@ -100,12 +100,12 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
                 || program.stream().allMatch(each -> Collections.disjoint(each.uses, calls()));
     }
 
-    /** How its methods, types or variables appear in {@link #uses}. */
+    /** The entries that another input has in {@link #uses} if it uses this input's methods, types or variables. */
     public Set<String> namesInUses() {
         return isMethod() ? Set.copyOf(calls()) : names();
     }
 
-    /** How calls of its methods appear in {@link #uses}. */
+    /** The entries that calls of this input's methods produce in {@link #uses}. */
     private List<String> calls() {
         return declarations.stream()
                 .filter(each -> each.kind() == Declaration.Kind.METHOD)
@@ -113,7 +113,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
                 .toList();
     }
 
-    /** Whether this input uses something that the other declares. It only compares names, so all overloads count. */
+    /** Whether this input uses something that {@code other} declares. It only compares names, so all overloads count. */
     public boolean needs(ParsedInput other) {
         return other.declarations.stream().anyMatch(each -> switch (each.kind()) {
             case METHOD -> uses.contains(each.name() + "(");
@@ -137,7 +137,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
         return ClassLoader.getSystemResource(starImport.replace('.', '/').replace("*", name + ".class")) != null;
     }
 
-    /** The candidates that the users need, directly or through other candidates, in their given order. */
+    /** The candidates that the inputs in {@code users} need, directly or through other candidates, in the candidates' order. */
     public static List<ParsedInput> neededBy(List<ParsedInput> users, List<ParsedInput> candidates) {
         List<ParsedInput> direct = candidates.stream()
                 .filter(each -> users.stream().anyMatch(user -> user.needs(each)))
@@ -169,7 +169,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
             ParsedInput separate = of(withOwnStatement(first));
             return separate.replacing(separate.declarations.get(declarations.indexOf(old)), code);
         }
-        // After a missing brace, the input ends with the comments of later declarations.
+        // If a closing brace is missing, the rest of the input is the comments of later declarations, so it is dropped.
         String rest = JavaOutline.of(text).isOpen() ? "" : text.substring(old.end());
         String kept = code.endsWith(rest.strip()) ? "" : rest;
         boolean endsInComment = JavaOutline.of(code).code().length() < code.length();
@@ -201,9 +201,9 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
     }
 
     /**
-     * The inputs without the declarations that a later one has replaced.
+     * The inputs without the declarations that a later declaration has replaced.
      *
-     * @param alsoVariables false if the value of a variable may be a step of the solution, as in {@code var p = zk.create(…)}
+     * @param alsoVariables false to keep replaced variables, whose initializers may have needed effects, as in {@code var p = zk.create(…)}
      */
     public static List<String> withoutReplaced(List<String> inputs, boolean alsoVariables) {
         List<String> kept = new ArrayList<>();
@@ -211,7 +211,8 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
         Predicate<Declaration> isReplaced = each -> later.stream().anyMatch(each::replaces);
         for (int index = inputs.size() - 1; index >= 0; index--) {
             ParsedInput input = of(inputs.get(index));
-            // One variable of "int a = 1, b = a;" may need the other.
+            // Keep "int a = 1, b = a;" whole unless all its variables are replaced, because one variable may need
+            // another.
             boolean staysWhole = input.isVariable()
                     ? !input.declarations.stream().allMatch(isReplaced)
                     : input.declarations.stream().noneMatch(isReplaced);
@@ -226,7 +227,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
         return kept;
     }
 
-    /** Whether it is {@code static { … }} or {@code { … }}. Outside a class, the latter is also a statement. */
+    /** Whether the input is {@code static { … }} or {@code { … }}. Outside a class, {@code { … }} is also a statement. */
     public boolean isInitializerBlock() {
         if (!BLOCK_START.matcher(JavaOutline.of(text).code()).lookingAt()) {
             return false;
@@ -235,7 +236,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
         return !parsed.hasErrors() && parsed.members().stream().allMatch(BlockTree.class::isInstance);
     }
 
-    /** Whether it needs the instance of a class around it, so that it cannot be static or a snippet. */
+    /** Whether the input needs an instance of an enclosing class, so that it can be neither static nor a JShell snippet. */
     public boolean usesThis() {
         return !Collections.disjoint(uses, UsedNames.INSTANCE_NAMES);
     }

@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Snippets parsed as the members of a class. With a syntax error, it has what javac's parser could recover. */
+/** Java snippets, parsed as the members of a class. After a syntax error, the result has what javac's parser could recover. */
 public final class ParsedMembers {
     private static final String WRAPPER = "class W {";
     private static final Pattern HEADER = Pattern.compile("\\b(?:package|import)\\s[\\w\\s.*$]+;");
 
-    /** The type name that replaces {@code var} before parsing. It has the same length. */
+    /** The type name that replaces {@code var} before parsing. It is as long as {@code var}, so offsets do not change. */
     static final String VAR = "Var";
 
     private static final Pattern VAR_KEYWORD = Pattern.compile("\\bvar(?=\\s+\\p{javaJavaIdentifierStart})");
@@ -54,8 +54,8 @@ public final class ParsedMembers {
 
     /** The source with spaces in place of its package declaration and imports. */
     public static String blankHeader(String source) {
-        // Prefer the outline, which hides comments and literals. With Unicode escapes its offsets differ, so then use
-        // the source.
+        // Search the code without comments and literals. Unicode escapes would shift its offsets, so in that case
+        // search the source.
         String code = JavaOutline.unescaped(source).equals(source)
                 ? JavaOutline.of(source).code()
                 : source;
@@ -67,7 +67,7 @@ public final class ParsedMembers {
         return blanked.toString();
     }
 
-    /** The trees around that offset, the innermost first. */
+    /** The syntax trees that contain the offset, the innermost first. */
     public List<Tree> around(int offset) {
         List<Tree> found = new ArrayList<>();
         new TreeScanner<@Nullable Void, @Nullable Void>() {
@@ -83,7 +83,7 @@ public final class ParsedMembers {
         return found;
     }
 
-    /** The text of each type among these members, with the comments before it, by its name. */
+    /** Maps the name of each type among the source's members to the type's text, including the comments before it. */
     public static Map<String, String> typesIn(String source) {
         ParsedMembers parsed = of(source);
         Map<String, String> types = new LinkedHashMap<>();

@@ -21,7 +21,7 @@ final class ParsedSnippet {
         this.offset = offset;
     }
 
-    /** Empty if it has a syntax error. */
+    /** Empty if the Java has a syntax error. */
     static Optional<ParsedSnippet> of(String java) {
         String code = ParsedMembers.withVarAsAType(java);
         for (String template : TEMPLATES) {

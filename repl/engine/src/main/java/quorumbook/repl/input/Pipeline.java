@@ -32,7 +32,7 @@ public record Pipeline(
 
     public record OutputFile(String name, boolean append) {}
 
-    /** The line without its final {@code &}, or empty if it has none. The {@code &} in {@code key.separator=&} is data. */
+    /** The line without its final {@code &}, or empty if it does not end in that operator. In {@code key.separator=&} it is data. */
     public static Optional<String> withoutAmpersand(String typed) {
         return typed.matches("(?s).*[^=&\\\\]&")
                         && ShellCommand.of(typed).input().isEmpty()
@@ -69,8 +69,8 @@ public record Pipeline(
     }
 
     /**
-     * Turns a tool's JSON, CSV or settings file into its standard input, so that the workbook reads the file. A saved submission then
-     * contains the file's content, and a tool in the sandbox can read a file that '>' has written.
+     * Turns a tool's JSON, CSV or settings file into the tool's standard input, so that the workbook reads the file, and not the tool. A
+     * saved submission then contains the file's content, and a tool in the sandbox can read a file that {@code > FILE} has written.
      */
     private Pipeline withFileAsInput() {
         Matcher option = FILE_OPTION.matcher(command);

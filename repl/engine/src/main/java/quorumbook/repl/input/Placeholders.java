@@ -18,7 +18,7 @@ public final class Placeholders {
 
     private Placeholders() {}
 
-    /** @throws IllegalArgumentException if the command has one; the message is for the learner */
+    /** @throws IllegalArgumentException if the command has a placeholder; the message is for the learner */
     static void refuse(String command) {
         Matcher found = (Language.of(command) == Language.ZK ? IN_ZK : IN_SHELL).matcher(command);
         while (found.find()) {

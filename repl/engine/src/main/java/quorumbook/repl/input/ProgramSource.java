@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A program's text, with the lines of each input. It is immutable; an edit of one input leaves all other lines as they are. */
+/** A program's text, split into inputs with their line ranges. Immutable. An edit of one input leaves all other lines unchanged. */
 public final class ProgramSource {
     private final String text;
     private final InputReader reader;
@@ -60,7 +60,7 @@ public final class ProgramSource {
         return declarations;
     }
 
-    /** The inputs above the first statement or command. A prediction does not count, because it changes nothing that code could use. */
+    /** The inputs above the first statement or command. {@code /predict} does not end the list, because it has no effect on the code. */
     public List<ParsedInput> aboveStatements() {
         return inputs().stream()
                 .takeWhile(each -> each.isDeclaration()
@@ -113,7 +113,7 @@ public final class ProgramSource {
         return of(result);
     }
 
-    /** Moves an input, with the comments above it, before an earlier one. */
+    /** Moves an input, with the comments above it, before an earlier input. */
     public ProgramSource moveAbove(Placed moved, Placed earlier) {
         Placed withComments = new Placed(moved.input, startOfComments(moved), moved.end);
         return replace(withComments, "")
@@ -149,7 +149,7 @@ public final class ProgramSource {
         return result.equals(lines) ? this : of(result);
     }
 
-    /** The comment lines above a declaration in a text. Empty if the text does not have it. */
+    /** The comment lines above a declaration in a text. Empty if the text does not contain the declaration. */
     public static List<String> commentsAbove(ParsedInput declaration, String text) {
         List<String> before = text.substring(0, text.lastIndexOf('\n', text.indexOf(declaration.text())) + 1)
                 .lines()
@@ -172,8 +172,8 @@ public final class ProgramSource {
     }
 
     /**
-     * The end of an input. A missing brace would extend it over later declarations, and an extra one cut it short, so then indentation
-     * decides.
+     * The index after an input's last line. With a missing brace the input would cover later declarations, and with an extra brace it would
+     * end too early, so in these cases the indentation determines the end.
      */
     private int endOf(Placed each) {
         String margin = lines.get(each.start).replaceFirst("\\S.*", "");

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds where Java requires a constant expression: in case labels, in annotations, and in the final variables that those use. */
 public final class RequiredConstants {
-    /** The names that occur in such places. */
+    /** The names that occur in the expressions that must be constant. */
     private final Set<String> names;
 
     private final Map<String, List<Expression>> expressionsByInput;
 
-    /** @param variable the final variable that it initializes, if it is neither a label nor an annotation's argument */
+    /** @param variable the final variable that the expression initializes; empty for a case label or an annotation */
     private record Expression(int start, int end, Set<String> names, Optional<String> variable) {
         boolean mustBeConstant(Set<String> required) {
             return variable.map(required::contains).orElse(true);
@@ -47,7 +47,7 @@ public final class RequiredConstants {
                 constant.stream().flatMap(each -> each.names().stream()).collect(Collectors.toSet()), byInput);
     }
 
-    /** The offsets of one input that are within such an expression. */
+    /** The offsets in one input that are within an expression that must be constant. */
     public BitSet positionsIn(String java) {
         BitSet positions = new BitSet();
         expressionsByInput.computeIfAbsent(java, RequiredConstants::expressionsIn).stream()

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The Java of a script as the members of one class, for tools that read only source files. It parses, but need not compile. */
+/** Wraps the Java of a script in one class, for tools that read only source files. The result parses, but need not compile. */
 public final class ScriptClass {
     /** A limit is needed because untrusted text is parsed here without a timeout. */
     private static final int MAX_LINES = 3000;
@@ -40,7 +40,7 @@ public final class ScriptClass {
         }
     }
 
-    /** At the prompt, a statement needs no semicolon. */
+    /** Whether the Java is unfinished. A statement without its final semicolon is complete, as at the prompt. */
     private static boolean needsMore(String java) {
         return !JavaOutline.of(java).endsDeclaration()
                 && java.lines().count() < MAX_LINES_WITHOUT_END
@@ -48,7 +48,7 @@ public final class ScriptClass {
                 && asInitializers(java).noneMatch(member -> inClass(member).isValid());
     }
 
-    /** As statements, and as an expression. */
+    /** Two class members that contain the Java: an initializer block for statements, and a field for an expression. */
     private static Stream<String> asInitializers(String java) {
         return Stream.of("{\n" + java + "\n;}", "Object $ = " + java + "\n;");
     }
@@ -79,12 +79,12 @@ public final class ScriptClass {
         try {
             new NameScanner().scan(parsed.types(), null);
         } catch (StackOverflowError nestedTooDeep) {
-            // The compiler reports such code.
+            // Ignore code that is nested this deeply. The compiler reports it later.
             used.clear();
         }
     }
 
-    /** Code with a syntax error is turned into a comment, and each of its words is assumed to be declared. */
+    /** Adds a source file. If it has a syntax error, it is turned into a comment, and each of its words is assumed to be declared. */
     private void addFile(JavaFile file) {
         if (file.isValid()) {
             sources.add(file);

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Moves a type with a {@code permits} clause before its subclasses in the same text. Inputs run one by one, so a new subclass
- * would otherwise be checked against the clause that an earlier text declared.
+ * Moves a sealed type with a {@code permits} clause before its subclasses in the same text. Inputs run one by one, so a new subclass would
+ * otherwise be checked against an older version of the sealed type, from a text that ran earlier.
  */
 public final class SealedOrder {
     private static final Pattern PARENT =
@@ -42,7 +42,7 @@ public final class SealedOrder {
         return place;
     }
 
-    /** Empty for a command, and for source files, which javac compiles as a whole. */
+    /** The input's Java without comments and literals. Empty for a command, and for source files, which javac compiles as a whole. */
     private static String code(String input) {
         return Language.of(input) == Language.JAVA && JavaSources.of(input).isEmpty()
                 ? JavaOutline.of(input).code()

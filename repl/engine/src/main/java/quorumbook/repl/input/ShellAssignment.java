@@ -29,7 +29,7 @@ public record ShellAssignment(String name, String value) {
         return name.equals(name.toUpperCase(Locale.ROOT));
     }
 
-    /** @param types the types of the learner's variables, by name */
+    /** Whether the line is a Java assignment to an existing variable. {@code types} maps each of the learner's variables to its type. */
     public boolean isJava(Map<String, String> types) {
         boolean isJavaValue =
                 value.matches("null|\".*|[A-Z]\\w*\\..*|\\$\\d+") || types.containsKey(value.replaceFirst("\\..*", ""));

@@ -41,17 +41,20 @@ public record ShellCommand(String words, Optional<List<String>> input) {
         return new ShellCommand(command.substring(0, operatorOffset) + afterMark, Optional.of(input));
     }
 
-    /** Whether it is {@code cat > FILE} with a here-document. */
+    /** Whether the command is {@code cat > FILE} with a here-document. */
     public boolean writesFile() {
         return input.isPresent() && words.matches("cat\\s+>[^|]+");
     }
 
-    /** Whether it is {@code cat FILE}, perhaps with filters. */
+    /** Whether the command is {@code cat FILE}, perhaps with filters. */
     public boolean printsFile() {
         return input.isEmpty() && words.matches("cat\\s++[^-<>|][^<>]*");
     }
 
-    /** Whether a shell would wait for more lines. False for a very long text, since callers test after each line, and may get a million. */
+    /**
+     * Whether a shell would wait for more lines. False for a very long text, because callers test the whole text after each of up to a
+     * million lines.
+     */
     public static boolean isUnfinished(String typed) {
         if (typed.length() > MAX_LENGTH) {
             return false;

@@ -12,10 +12,10 @@ import quorumbook.labs.kit.Message;
 /** Recognises lines that tutorials show for a shell or for zkCli. They are never compiled, and no shell runs them. */
 public final class ShellLines {
     /**
-     * What to do with such a line.
+     * The response to a shell or zkCli line.
      *
-     * @param message one line for the learner; empty if there is nothing to say
-     * @param equivalent the input to run in its place, if the meaning is clear
+     * @param message one line for the learner; empty if there is no message
+     * @param equivalent the input to run instead of the line, if the meaning is clear
      */
     public record Translation(String message, Optional<String> equivalent) {}
 
@@ -47,7 +47,7 @@ public final class ShellLines {
             Pattern.compile("whoami|version|history|close|connect|printwatches|getEphemerals|config(?:\\s+-[cws]){0,3}"
                     + "|conf|cons|crst|dirs|dump|envi|isro|mntr|ruok|srst|srvr|stat|wch[cps]");
 
-    /** These are also likely names of variables, so they count only before an argument that cannot continue Java. */
+    /** Programs whose names are also likely variable names, so they match only before an argument that is not valid Java. */
     private static final String PROGRAMS_WITH_ARGUMENT =
             "(?:more|seq|man|which|find|tree|watch|sleep|sort|diff|unzip|ssh|git|gradle|python3?|pip3?|bash|sh|nohup|yum)"
                     + "\\s+(?!instanceof\\b|.*[;{(=])(?:[\\w\"'~$]|\\.{1,2}/|/\\w+/|-\\w+\\s+\\w).*";
@@ -335,7 +335,7 @@ public final class ShellLines {
         return explain(Message.of("Type /{0} and the server's name, for example: /{1} {2}", action, action, node));
     }
 
-    /** Only "status" is run directly. The other actions are explained, because the line does not say which server it means. */
+    /** Handles a service command. Only "status" is run. Other actions are explained, because the line may not identify the server. */
     private static Translation service(@Nullable String action, String node) {
         if ("status".equals(action)) {
             return run("/cluster");

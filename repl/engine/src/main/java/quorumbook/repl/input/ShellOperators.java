@@ -67,7 +67,7 @@ final class ShellOperators {
         return parts;
     }
 
-    /** Skips one character, an escaped one, or a whole quotation. zkCli has no escapes, and quotes only whole words. */
+    /** Skips one character, an escaped character, or a whole quotation. zkCli has no escapes, and quotes only whole words. */
     private static int afterCharacter(String line, int at, boolean asZkCli) {
         char first = line.charAt(at);
         if (first == '\\' && !asZkCli) {

@@ -19,7 +19,7 @@ import quorumbook.repl.file.SavedText;
 
 /** Turns a learner's source file, and the files of the classes that it uses, into the text of one submission. */
 public final class SolutionFiles {
-    /** Begins a comment that holds a command, such as a prediction. */
+    /** The prefix of a Java comment that holds a workbook command, such as a prediction. */
     public static final String COMMAND = "//>";
 
     private static final int MAX_FILES = 50;
@@ -35,7 +35,7 @@ public final class SolutionFiles {
     /** Reads the files near the solution's file, on a disk or in an archive. */
     @FunctionalInterface
     public interface Neighbours {
-        /** @param path from the solution's folder; it may begin with {@code ..} */
+        /** @param path the path's elements, relative to the solution's folder; it may begin with {@code ..} */
         Optional<String> read(List<String> path);
     }
 
@@ -45,7 +45,7 @@ public final class SolutionFiles {
         add(first);
     }
 
-    /** Reads the file, and the others that it needs. */
+    /** Reads the file and the source files that it uses, and returns the submission's text. */
     public static String read(Path file) throws IOException {
         return submission(file, SavedText.read(file));
     }
@@ -59,13 +59,13 @@ public final class SolutionFiles {
                         ? Optional.of(SavedText.read(other.toPath(), SavedText.MAX_SUBMISSION_BYTES))
                         : Optional.empty();
             } catch (IOException e) {
-                // The compiler then names the class that is missing.
+                // Skip the unreadable file. The compiler then reports the missing class.
                 return Optional.empty();
             }
         });
     }
 
-    /** A script is returned as it is. */
+    /** Returns the submission's text for a file with this name and content. A script is returned unchanged. */
     public static String submission(String name, String text, Neighbours neighbours) {
         boolean isJava = name.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
         if (isJava && CompactSource.isCompact(text)) {
@@ -111,7 +111,7 @@ public final class SolutionFiles {
         tried.addAll(file.qualifiedTypeNames());
     }
 
-    /** Looks in the package's folder, as javac does, and then beside the solution, since course sites drop folders. */
+    /** Adds the class's file from the package's folder, or else from the solution's folder, since upload sites drop folders. */
     private void find(String className) {
         List<String> parts = nameParts(className);
         if (parts.isEmpty() || files.size() >= MAX_FILES || !tried.add(className)) {
@@ -129,7 +129,7 @@ public final class SolutionFiles {
                 .ifPresent(this::add);
     }
 
-    /** Every qualified name that a name in the file may stand for. A string counts, since a setting may name a class. */
+    /** Every qualified name that a name in the file may stand for. String literals count, since a client setting may name a class. */
     private static Stream<String> possibleClasses(JavaFile file) {
         List<String> packages = new ArrayList<>(List.of(file.packageName()));
         Set<String> resolved = new HashSet<>(file.structure().declaredTypes());

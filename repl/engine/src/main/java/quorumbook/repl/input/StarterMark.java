@@ -2,7 +2,7 @@ package quorumbook.repl.input;
 
 import quorumbook.repl.file.Sha256;
 
-/** A checksum in the last line of a generated source file. It tells a grader that the learner has not changed the code. */
+/** A checksum in the last line of a generated starter file. A grader uses it to detect that the learner has not changed the code. */
 public final class StarterMark {
     private static final String MARK = "// Quorumbook does not grade this file until its code changes. Checksum: ";
 
@@ -12,7 +12,7 @@ public final class StarterMark {
         return source + MARK + checksum(source) + "\n";
     }
 
-    /** An IDE may reformat a file and tidy its imports, so those changes do not count. */
+    /** Whether the code still matches its checksum. Formatting and imports are ignored, because an IDE may change them. */
     public static boolean isUntouched(String source) {
         return source.contains(MARK) && source.contains(checksum(source));
     }
@@ -23,7 +23,8 @@ public final class StarterMark {
         boolean hasTextBlock = source.contains("\"\"\"");
         StringBuilder code = new StringBuilder();
         for (int at = 0; at < outline.length(); at++) {
-            // The outline has spaces in place of comments and of the contents of text blocks.
+            // The outline blanks out comments, which must be ignored, but also text blocks, so a file with a text block
+            // is hashed whole.
             code.append(outline.charAt(at) == ' ' && !hasTextBlock ? ' ' : source.charAt(at));
         }
         String withoutImports = code.toString().replaceAll("(?m)^import [\\w .*]++;", "");

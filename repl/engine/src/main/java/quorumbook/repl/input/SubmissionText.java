@@ -19,7 +19,7 @@ public record SubmissionText(String text, List<String> remarks) {
 
     /**
      * @param name the file's name in the remarks
-     * @throws NotTextException if it is not text, or has control characters, which a terminal would execute when the text is shown
+     * @throws NotTextException if the file is not text, or has control characters, which a terminal would execute when it shows the text
      */
     public static SubmissionText of(byte[] bytes, String name) throws NotTextException {
         DecodedText decoded = DecodedText.of(bytes);

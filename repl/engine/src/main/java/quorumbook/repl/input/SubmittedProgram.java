@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The sections of a programming exercise's submission. The program is written first, so that its lines have the same numbers as in
- * the learner's file. The helpers run first, as they did at the prompt.
+ * The sections of a programming exercise's submission. The program is written first, so that its lines have the same numbers as in the
+ * learner's file. But the helpers run before the program, as they did at the prompt.
  *
  * @param helpers the definitions from outside the file that the program uses
- * @param typed predictions, and what the learner did to the cluster
+ * @param typed the inputs typed at the prompt: predictions, and the learner's commands to the cluster
  */
 public record SubmittedProgram(String program, String helpers, String typed) {
     private static final String HELPERS = "//// used by the program";
     private static final String TYPED = "//// typed at the prompt";
 
-    /** A text without sections is all program. */
+    /** Splits a submission into its sections. A text without section markers is only a program. */
     public static SubmittedProgram of(String text) {
         List<String> outer = splitAt(TYPED, text);
         List<String> inner = splitAt(HELPERS, outer.get(0));
@@ -32,7 +32,7 @@ public record SubmittedProgram(String program, String helpers, String typed) {
                 .toList();
     }
 
-    /** The program with what it uses. */
+    /** The program, followed by the helpers that it uses. */
     public String code() {
         return program.stripTrailing() + "\n" + section(HELPERS, helpers);
     }

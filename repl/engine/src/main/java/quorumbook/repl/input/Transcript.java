@@ -14,7 +14,10 @@ final class Transcript {
      */
     record Prompt(String name, int end) {}
 
-    /** As in containers: {@code bash-5.1$}, {@code 3f2a:/opt$}, {@code /opt/kafka #}. {@code /await #} begins a comment. */
+    /**
+     * Prompts as in containers: {@code bash-5.1$}, {@code 3f2a:/opt$}, {@code /opt/kafka #}. Not {@code /await #}, which is a command and a
+     * comment.
+     */
     private static final String PROMPT_WITHOUT_USER =
             "(?:ba)?sh-[\\d.]++[$#]|(?:I have no name!@)?[\\w.-]++:[/~][\\w./-]*+ ?[$#]"
                     + "|(?:/|(?:~|/(?:opt|usr|home|bin|etc|var|tmp|data|kafka|apache|zookeeper))[\\w./-]*+) [$#]";
@@ -33,7 +36,7 @@ final class Transcript {
     private static final String CALL_WITHOUT_NUMBER =
             "(?:zk|admin|producer|consumer|ZKUtil|System\\.out)\\.(?!get|hash)\\w++\\((?!.*\\)\\s*\\.)";
 
-    /** Java that cannot follow {@code a>}, so that {@code a>} must be a prompt. */
+    /** Java that cannot be the right operand of a comparison. If it follows {@code a>}, then {@code a>} must be a prompt. */
     private static final Pattern NO_OPERAND =
             Pattern.compile(String.join("|", KEYWORD, DECLARATION, ASSIGNMENT, CALL_WITHOUT_NUMBER));
 
@@ -45,7 +48,7 @@ final class Transcript {
     private static final Pattern RESULT = Pattern.compile(
             "(?:[cmp]Zxid|[cm]time|cversion|(?:data|acl)Version|ephemeralOwner|dataLength|numChildren) = [^;]*$|\\S+ ==> ");
 
-    /** A tool's name alone, such as {@code kafka-lag}, could be a subtraction. */
+    /** Evidence that a line calls a tool. A tool's name alone, such as {@code kafka-lag}, could be a subtraction. */
     private static final Pattern TOOL_CALL = Pattern.compile(" -|\\.sh|\\.bat|\\\\$|zkServer [a-z]");
 
     private static final Pattern PROMPT_COMMAND = Pattern.compile("/[a-z]+(?:\\s.*)?");

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Name;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the names that a piece of Java needs from outside. Local variables and members after a dot are not among them. */
+/** Finds the names that a piece of Java uses but that are declared outside it. Local variables and members after a dot are excluded. */
 final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
     private static final Set<Tree.Kind> SCOPES = EnumSet.of(
             Tree.Kind.BLOCK,
@@ -38,7 +38,10 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
 
     private UsedNames() {}
 
-    /** A call such as {@code f(a, b)} gives {@code f(} and {@code f(2}. In text with a syntax error, every word counts. */
+    /**
+     * The names used in the Java. A call {@code f(a, b)} gives {@code f(} and {@code f(2}, where 2 is the number of arguments. In text with
+     * a syntax error, every word counts as used.
+     */
     static Set<String> in(String java) {
         String code = java.startsWith("import ") ? ParsedMembers.blankHeader(java) : java;
         Optional<ParsedSnippet> parsed = ParsedSnippet.of(code);
@@ -99,7 +102,7 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
         return tree instanceof IdentifierTree name && name.getName().contentEquals("this") && !local.contains("this");
     }
 
-    /** The members of a class hide what is outside it, wherever in the class they are declared. */
+    /** Adds the class's members to the local names, because they hide outer names throughout the class. */
     private static Set<String> withMembers(Set<String> local, ClassTree type) {
         Set<String> names = new HashSet<>(local);
         if (!type.getSimpleName().contentEquals(ParsedSnippet.WRAPPER)) {

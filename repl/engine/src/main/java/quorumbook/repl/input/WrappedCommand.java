@@ -18,7 +18,7 @@ final class WrappedCommand {
             "(?:^|\\s)--(?:[a-z.-]*(?:config|property|file|server)|topic|partitions?|replication-factor|group|entity-(?:type|name)|max-messages)$");
     private static final Pattern BROKEN_AT_HYPHEN = Pattern.compile("\\s--(?:[a-z-]+-)?$");
 
-    /** What continues a line in cmd and in PowerShell, and a backslash that a space has disabled. */
+    /** A line continuation character of cmd or PowerShell, or a backslash that has no effect because a space followed it. */
     private static final Pattern CONTINUATION_MARK = Pattern.compile("\\s[\\\\^`]$");
 
     private WrappedCommand() {}

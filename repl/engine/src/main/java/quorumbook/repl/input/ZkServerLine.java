@@ -29,14 +29,15 @@ public record ZkServerLine(String action, List<String> servers) {
 
     /** @param command a line for which {@link #matches} holds, without pipes and redirections */
     public static ZkServerLine parse(String command) {
-        // A Windows path keeps its separators, and a backslash at the end of a line still continues it.
+        // Convert the backslashes of a Windows path, which are not escapes. A backslash at the end of a line still
+        // continues the line.
         List<String> words = new ArrayList<>(ShellWords.of(command.replaceAll("\\\\(?=\\w)", "/")).stream()
                 .dropWhile(word -> !NAME.matcher(word).matches())
                 .skip(1)
                 .toList());
         List<String> servers = new ArrayList<>();
         if (words.size() > 1 && words.get(0).equals("--config")) {
-            // As in the real script, a bare file name is looked up in that folder.
+            // As in the real script, a bare file name is looked up in the folder given with --config.
             String folder = words.get(1).replaceFirst("/*$", "/");
             words.subList(0, 2).clear();
             String file = words.size() > 1 ? words.remove(1) : "zoo.cfg";
