@@ -19,11 +19,11 @@ import java.util.regex.Pattern;
  * @param advertise the host name that clients are given, if it differs from the address
  */
 public record ListenOptions(InetAddress address, Optional<Integer> port, Optional<String> advertise) {
-    /** Bridges of containers and virtual machines, and VPNs, which a classroom's network seldom reaches. */
+    /** The names of virtual interfaces (container and VM bridges, VPNs), which other machines in a classroom can seldom reach. */
     private static final Pattern VIRTUAL =
             Pattern.compile("(docker|br-|bridge|veth|virbr|vmnet|vbox|u?tun|wg|tailscale).*");
 
-    /** The host that clients are given. {@code previous} is kept if the server still listens on it. */
+    /** The host that clients are given. A server that listens on all addresses keeps {@code previous} if this machine still has it. */
     public String host(Optional<String> previous) throws IOException {
         if (advertise.isPresent()) {
             return advertise.get();
@@ -38,7 +38,7 @@ public record ListenOptions(InetAddress address, Optional<Integer> port, Optiona
                         + " its address with --advertise"));
     }
 
-    /** This machine's IPv4 addresses beyond loopback, the likeliest first. */
+    /** This machine's IPv4 addresses except loopback and link-local, with the addresses of physical interfaces first. */
     public static List<String> networkAddresses() throws IOException {
         List<NetworkInterface> interfaces = Collections.list(NetworkInterface.getNetworkInterfaces());
         interfaces.sort(Comparator.comparing((NetworkInterface each) ->
