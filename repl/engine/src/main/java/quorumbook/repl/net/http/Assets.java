@@ -29,7 +29,7 @@ public final class Assets {
                 .resources("META-INF/importmap.json")
                 .toList()) {
             JsonMapper.shared().readTree(read(map)).path("imports").forEachEntry((module, file) -> {
-                // The other entry of each map is for the package's folder.
+                // Skip the entry that ends in a slash, which maps the package's folder and not a module.
                 if (!module.endsWith("/")) {
                     String name = "modules/" + module + ".js";
                     serve(config, guard.path(name), read(Assets.class, "/META-INF/resources" + file.asString()));

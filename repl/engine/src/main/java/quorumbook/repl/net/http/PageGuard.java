@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Protects a page on loopback from other users of the machine and from other sites in the browser. Every path starts with the
- * token, so the page's relative links carry it. A cookie would not do: browsers send it to every port of the host.
+ * Protects a page on loopback from other users of the machine and from other sites in the browser. Every path starts with a secret token,
+ * so the page's relative links include the token. A cookie would be unsafe, because browsers send it to every port of the host.
  */
 public record PageGuard(String token) {
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d{1,5})?");
     private static final String NONCE = "nonce";
-    /** Diagrams have their positions in style attributes. Those cannot run code, and may load nothing from elsewhere. */
+    /** Style attributes are allowed, because diagrams use them for positions. They cannot run code or load anything from other sites. */
     private static final String POLICY =
             "default-src 'none'; script-src 'self' 'nonce-%1$s'; style-src 'self' 'nonce-%1$s';"
                     + " style-src-attr 'unsafe-inline'; connect-src 'self'; img-src 'self' data:; base-uri 'none';"
@@ -35,7 +35,7 @@ public record PageGuard(String token) {
         return URI.create("http://127.0.0.1:" + server.port() + path(""));
     }
 
-    /** Checks every request to that server. */
+    /** Adds a handler that checks every request to the server, and sets the security headers. */
     public void install(JavalinConfig config) {
         config.routes.before(request -> {
             request.attribute(NONCE, Secrets.create());

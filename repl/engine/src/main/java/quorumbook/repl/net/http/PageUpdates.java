@@ -11,7 +11,10 @@ import java.util.function.Supplier;
  * so a slow browser delays no other and needs no queue.
  */
 public final class PageUpdates implements AutoCloseable {
-    /** Content is rendered this often even without a signal, because elapsed times change, and only a write detects a closed connection. */
+    /**
+     * Content is rendered this often even without a {@link #signal}, because it may show elapsed times, and because only a write detects a
+     * closed connection.
+     */
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
     private static final int CHARACTERS_PER_MILLI = 250;
@@ -21,14 +24,12 @@ public final class PageUpdates implements AutoCloseable {
     private long version;
     private boolean closed;
 
-    /** Signals that arrive within {@code minimumGap} after an event are sent as one. */
+    /** Calls of {@link #signal} within {@code minimumGap} after an event are combined into one event. */
     public PageUpdates(Duration minimumGap) {
         this(minimumGap, REFRESH);
     }
 
-    /**
-     * @param maximumGap limits the longer pause after a large event; it can be short for a page that skips to the latest event by itself
-     */
+    /** @param maximumGap limits the longer pause after a large event; it can be short if the page itself skips outdated events */
     public PageUpdates(Duration minimumGap, Duration maximumGap) {
         this.minimumGap = minimumGap;
         this.maximumGap = maximumGap;
@@ -62,13 +63,13 @@ public final class PageUpdates implements AutoCloseable {
         }
     }
 
-    /** A browser queues the events that it has not shown yet, so it is given more time for a large one. */
+    /** The pause after an event. It is longer after large content, because a browser queues the events that it has not shown yet. */
     private Duration gapAfter(String content) {
         long millis = Math.min(content.length() / CHARACTERS_PER_MILLI, maximumGap.toMillis());
         return Duration.ofMillis(Math.max(millis, minimumGap.toMillis()));
     }
 
-    /** The current version, or -1 once closed. */
+    /** Waits until the version changes or {@link #REFRESH} has passed. Returns the current version, or -1 once closed. */
     private synchronized long awaitAfter(long seen) throws InterruptedException {
         waitUntil(() -> closed || version != seen, REFRESH);
         return closed ? -1 : version;

@@ -40,12 +40,12 @@ public final class Templates {
         return output -> ENGINE.render(template, model, output);
     }
 
-    /** The same for a template with several parameters, by their names. */
+    /** Inserts another module's template that has several parameters, which are given by name. */
     public static Content include(String template, Map<String, Object> parameters) {
         return output -> ENGINE.render(template, parameters, output);
     }
 
-    /** Translates the values that a person reads, and leaves class names, ids and links alone. */
+    /** Translates the values that a person reads, but not class names, ids or links. */
     private static class TranslatingOutput extends OwaspHtmlTemplateOutput {
         private boolean isText = true;
         private boolean isCode;
