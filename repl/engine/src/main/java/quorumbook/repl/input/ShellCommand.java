@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A shell command with an optional here-document: {@code command <<END}, the input lines, and {@code DELIMITER_AND_REST} (POSIX, Shell Command Language,
+ * A shell command with an optional here-document: {@code command <<END}, the input lines, and {@code END} (POSIX, Shell Command Language,
  * 2.7.4 Here-Document).
  *
  * @param words the command itself, which may continue on the next line after a backslash
