@@ -22,7 +22,8 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
     private static final long MEGABYTE = 1_000_000;
 
     private final String image;
-    // The inherited awaitCompletion(timeout) closes the stream when it times out, and the engine then cancels the pull.
+    // Used instead of the inherited awaitCompletion(timeout), which closes the stream on a timeout and so cancels the
+    // pull.
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Map<String, String> states = new ConcurrentHashMap<>();
     private final Map<String, Layer> layers = new ConcurrentHashMap<>();
@@ -69,8 +70,8 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
     @Override
     public void onNext(PullResponseItem item) {
         if (cancelled) {
-            // A cancellation before the engine's first reply had no stream to close. This exception makes the client
-            // close it now.
+            // If the pull was cancelled before the engine's first reply, no stream could be closed yet. This exception
+            // closes it now.
             throw new CancellationException();
         }
         ResponseItem.ErrorDetail failure = item.getErrorDetail();

@@ -60,7 +60,7 @@ public record ImageStore(Engine engine, Duration stallLimit) {
         }
     }
 
-    /** Returns the reason if it fails. Testcontainers' client adds the user's credentials for the registry. */
+    /** Pulls the image, and returns the reason if that fails. Testcontainers' client adds the user's credentials for the registry. */
     private Optional<String> pull(String image, Progress progress) {
         try (ImagePull pull = new ImagePull(image)) {
             engine.call(

@@ -65,7 +65,8 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
                     .apply(DockerImageName.parse(image))
                     .asCanonicalNameString();
         } catch (IllegalArgumentException e) {
-            // The settings are shared with other projects, and may name a class that only those have.
+            // The user's Testcontainers settings are shared with other projects, and may name a class that only those
+            // projects have.
             LoggerFactory.getLogger(Images.class).warn("Testcontainers cannot substitute the name {}", image, e);
             return image;
         }

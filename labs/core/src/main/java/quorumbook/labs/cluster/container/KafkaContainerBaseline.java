@@ -15,8 +15,8 @@ import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 
 /**
- * A benchmark baseline that starts Testcontainers' {@code KafkaContainer} on the same image. It always starts one node, whatever the spec
- * says. The build copies its jar to a separate folder outside the class path, because nothing else uses it.
+ * A benchmark baseline that starts Testcontainers' {@code KafkaContainer} on the same image as Quorumbook's brokers. It always starts one
+ * node, whatever the spec says. The build puts the jar of {@code KafkaContainer} outside the class path, because nothing else uses it.
  */
 final class KafkaContainerBaseline implements Rival {
     private static final String JAR = "labs/core/target/comparison/testcontainers-kafka.jar";
@@ -29,7 +29,7 @@ final class KafkaContainerBaseline implements Rival {
         this.image = image;
     }
 
-    /** Empty if the jar is missing. Otherwise this also connects Testcontainers to the engine. */
+    /** Returns the baseline and connects Testcontainers to the Docker engine. Empty if the jar is missing. */
     static Optional<Rival> find(String image) {
         Path jar =
                 Path.of(System.getProperty("quorumbook.home", "")).resolve(JAR).toAbsolutePath();

@@ -38,7 +38,9 @@ public record Labels(String home, String run) {
         return new Labels(home(run.state().resolve("containers-home")), run.id());
     }
 
-    /** The labels for containers, networks and volumes that end with the run. They include Testcontainers' labels, so Ryuk finds them. */
+    /**
+     * The labels for resources that end with the run. They include Testcontainers' labels, so that its clean-up container Ryuk finds them.
+     */
     public Map<String, String> ofRun() {
         Map<String, String> labels = new LinkedHashMap<>(DockerClientFactory.DEFAULT_LABELS);
         labels.put(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, DockerClientFactory.SESSION_ID);
@@ -47,7 +49,7 @@ public record Labels(String home, String run) {
         return labels;
     }
 
-    /** The labels for resources that outlive a run, such as CDS archives. */
+    /** The labels for resources that outlive a run, such as the volumes with class data sharing archives. */
     Map<String, String> ofHome() {
         return Map.of(APP, "quorumbook", HOME, home);
     }
@@ -67,8 +69,8 @@ public record Labels(String home, String run) {
     }
 
     /**
-     * The first run writes the id under a lock, so a run that starts at the same moment waits and reads it. An empty file, as a full disk
-     * leaves it, counts as missing. Otherwise all users of the engine with an empty id would remove each other's containers.
+     * The first run writes the id under a lock, so a run that starts at the same moment waits and reads it. An empty file, which a full
+     * disk can cause, counts as missing. Otherwise all users of the engine with an empty id would remove each other's containers.
      */
     private static String readOrCreateHomeId(Path file) throws IOException {
         Files.createDirectories(file.getParent());

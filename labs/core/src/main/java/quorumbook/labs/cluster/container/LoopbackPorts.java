@@ -58,8 +58,8 @@ final class LoopbackPorts implements AutoCloseable {
     }
 
     /**
-     * Tests ports without binding them. With mirrored networking, WSL 2 keeps a TCP port reserved on Windows for 60 s after a brief bind
-     * (GnsPortTracker.cpp), and Docker Desktop has to publish it there. If a Windows program has the port, the launch tries others.
+     * Claims a port on WSL 2 without a test bind. With mirrored networking, even a brief bind reserves the TCP port on Windows for 60 s
+     * (GnsPortTracker.cpp), so Docker Desktop could not publish it. If a Windows program has the port, the launch tries other ports.
      */
     private static PortClaim claimWithoutBinding(Optional<StandardPort> preferred) {
         Set<Integer> used = portsInUse();

@@ -58,8 +58,8 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
 
     /**
      * Finds a free subnet by creating a temporary network. Docker preserves a node's address across a restart only in an explicitly
-     * configured subnet. Without one, two controllers that were both down may restart with each other's address, and a broker's open
-     * connection then leads to the wrong controller.
+     * configured subnet. Without such a subnet, two controllers that were both down may restart with each other's address, and a broker's
+     * open connection then leads to the wrong controller.
      */
     private static Subnet freeSubnet(Engine engine, Labels labels, String cluster, List<NodeId> nodes) {
         String probe = create(

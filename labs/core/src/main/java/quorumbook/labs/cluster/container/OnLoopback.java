@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.testcontainers.core.CreateContainerCmdModifier;
 
 /**
- * Binds the ports of the containers that Testcontainers starts by itself to the loopback address, like those of the servers. By default
- * they would be open to the network, and anyone who can reach Ryuk can make it remove any container on this machine.
+ * Binds the ports of Testcontainers' own containers to the loopback address, as for the servers. By default the ports would be open to the
+ * network, and anyone who can reach Ryuk (the clean-up container) can make it remove any container on this machine.
  */
 public final class OnLoopback implements CreateContainerCmdModifier {
     private static final String ADDRESS = "127.0.0.1";

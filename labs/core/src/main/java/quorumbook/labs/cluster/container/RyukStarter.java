@@ -10,9 +10,9 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.io.DaemonThreads;
 
 /**
- * Starts Testcontainers' Ryuk, if its image is present or can be pulled. Ryuk removes Quorumbook's containers seconds after this JVM is
- * killed, whereas {@link ContainerLeftovers} removes them only at the next start. It starts in the background, so a cluster never waits for it.
- * {@code TESTCONTAINERS_RYUK_DISABLED=true} turns it off.
+ * Starts Ryuk, Testcontainers' clean-up container, if its image is present or can be pulled. Ryuk removes Quorumbook's containers seconds
+ * after this JVM is killed, whereas {@link ContainerLeftovers} removes them only at the next start. Ryuk starts in the background, so a
+ * cluster never waits for it. {@code TESTCONTAINERS_RYUK_DISABLED=true} turns it off.
  */
 final class RyukStarter {
     private static final Logger LOG = LoggerFactory.getLogger(RyukStarter.class);
@@ -31,8 +31,8 @@ final class RyukStarter {
         if (Boolean.parseBoolean(environment.get("TESTCONTAINERS_RYUK_DISABLED"))) {
             return false;
         }
-        // Inside a container, Testcontainers would need yet another image to find the host's address, unless that
-        // address is given.
+        // Inside a container, Testcontainers would need an extra image to find the host's address, unless that address
+        // is given.
         return !DockerClientConfigUtils.IN_A_CONTAINER || environment.containsKey("TESTCONTAINERS_HOST_OVERRIDE");
     }
 

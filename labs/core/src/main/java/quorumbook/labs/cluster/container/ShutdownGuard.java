@@ -11,8 +11,8 @@ import quorumbook.labs.await.Patient;
 import quorumbook.labs.cluster.ClusterException;
 
 /**
- * Protects Docker operations that would leak a network or a container if they were aborted. They ignore interrupts, the JVM's shutdown
- * waits for them, and no new one begins after that.
+ * Protects Docker operations that would leak a network or a container if they were aborted. Such operations ignore interrupts, the JVM's
+ * shutdown waits for them, and no new operation begins after that wait.
  */
 final class ShutdownGuard {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -58,7 +58,7 @@ final class ShutdownGuard {
         }
     }
 
-    /** Waits for the running operations. If one exceeds the timeout, the next run removes its leftovers. */
+    /** Waits for the running operations. If an operation exceeds the timeout, the next start of Quorumbook removes its leftovers. */
     private static void awaitRunningOperations() {
         try {
             boolean unused = PERMITS.tryAcquire(Integer.MAX_VALUE, TIMEOUT.toSeconds(), TimeUnit.SECONDS);

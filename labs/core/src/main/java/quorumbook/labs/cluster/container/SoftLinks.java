@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param targets the target of each link, by the link's path in the folder
  */
 record SoftLinks(String folder, Map<String, String> targets) {
-    /** Limits the length of the added names, because many links to long names would multiply them. */
+    /** Limits the length of the paths that {@link #follow} adds, because many links to long paths would use much memory. */
     private static final int MAX_NAME_LENGTH = 200;
 
     /** Returns the files, plus an entry under the link's path for each file that a link leads to. A link to a link is not followed. */

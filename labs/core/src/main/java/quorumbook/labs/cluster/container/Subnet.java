@@ -16,7 +16,7 @@ record Subnet(String cidr, List<NodeId> nodes) {
         return new Subnet(cidr, List.copyOf(nodes));
     }
 
-    /** The node's address. Only the last octet changes, because no subnet that Docker assigns is so small that it would overflow. */
+    /** The node's address. Only the last octet is changed: Docker's subnets are large enough that this octet does not overflow. */
     String of(NodeId node) {
         String base = cidr.substring(0, cidr.indexOf('/'));
         int dot = base.lastIndexOf('.') + 1;
@@ -25,8 +25,8 @@ record Subnet(String cidr, List<NodeId> nodes) {
     }
 
     /**
-     * The hosts file entries for all servers. With them an isolated server can still resolve its own name, and its peers do not wait for a
-     * failing DNS lookup of that name.
+     * The hosts file entries of {@code viewer} for all servers. With these entries an isolated server can still resolve its own name, and
+     * its peers do not wait for a failing DNS lookup of that name.
      */
     String[] hostsSeenBy(NodeId viewer) {
         return nodes.stream()
