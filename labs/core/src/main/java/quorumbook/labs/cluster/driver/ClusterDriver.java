@@ -61,7 +61,7 @@ public interface ClusterDriver extends AutoCloseable {
     /** Called after each operation, whether or not it succeeded. */
     default void operationEnded() {}
 
-    /** What an exception of the runtime's own library means, as a clause; empty for any other exception. */
+    /** Explains an exception of the runtime's own library, such as Docker's client, for an error message. Empty for other exceptions. */
     default Optional<String> explain(RuntimeException failure) {
         return Optional.empty();
     }
@@ -71,7 +71,7 @@ public interface ClusterDriver extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The resources of this machine. They include the disk if the servers write to the state folder. */
+    /** The resources of this machine, such as memory. The disk is included only if the servers write to Quorumbook's state folder. */
     default Resources machine() {
         return Resources.withoutDisk();
     }
@@ -83,7 +83,9 @@ public interface ClusterDriver extends AutoCloseable {
 
     boolean isClosed();
 
-    /** Shuts down every server and removes everything that was created. It does not wait for the lock, and may be called again. */
+    /**
+     * Shuts down every server and removes everything that was created. It does not wait for the cluster's lock, and may be called again.
+     */
     @Override
     void close();
 }

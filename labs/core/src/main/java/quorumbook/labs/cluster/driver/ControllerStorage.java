@@ -14,13 +14,16 @@ import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.text.Texts;
 
 /**
- * Formats the KRaft controller of a migration. That cannot be done at the launch, because it needs the cluster id, which the first
- * broker in ZooKeeper mode generates. Without a bootstrap checkpoint, Kafka 3.9 uses its latest {@code metadata.version}.
+ * Formats the storage of the KRaft controller to which a cluster in ZooKeeper mode migrates. That cannot be done at the launch, because it
+ * needs the cluster id, which the first broker generates. No bootstrap checkpoint is written, so Kafka 3.9 uses its latest
+ * {@code metadata.version}.
  */
 final class ControllerStorage {
     private ControllerStorage() {}
 
-    /** Returns the evidence. It is empty if the node is not the KRaft controller of a migration, or is already formatted. */
+    /**
+     * Formats the node, and returns a sentence that says so. Empty if the node is not the migration's controller, or is already formatted.
+     */
     static List<String> formatIfNeeded(ClusterDriver driver, NodeId id) throws IOException {
         NodeSpec node = driver.spec().node(id);
         if (!node.equals(KafkaOnZooKeeper.KRAFT_CONTROLLER)

@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.DataSum;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
-/** Backs up and restores data folders, with checksums as the evidence. */
+/** Backs up and restores data folders. Each operation returns sentences with checksums, as evidence of its effect. */
 final class DataBackups {
     private final ClusterDriver driver;
     private final AtomicInteger counter = new AtomicInteger();

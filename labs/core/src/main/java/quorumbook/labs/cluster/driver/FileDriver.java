@@ -36,15 +36,14 @@ public interface FileDriver {
     /** Resets the data folder to its contents before the first start, and returns the evidence. */
     List<String> wipe() throws IOException;
 
-    /** Copies the data folder to a path that does not exist yet, in a form of the driver's choice. */
+    /** Backs up the data folder to a path that does not exist yet, in a format of the driver's choice. */
     void copyTo(Path copy) throws IOException;
 
-    /** Replaces the data folder with a copy. */
+    /** Replaces the data folder with a backup. */
     void restoreFrom(Path copy) throws IOException;
 
-    /** The checksum of the data folder. */
     DataSum sum() throws IOException;
 
-    /** The {@link #sum} of the data folder when this copy was made. */
+    /** The {@link #sum} of the data folder when this backup was made. */
     DataSum sumOf(Path copy) throws IOException;
 }

@@ -7,7 +7,7 @@ import quorumbook.labs.cluster.NodeId;
 
 /**
  * Cuts, delays and heals the links between the nodes of one cluster. A fault lasts while its nodes stop and start. Callers request only
- * faults that the cluster's capabilities list, and each operation returns its evidence.
+ * faults that the cluster's capabilities list. Each operation returns sentences that describe its observed effect.
  */
 public interface LinkDriver {
     List<String> isolate(NodeId node) throws InterruptedException;
@@ -25,6 +25,6 @@ public interface LinkDriver {
      */
     List<String> rejoin(NodeId node, Set<NodeId> isolated);
 
-    /** Why this runtime lacks the capability for a node that has peers, and what to try instead, in whole sentences. */
+    /** The message for a fault that this runtime cannot inject, although the node has peers: why not, and what to try instead. */
     String refusal(NodeId node, LinkFault fault);
 }

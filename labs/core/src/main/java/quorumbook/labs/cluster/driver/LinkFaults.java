@@ -13,12 +13,12 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.text.Texts;
 
-/** Tracks which nodes are isolated and which links are cut or slow, and refuses a fault that conflicts with an existing one. */
+/** Tracks which nodes are isolated and which links are cut or slow, and refuses a fault that conflicts with an existing fault. */
 final class LinkFaults {
     private final ClusterDriver driver;
     /** Concurrent, because any thread may read it. */
     private final Set<NodeId> isolated = ConcurrentHashMap.newKeySet();
-    /** By the two ends of the link. Guarded by the cluster's lock. */
+    /** The fault of each faulty link, by the link's two nodes. Guarded by the cluster's lock. */
     private final Map<Set<NodeId>, LinkFault> faulty = new HashMap<>();
 
     LinkFaults(ClusterDriver driver) {
@@ -49,7 +49,7 @@ final class LinkFaults {
 
     private boolean mayHavePeers(NodeId node) {
         if (driver.spec() instanceof HandInstalled) {
-            // The learner's own configuration file names the peers.
+            // The learner's own configuration file names the peers, so the spec does not show whether there are any.
             return true;
         }
         boolean isZooKeeper = node.kind() == NodeId.Kind.ZK;

@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Together;
 import quorumbook.labs.text.Texts;
 
-/** Runs a cluster's operations one at a time, and turns each into a {@link Proof} or a message for the learner. */
+/** Runs a cluster's operations one at a time. Each returns a {@link Proof} of its effect, or throws with a message for the learner. */
 final class Operations {
     private final ClusterDriver driver;
     private final ReentrantLock lock = new ReentrantLock();
@@ -20,7 +20,7 @@ final class Operations {
         this.driver = driver;
     }
 
-    /** Acts on one node, and returns the evidence. */
+    /** Acts on one node, and returns sentences that describe the observed effect. */
     @FunctionalInterface
     interface Action {
         List<String> on(NodeId node) throws IOException, InterruptedException;
