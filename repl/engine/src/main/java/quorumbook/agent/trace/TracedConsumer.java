@@ -47,7 +47,9 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
         super(settings, keys, values);
     }
 
-    /** Accepts null, as {@link #partitions} does, so that the learner gets the real client's exception for it. */
+    /**
+     * Formats offsets for the trace. Accepts null, like {@link #partitions}, so that the learner gets the real client's exception for null.
+     */
     static String offsets(@Nullable Map<TopicPartition, OffsetAndMetadata> offsets) {
         return Stream.ofNullable(offsets)
                 .flatMap(all -> all.entrySet().stream())
@@ -93,7 +95,9 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
         return ends;
     }
 
-    /** A null listener is not wrapped, because the client would then wait for the wrapper in a rebalance. */
+    /**
+     * Subscribes, and traces the listener's calls. A null listener is not wrapped: the client would wait for the wrapper in a rebalance.
+     */
     @Override
     public void subscribe(Collection<String> topics, ConsumerRebalanceListener listener) {
         super.subscribe(topics, listener == null ? listener : new Listener(listener));
@@ -125,8 +129,9 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     }
 
     /**
-     * With the consumer protocol, a race in the client's {@code WakeupTrigger} lets one {@code wakeup()} interrupt both a running commit
-     * and the next one. That race must not decide a verdict, so the second commit is repeated.
+     * Traces a synchronous commit. With {@code group.protocol=consumer}, a race in the client's {@code WakeupTrigger} lets one
+     * {@code wakeup()} interrupt both a running commit and the next commit. That race must not decide a verdict, so the second commit is
+     * repeated.
      */
     private void commit(Supplier<String> details, Runnable call) {
         trace.run("commitSync", details, () -> {

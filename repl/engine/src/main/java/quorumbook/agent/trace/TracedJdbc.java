@@ -18,8 +18,9 @@ import quorumbook.agent.worker.ClientTrace;
 import quorumbook.agent.worker.WorkerInstance;
 
 /**
- * Wraps a data source, its connections and their statements. Each statement and each end of a transaction is a step, which is reported
- * before and after it runs, so that the trial can stop the program there. The kit's {@code Database} reads these reports.
+ * Wraps a data source, its connections and their statements. Each statement and each end of a transaction is a step. A step is reported to
+ * the trial before and after it runs, so that the trial can stop the program there. The exercises' class {@code Database} reads these
+ * reports.
  */
 public final class TracedJdbc implements InvocationHandler {
     private static final String GENERAL_ERROR = "HY000";
@@ -43,7 +44,9 @@ public final class TracedJdbc implements InvocationHandler {
         return new TracedJdbc(source, instance, "", new AtomicBoolean()).as(DataSource.class);
     }
 
-    /** Closing the connection rolls back its transaction, as a database server does when a client's process dies. */
+    /**
+     * Closes the connection when the worker stops. That rolls back its transaction, as a database server does when a client's process dies.
+     */
     public static void closeOnStop(WorkerInstance instance, Connection connection) {
         instance.onStop(() -> {
             try {
@@ -128,7 +131,10 @@ public final class TracedJdbc implements InvocationHandler {
         return result instanceof Number count ? "rows=" + count : "ok";
     }
 
-    /** Fails if the instance was killed, because its finally blocks still run and must not commit. */
+    /**
+     * Invokes the method on the target. Fails if the instance was killed, because the program's finally blocks still run and must not
+     * commit.
+     */
     private @Nullable Object call(Method method, Object[] arguments) throws Throwable {
         instance.throwIfStopped();
         try {

@@ -21,7 +21,7 @@ import quorumbook.agent.worker.ClientTrace;
 public class TracedProducer<K, V> extends KafkaProducer<K, V> {
     private final ClientTrace trace = ClientTrace.current();
 
-    /** Transactional sends are not tracked, because all records of a transaction share one outcome, which no callback reports. */
+    /** If true, {@link SendOutcomes} is not used: all records of a transaction share one outcome, which no callback reports. */
     private volatile boolean transactional;
 
     {
@@ -44,7 +44,7 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
         this(Utils.propsToMap(settings), keys, values);
     }
 
-    /** The other {@code send} calls this one. */
+    /** Also traces {@code send} without a callback, which calls this method. */
     @Override
     public Future<RecordMetadata> send(ProducerRecord<K, V> sent, @Nullable Callback callback) {
         int id = trace.begin("send", () -> describe(sent));
@@ -113,7 +113,7 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
         trace.run("abortTransaction", () -> "", super::abortTransaction);
     }
 
-    /** The other {@code close} calls this one. */
+    /** Also traces {@code close()}, which calls this method. */
     @Override
     public void close(Duration timeout) {
         trace.run("producer.close", () -> "", () -> super.close(timeout));
