@@ -17,8 +17,8 @@ import quorumbook.agent.thread.Daemons;
 import quorumbook.agent.tunnel.TunnelPacket.Kind;
 
 /**
- * Listens at the servers' addresses in a JVM that has no network. For each accepted connection, the workbook connects to the real server.
- * So a client uses the same addresses wherever it runs.
+ * Listens at the servers' addresses in a JVM that has no network. For each accepted connection, the workbook connects to the real server,
+ * and the bytes are tunnelled over the JVM's standard streams. So a client uses the same addresses wherever it runs.
  */
 public final class TunnelListener {
     private final FrameOutput frames;

@@ -5,22 +5,21 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The payload of a tunnel's frame.
+ * A message of the tunnel that carries a sandboxed JVM's TCP connections over its standard streams.
  *
  * @param tunnel the connection's id, which the agent chose
  */
 public record TunnelPacket(Kind kind, int tunnel, byte[] content) {
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
-    /** The type of a packet. */
     public enum Kind {
         /** To the agent: the addresses to listen at from now on, {@code host:port} separated by commas. */
         LISTEN,
-        /** From the agent: a client has connected to that address. */
+        /** From the agent: a client has connected to the address in the content. */
         CONNECT,
         /** The next bytes of the connection. */
         DATA,
-        /** The receiver has consumed a number of bytes, given as an int, which frees that much of the window. */
+        /** The receiver has consumed a number of bytes, given as an int, so the sender may send that many more. */
         ACK,
         /** No more bytes follow. */
         END,

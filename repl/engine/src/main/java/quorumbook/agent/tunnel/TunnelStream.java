@@ -180,7 +180,7 @@ public final class TunnelStream {
         return closed;
     }
 
-    /** The connection closes when both directions have ended. */
+    /** Records that one direction has ended. The connection closes when both directions have ended. */
     private void finishDirection() {
         synchronized (this) {
             openDirections--;
