@@ -15,14 +15,14 @@ import quorumbook.agent.protocol.ClientActivity.Item;
 import quorumbook.agent.protocol.ClientActivity.State;
 
 /**
- * Records the settings of one worker's Kafka clients, its calls and their results. It stops at a limit, so that it does
- * not slow a program whose throughput is measured.
+ * Records the settings of one worker's Kafka clients, the worker's calls and their results. Recording stops at a limit, so that it does not
+ * slow a program whose throughput is measured.
  */
 public final class ClientTrace {
     /** Shorter sleeps are not recorded, because they are normal in a retry loop. */
     private static final long MIN_SLEEP_MILLIS = 1_000;
 
-    /** Limits the records in all calls, because a fetched log must fit into one frame, whose size the sandbox limits. */
+    /** Limits the total of Kafka records in all calls, because the log is sent in one message, whose size the sandbox limits. */
     private static final int MAX_ITEMS = 2_500;
 
     public static final int NOT_TRACED = -1;
@@ -79,7 +79,7 @@ public final class ClientTrace {
         }
     }
 
-    /** Returns the id with which to end the call. A call that repeats the last one shares its id. */
+    /** Records the start of a call, and returns the id for {@link #end}. A repetition of the previous call may get that call's id. */
     public int begin(String operation, Supplier<String> details) {
         if (stopped) {
             return NOT_TRACED;
@@ -163,7 +163,10 @@ public final class ClientTrace {
         }
     }
 
-    /** Unwraps a plain KafkaException, because Kafka wraps the error of a transaction in one that gives no details. */
+    /**
+     * Describes the failure. Unwraps a plain KafkaException, because Kafka wraps a transaction's error in such an exception without
+     * details.
+     */
     private static String describe(Throwable failure) {
         Throwable cause = failure.getCause();
         Throwable shown =
@@ -186,8 +189,8 @@ public final class ClientTrace {
     }
 
     /**
-     * Decodes text, or shows binary data in hex, by the same rule as {@code Bytes}, which is not on the agent's class path. A character has
-     * up to four bytes.
+     * Decodes text, or shows binary data in hex, by the same rule as {@code Bytes}, which is not on the agent's class path. Only the start
+     * is decoded, allowing for four bytes per character.
      */
     private static String decoded(byte[] bytes) {
         int length = Math.min(bytes.length, 4 * (ClientActivity.MAX_VALUE + 1));

@@ -19,8 +19,9 @@ import org.apache.zookeeper.proto.SetWatches;
 import quorumbook.agent.thread.Daemons;
 
 /**
- * Delays the return of a synchronous ZooKeeper call until the client's watchers have run, as a thread scheduler may. The caller waits
- * for its packet, so the client is given a copy to finish, and the original is finished later.
+ * Delays the return of a synchronous ZooKeeper call until the client's watchers have run, an order that thread scheduling can also cause.
+ * The caller waits until the client marks its request packet as finished. So the client gets a copy of the packet, and this class marks the
+ * original later.
  */
 final class DelayedReturn {
     private static final Duration MAX_DELAY = Duration.ofSeconds(3);
@@ -32,7 +33,7 @@ final class DelayedReturn {
     private static final Pattern WAITING_CODE =
             Pattern.compile("java\\.lang\\.(Object|Thread)|(java\\.util\\.concurrent|jdk\\.internal\\.misc)\\..*");
 
-    /** A thread that is blocked in these classes waits for a class, a reply or the trial, and never for the delayed thread. */
+    /** A thread blocked in these classes waits for class loading, a reply or the trial, and never for the delayed thread. */
     private static final Pattern PLATFORM_CODE =
             Pattern.compile("(java\\.|jdk\\.|org\\.apache\\.zookeeper\\.ClientCnxn|quorumbook\\.agent\\.).*");
 
@@ -46,9 +47,9 @@ final class DelayedReturn {
     }
 
     /**
-     * Call it on the client's send thread, before it connects.
+     * Installs the delay in the client. Must be called on the client's send thread, before the client connects.
      *
-     * @param requested whether to delay the call that gets the next reply; that reply clears it
+     * @param requested whether to delay the call that gets the next reply; that reply clears the flag
      */
     static DelayedReturn install(ClientCnxn client, AtomicBoolean requested) throws ReflectiveOperationException {
         DelayedReturn delay = new DelayedReturn(client, (Thread)
@@ -73,8 +74,8 @@ final class DelayedReturn {
     }
 
     /**
-     * Returns a copy of the packet, or the packet itself for an asynchronous call or a call of the event thread, which no watcher can
-     * overtake.
+     * Returns a copy of the packet for the client to finish. Returns the packet itself for an asynchronous call or a call from the event
+     * thread, because no watcher can overtake such a call.
      */
     private Object substitute(Object packet) {
         Object last = lastPacketOfEventThread;
@@ -124,7 +125,7 @@ final class DelayedReturn {
         }
     }
 
-    /** Also waits for the callbacks of the requests that the watchers send. */
+    /** Waits for the triggered watchers, and for the callbacks of the requests that those watchers send. */
     private void awaitWatchers(Object lastBeforeReply) throws InterruptedException {
         long deadline = System.nanoTime() + MAX_DELAY.toNanos();
         Object last = lastBeforeReply;
@@ -134,8 +135,8 @@ final class DelayedReturn {
     }
 
     /**
-     * Sends an empty setWatches, which changes nothing and which the proxy does not count. Its callback runs after all events that the
-     * server has sent so far. Returns false if it gives up waiting for that.
+     * Waits until the client has handled all events that the server has sent so far. Returns false if it gives up. It waits for the
+     * callback of an empty setWatches, which changes nothing and which the proxy does not count.
      */
     private boolean awaitEarlierEvents(long deadline) throws InterruptedException {
         CountDownLatch handled = new CountDownLatch(1);

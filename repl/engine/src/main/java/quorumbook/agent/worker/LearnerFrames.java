@@ -54,8 +54,7 @@ public final class LearnerFrames {
     }
 
     /**
-     * The innermost frames of the learner's code. One is not enough: it may be in a predefined method, which only the workbook can
-     * recognize.
+     * The innermost frames of the learner's code. One frame is not enough: it may be in a predefined method, which only the workbook knows.
      */
     public static List<StackTraceElement> callers() {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)

@@ -11,15 +11,16 @@ import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
 
 /**
- * Lets a {@link WorkerInstance}'s ZooKeeper client reconnect after 100 ms, as it may in an ensemble. With one server it sleeps for one to
- * two seconds, which would be most of a fault search's time. The client has no setting for this, hence the reflection.
+ * Lets a {@link WorkerInstance}'s ZooKeeper client reconnect after 100 ms, which can also happen with several servers. With one server the
+ * client normally sleeps for one to two seconds, which would be most of a fault search's time. The client has no setting for this, so this
+ * class uses reflection.
  */
 final class QuickReconnect implements HostProvider {
     private static final long DELAY_MILLIS = 100;
 
     /**
-     * Later attempts use the normal delay. Each failed attempt fails the pending requests, so quick ones would use up a program's retries
-     * in a long outage.
+     * Later attempts use the normal delay. Each failed attempt fails the pending requests, so quick attempts would use up a program's
+     * retries in a long outage.
      */
     private static final int QUICK_ATTEMPTS = 2;
 
@@ -33,7 +34,10 @@ final class QuickReconnect implements HostProvider {
         this.isFirstConnect = isFirstConnect;
     }
 
-    /** Call it on the client's send thread. It also traces the client's requests, and disconnects the client when the instance stops. */
+    /**
+     * Installs this provider in the client whose send thread is the current thread. Also traces the client's requests, and disconnects the
+     * client when the instance stops.
+     */
     static void install(WorkerInstance owner) {
         Thread sendThread = Thread.currentThread();
         try {
@@ -41,8 +45,8 @@ final class QuickReconnect implements HostProvider {
                     (ClientCnxn) field(sendThread.getClass(), "this$0").get(sendThread);
             Field provider = field(ClientCnxn.class, "hostProvider");
             if (!(provider.get(client) instanceof QuickReconnect)) {
-                // Use a separate address list, because a program's updateServerList changes the client's own, which
-                // would bypass the proxy.
+                // Use a separate address list. A program's updateServerList changes the client's original list, and the
+                // client would then bypass the proxy.
                 HostProvider proxies = new StaticHostProvider(
                         new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
                 provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
@@ -80,7 +84,7 @@ final class QuickReconnect implements HostProvider {
             return proxies.next(spinDelay);
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DELAY_MILLIS));
-        // The flag only suppresses the random sleep before a connection attempt.
+        // Setting isFirstConnect has only one effect: it suppresses the random sleep before a connection attempt.
         setTrue(isFirstConnect, Thread.currentThread());
         return proxies.next(0);
     }

@@ -13,8 +13,8 @@ import quorumbook.agent.protocol.ReportMessage;
 import quorumbook.agent.thread.Daemons;
 
 /**
- * Sends the reports of one worker. Each waits for its acknowledgement, so that a trial can act between two lines of the
- * learner's program.
+ * Sends one worker's calls of the predefined method {@code report} to the workbook. Each call waits for its acknowledgement, so that a
+ * trial can act between two lines of the learner's program.
  */
 public final class ReportSender {
     private static final BlockingQueue<byte[]> OUTBOX = new LinkedBlockingQueue<>();
@@ -23,7 +23,7 @@ public final class ReportSender {
     private static final ReportSender JVM_SENDER = new ReportSender(0);
 
     private final int instance;
-    // Lets a program make only one report at a time, and guards the field sent.
+    // Lets a program make only one report at a time, and guards the count of sent reports.
     private final ReentrantLock lock = new ReentrantLock(true);
     private int sent;
     private volatile int returned;
@@ -33,7 +33,7 @@ public final class ReportSender {
         this.instance = instance;
     }
 
-    /** Starts the sending thread. The learner's threads do not send, because they could be stopped in the middle of a frame. */
+    /** Starts the sending thread. The learner's threads do not send, because they could be stopped in the middle of a message. */
     public static void sendTo(Consumer<byte[]> channel) {
         Daemons.start("quorumbook-reports", () -> {
             try {
@@ -64,7 +64,7 @@ public final class ReportSender {
         failed = true;
     }
 
-    /** Returns false if the trial wants the reported step to fail. */
+    /** Sends a report, and waits for its acknowledgement. Returns false if the trial wants the reported operation to fail. */
     public boolean send(String what, String value) {
         int returnedBefore = returned;
         lock.lock();

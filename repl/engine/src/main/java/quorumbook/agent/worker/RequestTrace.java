@@ -36,7 +36,7 @@ final class RequestTrace {
 
     private boolean incomplete;
 
-    /** Call it on the client's send thread, which is the only one that takes from the queue. */
+    /** Replaces the client's queue. Must be called on the client's send thread, the only thread that takes from the queue. */
     void install(Object client, Consumer<Object> onQueued) throws ReflectiveOperationException {
         Field queue = QuickReconnect.field(client.getClass(), "outgoingQueue");
         Object socket = read(Thread.currentThread(), "clientCnxnSocket");
@@ -58,7 +58,10 @@ final class RequestTrace {
         }
     }
 
-    /** A new client's first call can come before its send thread runs. If it is synchronous, its thread is still inside that call. */
+    /**
+     * Finds the thread that queued the packet before the queue was replaced, which can happen with a new client's first call. If that call
+     * is synchronous, the thread is still waiting inside it.
+     */
     private static Optional<Thread> waitingCaller(Object packet) throws ReflectiveOperationException {
         if (read(packet, "cb") != null) {
             return Optional.empty();
@@ -71,7 +74,7 @@ final class RequestTrace {
         return waiting.size() == 1 ? Optional.of(waiting.get(0)) : Optional.empty();
     }
 
-    /** All requests, or an empty list if any is missing, because requests are matched by their position. */
+    /** All requests, or an empty list if any is missing, because the workbook matches them with the proxy's requests by position. */
     synchronized List<SentRequest> all() {
         return incomplete ? List.of() : sent.stream().map(Supplier::get).toList();
     }

@@ -25,7 +25,7 @@ final class ThreadSamples {
                 .toList();
     }
 
-    /** Empty for a thread outside the learner's code, and for one that the trial blocks in {@code report}. */
+    /** Empty for a thread outside the learner's code, and for a thread that waits for the trial in the predefined method {@code report}. */
     private static Optional<ThreadSample> sample(List<StackTraceElement> stack) {
         List<StackTraceElement> called = stack.stream()
                 .takeWhile(frame -> !LearnerFrames.isLearnerFrame(frame))

@@ -12,7 +12,7 @@ import quorumbook.agent.thread.Daemons;
 
 /**
  * One of several instances of the learner's program in this JVM. Each has its own class loader, variables, threads, addresses and reports.
- * The fault search uses one for each worker of a case, since a JVM for each would be too slow.
+ * The fault search uses one instance for each worker of a case, since a JVM for each worker would be too slow.
  */
 public final class WorkerInstance {
     static final String CALL_THREAD = "quorumbook-instance";
@@ -72,7 +72,9 @@ public final class WorkerInstance {
         this.threads = new Threads();
     }
 
-    /** The instance whose code is on the stack. The thread cannot identify it, because instances share the JDK's thread pools. */
+    /**
+     * The instance whose code is on the stack. The current thread does not identify the instance, because instances share the JDK's pools.
+     */
     public static Optional<WorkerInstance> ofCaller() {
         return Workers.hostsInstances()
                 ? STACK.walk(frames -> frames.flatMap(frame -> ownerOf(frame.getDeclaringClass()).stream())
@@ -143,7 +145,9 @@ public final class WorkerInstance {
         new Thread(threads, call, CALL_THREAD).start();
     }
 
-    /** Returns at once. {@code Thread.stop} is not used: it could break a class's initialization for all other instances. */
+    /**
+     * Stops this instance, and does not wait. {@code Thread.stop} is not used: it could break a class's initialization for other instances.
+     */
     void stop() {
         WorkerLogs.close(id);
         stopped = true;

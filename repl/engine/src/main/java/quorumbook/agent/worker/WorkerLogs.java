@@ -20,8 +20,8 @@ import quorumbook.agent.protocol.RemoteThrowable;
 import quorumbook.agent.thread.Daemons;
 
 /**
- * Directs output and exceptions to the log of the worker that caused them. A log is sent when it is fetched, and when the JVM exits. A
- * worker with its own JVM may be killed at any time, so its log is also sent as it grows, up to a limit.
+ * Directs output and exceptions to the log of the worker that caused them. A log is sent when the workbook requests it, and when the JVM
+ * exits. A worker with its own JVM may be killed at any time, so its log is also sent as it grows, up to a limit.
  */
 public final class WorkerLogs {
     private static final long PUSH_INTERVAL_MILLIS = 50;
@@ -73,7 +73,9 @@ public final class WorkerLogs {
         return LOGS.computeIfAbsent(instance, WorkerLog::new);
     }
 
-    /** Retains the logs of the most recently stopped workers, because a killed worker's log is fetched when its case ends. */
+    /**
+     * Closes the worker's log. The most recently closed logs are retained, because a killed worker's log is requested when its case ends.
+     */
     static synchronized void close(int instance) {
         Optional.ofNullable(LOGS.get(instance)).ifPresent(WorkerLog::close);
         STOPPED.add(instance);
@@ -115,7 +117,7 @@ public final class WorkerLogs {
         warn(Notice.UNUSED_FIELD_FAILED, name, thrown);
     }
 
-    /** A program's class calls this when the statement in that line has thrown. */
+    /** A program's class calls this when a top-level statement has thrown. {@code line} is the statement's line number. */
     public static void warnOfFailedSetUp(String line, Throwable thrown) {
         warn(Notice.SET_UP_FAILED, line, thrown);
     }
@@ -139,9 +141,9 @@ public final class WorkerLogs {
         }
     }
 
-    /** The learner's methods are instrumented to call this when they end with an exception. */
+    /** Logs an exception that ends an executor's task. The learner's methods are instrumented to call this when they throw. */
     public static void leaving(Exception thrown) {
-        // The first two frames are this method and the learner's.
+        // Skip two stack frames: this method, and the learner's method that called it.
         boolean endsTask = StackWalker.getInstance()
                 .walk(frames -> frames.skip(2)
                         .limit(1)

@@ -49,7 +49,9 @@ public final class Workers {
         return hostsInstances;
     }
 
-    /** Call it on a ZooKeeper client's send thread. Each instance has its own proxy, so the port identifies it. */
+    /**
+     * Installs {@link QuickReconnect}; call it on a ZooKeeper client's send thread. Each instance has its own proxy, and so its own port.
+     */
     public static void zooKeeperConnectsTo(int port) {
         INSTANCES.values().stream()
                 .filter(instance -> (instance.environment().connectString() + ",").contains(":" + port + ","))

@@ -3,8 +3,8 @@
  * {@code WorkerInstance}s. The entry point is {@link quorumbook.agent.worker.Workers}, and the workbook's side is
  * {@code repl.engine.worker}.
  *
- * <p>Any thread of the learner's code or of a client calls it. {@code quorumbook-reports} and {@code quorumbook-log} send the frames.
- * Stopping an instance interrupts its threads and closes its clients; a worker with its own JVM ends with that JVM.
+ * <p>Any thread of the learner's code or of a client calls this package. The threads {@code quorumbook-reports} and {@code quorumbook-log}
+ * send to the workbook. Stopping an instance interrupts its threads and closes its clients; a worker with its own JVM ends with that JVM.
  */
 @NullMarked
 package quorumbook.agent.worker;
