@@ -21,8 +21,8 @@ final class AttemptConnections {
     }
 
     /**
-     * The addresses of all brokers, because each broker directs clients to the others. ZooKeeper servers do not, and they are omitted so
-     * that a worker that is given proxies cannot bypass them.
+     * The addresses of all brokers, because each broker directs clients to the other brokers. ZooKeeper servers do not redirect clients,
+     * and are omitted so that a worker cannot bypass its proxies.
      */
     static Set<String> brokers(Cluster cluster) {
         return cluster.spec().nodes().stream()

@@ -31,12 +31,12 @@ import quorumbook.repl.page.failure.SourceFile;
 
 /**
  * One attempt at an exercise: its values, its cluster, what was typed, and the last report. The prompt, the playground and the grader all
- * work on a session. To start again, they create another.
+ * work on a session. To start again, they create a new session.
  *
  * <p>One thread at a time runs input. The status line and the live page may call the getters that do not block.
  */
 public final class AttemptSession {
-    /** After this time, a follower can only be behind because one of the exercise's clients keeps writing. */
+    /** This long after the last line, a ZooKeeper follower can only lag because one of the exercise's clients keeps writing. */
     private static final Duration CATCH_UP_TIME = Duration.ofSeconds(1);
 
     private final SessionHost host;
@@ -77,12 +77,14 @@ public final class AttemptSession {
         }
     }
 
-    /** See {@link PracticeCluster#WELCOME}. */
+    /** Whether this is the session of the welcome lesson; see {@link PracticeCluster#WELCOME}. */
     public boolean isWelcome() {
         return hasLab() && !hasExercise() && lab().id().equals(PracticeCluster.WELCOME);
     }
 
-    /** In a drill the learner searches the servers for clues, and a reset would leave old log lines and transactional ids. */
+    /**
+     * True for a drill, where the learner searches the servers for clues. Reused servers would have old log lines and transactional ids.
+     */
     boolean needsNewServers() {
         return isInLesson() && hasLab() && lab() instanceof Drill;
     }
@@ -232,7 +234,7 @@ public final class AttemptSession {
         return wasStored || wasDefined;
     }
 
-    /** Locks in a prediction. Returns false if the answer has a form that cannot be judged. */
+    /** Records the learner's prediction as final. Returns false if the answer has a form that cannot be judged. */
     public boolean predict(String question, String answer) throws Exception {
         Attempt attempt = attempt();
         screen().busy("looking at the servers");
@@ -244,7 +246,9 @@ public final class AttemptSession {
         return true;
     }
 
-    /** The answer with English words in place of translated ones. It is unchanged if the result would not be a valid answer. */
+    /**
+     * Replaces translated words in the answer with English words. Returns the answer unchanged if the result would not be a valid answer.
+     */
     public String answerInEnglish(String question, String answer) {
         return lab().questions().containsKey(question)
                 ? host.answerWords().inEnglish(answer, each -> lab().isReadable(given(), question, given().fill(each)))
@@ -264,12 +268,12 @@ public final class AttemptSession {
         return report;
     }
 
-    /** Whether the learner solves it by typing lines, which are handed in. A program's check does not depend on when a line ran. */
+    /** Whether the exercise is solved by typing lines, which are handed in. A program's check does not depend on when a line ran. */
     private boolean isTypedExercise() {
         return isInLesson() && hasExercise() && lab().programs() == 0;
     }
 
-    /** The case that the next check tries first. It outlives the session, because {@code /watch} starts one for each save. */
+    /** The case that the next check tries first. It outlives this session, because {@code /watch} starts a new session for each save. */
     public Optional<FailedCase> lastFailedCase() {
         return host.lastFailedCase(exercise().id());
     }
@@ -278,7 +282,7 @@ public final class AttemptSession {
         host.setLastFailedCase(exercise().id(), failure);
     }
 
-    /** The program of the last check, with what it uses. Empty outside of programming exercises at the prompt. */
+    /** The source of the last checked program and of the code that it uses. Empty outside of programming exercises at the prompt. */
     public List<SourceFile> checkedSource() {
         return checking.source();
     }
@@ -292,14 +296,14 @@ public final class AttemptSession {
         checking.forgetReport();
     }
 
-    /** The locked-in answer to the question, unless it came too late to count. */
+    /** The learner's recorded prediction for the question, unless it came too late to count. */
     public Optional<String> answerThatCounts(String question) {
         return attemptNow()
                 .filter(attempt -> attempt.wasAnsweredInTime(question))
                 .flatMap(attempt -> attempt.lockedIn(question));
     }
 
-    /** Describes how the report differs from the previous one. {@link #lastResult} also includes the search's messages. */
+    /** Describes how the report differs from the previous report. {@link #lastResult} then has that text and {@code searchMessages}. */
     public Page compare(Report report, CheckProgress.LastCase lastCase, Page searchMessages) {
         return checking.compare(lab(), report, lastCase, searchMessages);
     }
@@ -329,7 +333,7 @@ public final class AttemptSession {
         isTrying = trying;
     }
 
-    /** Adds an input to those that a saved submission repeats. */
+    /** Records an input, so that a saved submission can replay it. */
     public void recordInput(String input) {
         start();
         if (isTrying) {
@@ -393,7 +397,7 @@ public final class AttemptSession {
         return attempt.isPresent() && lab().observeRest(attempt.get().bench());
     }
 
-    /** Checks must know which ZooKeeper sessions are the learner's. */
+    /** Passes the ids of the learner's ZooKeeper sessions to the attempt, because checks must recognize those sessions. */
     private void noteZooKeeperSessions() {
         attemptNow()
                 .ifPresent(attempt -> interpreters().sessions().forEach(id -> id.ifPresent(attempt::learnerSession)));
@@ -404,7 +408,7 @@ public final class AttemptSession {
         infrastructureFailure = infrastructureFailure.or(() -> Optional.of(message));
     }
 
-    /** The first recorded failure, or that of a JVM that did not start. If there is one, a grader must not count the report. */
+    /** The first recorded failure, or else a JVM's failure to start. If present, a grader must not count the report. */
     public Optional<String> infrastructureFailure() {
         return infrastructureFailure.or(interpreters()::startFailure);
     }

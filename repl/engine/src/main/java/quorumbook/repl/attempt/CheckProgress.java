@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Compares each {@code /check} of one exercise with the earlier ones. It ignores checks that were skipped or have no verdict. */
+/** Compares each {@code /check} of one exercise with the earlier runs. Checks that were skipped or have no verdict are ignored. */
 public final class CheckProgress {
     /** By the id of each check, whether it passed when it was last decided. */
     private final Map<String, Boolean> hasPassed = new HashMap<>();
@@ -19,7 +19,7 @@ public final class CheckProgress {
     private OptionalInt passedBefore = OptionalInt.empty();
     private long seed;
 
-    /** The search's result for the case that failed last time. */
+    /** The fault search's result for the case that failed last time. */
     public enum LastCase {
         UNKNOWN,
         PASSES,
@@ -32,7 +32,8 @@ public final class CheckProgress {
         // The checks may not confirm a failure that the search has seen, for example on an overloaded machine.
         LastCase lastCase = report.outcome() == Verdict.Outcome.UNKNOWN ? LastCase.UNKNOWN : searched;
         if (report.seed() != seed) {
-            // Another seed is another task, such as the next cause of a drill.
+            // A new seed gives a different task, such as another fault to diagnose in a drill, so earlier results are
+            // not comparable.
             seed = report.seed();
             hasPassed.clear();
             passedBefore = OptionalInt.empty();

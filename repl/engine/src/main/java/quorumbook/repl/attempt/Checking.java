@@ -61,7 +61,10 @@ final class Checking {
         }
     }
 
-    /** Reuses the last trial if only the learner's answers have changed. A grader always runs the trial. */
+    /**
+     * Runs the trial and judges it. At the prompt, reuses the last trial if only the learner's answers to questions have changed. A grader
+     * always runs the trial.
+     */
     private Report judge(Attempt attempt, List<Typed> typed) throws InterruptedException {
         if (listener.equals(SessionListener.NONE) || attempt.lab().questions().isEmpty()) {
             return attempt.check();

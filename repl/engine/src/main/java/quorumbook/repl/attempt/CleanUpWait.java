@@ -9,8 +9,8 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /**
- * Makes the inputs after a check wait for its {@link CleanUp}, and reports a failure once. The check's own input does not wait,
- * although it uses the attempt again to show the verdict.
+ * Makes the inputs after a check wait for the check's {@link CleanUp}, and reports a failed clean-up once. The input that ran the check
+ * does not wait, although it uses the attempt again to show the verdict.
  */
 final class CleanUpWait {
     private Optional<CleanUp> due = Optional.empty();

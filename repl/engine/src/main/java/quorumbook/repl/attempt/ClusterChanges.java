@@ -49,7 +49,7 @@ final class ClusterChanges {
                 .forEach(server -> lastDown.put(server.node(), latest.at()));
     }
 
-    /** The server's state, or its last reported state if the new one is temporary or misleading. */
+    /** The server's state, or its last reported state if the new state is temporary or misleading. */
     private ServerSight stateToReport(ServerSight server) {
         boolean starting = server.role() == Role.SILENT
                 && Optional.ofNullable(lastDown.get(server.node()))

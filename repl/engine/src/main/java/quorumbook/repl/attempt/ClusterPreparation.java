@@ -28,13 +28,12 @@ final class ClusterPreparation {
     private volatile boolean abandoned;
     private Optional<Future<?>> preparation = Optional.empty();
 
-    /** Starts an attempt, either on a cleaned cluster or on a new one. */
+    /** Starts an attempt, either on a cleaned cluster or on a new cluster. */
     @FunctionalInterface
     interface Source {
         Attempt begin(Lab lab, long seed, Progress progress) throws Exception;
     }
 
-    /** Starts the preparation on the given executor. */
     static ClusterPreparation begin(Lab lab, long seed, Source source, ExecutorService executor) {
         ClusterPreparation work = new ClusterPreparation();
         CompletableFuture<Attempt> attempt = work.attempt;
@@ -76,7 +75,6 @@ final class ClusterPreparation {
         return attempt.isCompletedExceptionally();
     }
 
-    /** The attempt, if it is ready now. */
     Optional<Attempt> attemptIfReady() {
         return attempt.isDone() && !failed() ? Optional.of(attempt.join()) : Optional.empty();
     }

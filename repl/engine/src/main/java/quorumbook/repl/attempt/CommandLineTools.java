@@ -86,7 +86,7 @@ public final class CommandLineTools {
         List<String> run() throws InterruptedException;
     }
 
-    /** Runs the command, and sends its output through the line's filters as a tool's output is sent. */
+    /** Runs the command, and sends its output through the line's pipe filters, like the output of a tool. */
     public void print(Pipeline line, BuiltIn command) throws InterruptedException {
         Pipes.Tool printing = () -> {
             command.run().forEach(each -> pipes.out(each + "\n"));
@@ -120,18 +120,18 @@ public final class CommandLineTools {
         }
     }
 
-    /** For the prompt only: a job may write files of this machine. */
+    /** The background jobs. Only the interactive prompt may use them, because a job may write files on this machine. */
     public BackgroundJobs jobs() {
         return jobs;
     }
 
-    /** Returns the job's number. */
+    /** Starts the console consumer as a background job, and returns the job's number. */
     public int startJob(Pipeline consumer) {
         String brokers = connected.orElseThrow().cluster().bootstrapServers();
         return jobs.start(consumer.command(), output -> ConsumerJob.of(consumer, brokers, kafka, output));
     }
 
-    /** Runs these inputs of Java in a session of their own, and returns the job's number. */
+    /** Runs the Java inputs as a background job with its own Java session, and returns the job's number. */
     public int startJob(String command, List<String> java) {
         Connections cluster = connected.map(AttemptConnections::of).orElse(Connections.none());
         Optional<ProgramDraft> program = connected
@@ -141,7 +141,7 @@ public final class CommandLineTools {
         return jobs.start(command, output -> new JavaJob(java, program, Optional.empty(), cluster, output));
     }
 
-    /** Returns the job's number. */
+    /** Runs the call of the learner's program as a background job, and returns the job's number. */
     public int startJob(ProgramCall call) {
         Attempt attempt = connected.orElseThrow();
         Connections cluster = AttemptConnections.of(attempt);
@@ -170,7 +170,7 @@ public final class CommandLineTools {
         return kafka.takeTyped();
     }
 
-    /** Returns whether a Kafka tool was running. ZooKeeper's shell stops when its thread is interrupted. */
+    /** Interrupts a running Kafka tool, and returns whether there was one. ZooKeeper's shell stops when its thread is interrupted. */
     boolean interrupt() {
         return kafkaIsRunning && kafka.interrupt();
     }

@@ -16,7 +16,7 @@ import quorumbook.repl.page.look.PageWriter;
 public final class CompileErrors {
     private static final int COLUMNS = 80;
 
-    /** A screen has 22 rows. The rest are for the number of further errors and for the caller's own message. */
+    /** The rows for errors. A screen has 22 rows; the other 4 show the number of further errors and the caller's own message. */
     private static final int ROWS = 18;
 
     private static final int MAX_WARNINGS = 3;
@@ -58,7 +58,7 @@ public final class CompileErrors {
         return page.page(advice("  ", error)).build();
     }
 
-    /** In the layout of {@code jshell}, with the file and line if the snippet is from one of these files. */
+    /** Shows a snippet's errors in the layout of {@code jshell}, with the file and line if the snippet is from one of {@code files}. */
     static Page ofSnippet(Result.Rejected rejected, OpenedFiles files) {
         Page.Builder page = Page.builder();
         for (CompileProblem problem : rejected.problems()) {

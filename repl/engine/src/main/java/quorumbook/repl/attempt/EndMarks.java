@@ -12,8 +12,9 @@ import quorumbook.repl.input.Language;
 import quorumbook.repl.input.SubmittedProgram;
 
 /**
- * Writes and reads the comments that mark an input of a hand-in as failed or stopped at the prompt. Stopped Java has its comment at the
- * end, where earlier releases read it. The other comments are lines above the input, which those releases ignore.
+ * Writes and reads the comments that mark an input in a submitted file as failed or stopped at the prompt. For stopped Java, the comment is
+ * at the end of the input, where earlier releases read it. All other comments are on the line above the input, where those releases ignore
+ * them.
  */
 public final class EndMarks {
     private static final String CTRL_C = " // Ctrl-C // stopped after ";
@@ -23,7 +24,7 @@ public final class EndMarks {
 
     private EndMarks() {}
 
-    /** Whether the stop closed the code's clients. Earlier releases left them open, and their submissions may rely on that. */
+    /** Whether stopping this Java closed its clients. Earlier releases left the clients open, and their submissions may rely on that. */
     public static boolean stopEndedProgram(String java) {
         return java.contains(CTRL_C);
     }
@@ -32,7 +33,9 @@ public final class EndMarks {
         return STOPPED_JAVA.matcher(java).find() ? java : java + CTRL_C + after.toSeconds() + " s";
     }
 
-    /** Inserts the comments into the text. {@code inputs} are in the text's order, but the text may lack some and have others. */
+    /**
+     * Inserts the comments into the text. {@code inputs} are in the text's order, but the text may lack some inputs or have extra lines.
+     */
     public static String addTo(String text, List<Typed> inputs) {
         String typed = SubmittedProgram.of(text).typed();
         int start = typed.isEmpty() ? 0 : text.length() - typed.length();

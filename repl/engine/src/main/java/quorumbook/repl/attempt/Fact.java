@@ -6,15 +6,15 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.Variable;
 
-/** A circumstance of a typed line that its text does not show. A hand-in needs these to replay the line. */
+/** A circumstance of a typed line that its text does not show. A submission needs these facts to replay the line. */
 public sealed interface Fact {
     /** The servers had settled since the previous line. */
     record AfterRest() implements Fact {}
 
-    /** A server had deleted that znode by itself: an empty container, an idle TTL znode, or one of an expired session. */
+    /** Before the line, a server had itself deleted the znode: an empty container, an idle TTL znode, or an expired session's znode. */
     record AfterExpiry(String path) implements Fact {}
 
-    /** A check had returned that server from that condition to running. */
+    /** Before the line, a check had brought {@code server} from the condition {@code from} back to running. */
     record AfterRepair(NodeId server, Condition from) implements Fact {}
 
     /** The line reported an error. */
@@ -29,6 +29,6 @@ public sealed interface Fact {
     /** The line uses a name such as {@code $5} from an earlier attempt or lesson. */
     record Inherited(Variable variable) implements Fact {}
 
-    /** The id of the session of {@code zk} in Java. */
+    /** The session id of the predefined ZooKeeper client {@code zk} in Java. */
     record InSession(long id) implements Fact {}
 }
