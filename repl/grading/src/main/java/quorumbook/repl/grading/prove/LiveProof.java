@@ -39,7 +39,7 @@ import quorumbook.repl.runtime.AppContext;
  * submissions.
  *
  * @param jobs how many answers run at the same time, each on its own cluster
- * @param walks the number of additional cases with random faults in each fault search; see {@link SearchListener#walks}
+ * @param walks extends each fault search that uses random walks (cases with random faults) up to this number of walks
  */
 public record LiveProof(AppContext app, CourseContent content, int jobs, int walks) {
     /** The time limit for one answer, including the start of its servers. */
