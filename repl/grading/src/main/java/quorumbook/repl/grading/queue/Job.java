@@ -12,7 +12,7 @@ import quorumbook.repl.grading.run.GradingTask;
  *
  * @param id derived from the content, so that a result is still valid after the coordinator has restarted
  * @param limit how long the submission may run
- * @param extended whether the exercise's extended checks are judged too
+ * @param extended whether the exercise's extended check runs after a pass
  */
 public record Job(
         String id, String learner, String exercise, String text, long seed, Duration limit, boolean extended) {
