@@ -9,8 +9,9 @@ import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.RunTopics;
 
 /**
- * The objects that the slots of one worker share while they serve one run.
+ * The objects that the {@link Slot}s of one queue worker share while they judge the jobs of one run.
  *
+ * @param fixedPorts locked during an exercise in which the submission chooses the servers' ports
  * @param end counted down when the worker leaves the run
  */
 record RunContext(

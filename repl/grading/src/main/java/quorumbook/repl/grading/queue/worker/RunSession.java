@@ -18,7 +18,7 @@ import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.RunTopics;
 import quorumbook.repl.grading.queue.WorkerStatus;
 
-/** A worker's participation in one run: the threads of its slots, and its heartbeat. Not thread-safe. */
+/** A queue worker's participation in one run: its heartbeat, and one thread for each {@link Slot}, which judges jobs. Not thread-safe. */
 final class RunSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunSession.class);
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
@@ -84,7 +84,7 @@ final class RunSession implements AutoCloseable {
         }
     }
 
-    /** Does not wait: the next status replaces one that is lost. */
+    /** Sends the status without waiting. If a status is lost, the next status replaces it. */
     private void send(WorkerStatus status) {
         Future<RecordMetadata> unused = run.producer().send(status.toRecord(run.topics()), (stored, lost) -> {
             if (lost != null) {

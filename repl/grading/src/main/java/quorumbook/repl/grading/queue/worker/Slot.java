@@ -22,7 +22,9 @@ import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.GradedRun;
 
-/** Judges one job at a time. Each slot has its own consumer, since a consumer that renews a job fetches no other (KAFKA-21760). */
+/**
+ * Judges queue jobs one at a time. Each slot has its own consumer, since a consumer that renews a job's lock fetches no more (KAFKA-21760).
+ */
 final class Slot {
     private static final Logger LOG = LoggerFactory.getLogger(Slot.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
@@ -43,9 +45,9 @@ final class Slot {
     }
 
     /**
-     * Returns when the worker leaves the run.
+     * Takes and judges jobs until the worker leaves the run.
      *
-     * @throws QueueException if the worker cannot go on
+     * @throws QueueException if the worker cannot continue
      */
     void work() throws InterruptedException {
         try (runner) {
@@ -99,7 +101,7 @@ final class Slot {
         }
     }
 
-    /** Returns whether the job is to be released; if not, its result is stored. */
+    /** Judges the job, and sends its result unless the job is to be released back to the queue. Returns true if it is to be released. */
     private boolean judge(Job job, JobConsumer consumer) throws InterruptedException {
         GradedRun graded = await(runner.judge(job), consumer);
         // The renewal throws if this worker was suspended. The result is then dropped, as its timeouts may not be the
@@ -134,7 +136,7 @@ final class Slot {
         return new JobResult(job.id(), run.setup().name(), graded.record(), graded.spent()).toRecords(run.topics());
     }
 
-    /** Renews the lock while it waits, and cancels the step if that fails or the worker leaves. */
+    /** Waits for the future and renews the job's lock meanwhile. Cancels the future if a renewal fails or the worker leaves the run. */
     private <T> T await(Future<T> step, JobConsumer consumer) throws InterruptedException {
         try {
             while (!run.hasEnded()) {

@@ -1,4 +1,4 @@
-/** The worker: takes jobs from the share group, judges them and sends the results. */
+/** The queue worker, which takes jobs from a Kafka share group, judges them and sends the results to the coordinator. */
 @NullMarked
 package quorumbook.repl.grading.queue.worker;
 
