@@ -11,9 +11,9 @@ import quorumbook.repl.grading.rubric.Total;
  * @param order the ids of the exercises, in the course's order
  * @param assigned the exercises that have a column and count for the totals
  * @param names by the learner's key; a learner without a name is shown by their key
- * @param marks by the id of the attempt
+ * @param marks the labels of each submission, by the id of its attempt
  * @param warnings for the top of the report
- * @param imports a sentence about each import
+ * @param imports a sentence about each import of submissions
  */
 public record ClassInfo(
         List<String> order,

@@ -25,7 +25,7 @@ import quorumbook.repl.grading.rubric.Scored;
 /**
  * The model of the report's main page: the class's results, the submissions to review, and the common mistakes.
  *
- * @param served empty for the static report
+ * @param served the state of the marking server; empty for the static report
  */
 public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedReport> served) {
     private static final DateTimeFormatter TIME =
@@ -34,7 +34,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
     /** Submissions to one exercise with the same mistake, or else with the same verdict. */
     public record Group(Exercise exercise, String title, List<Scored> members) {}
 
-    /** Why some of a learner's points are undecided. An archive that cannot be opened is one case, not one for each exercise. */
+    /** Why some of a learner's points are undecided. One reason, such as an unreadable archive, can affect several exercises. */
     public record OpenCase(String learner, String reason, List<Exercise> exercises) {}
 
     public List<OpenCase> openCases() {
@@ -77,7 +77,8 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
     }
 
     /**
-     * The review list: submissions whose points a teacher should confirm, except for the {@link #openCases} and the {@link #changed} marks.
+     * The review list: the submissions whose points a teacher should confirm, except for the {@link #openCases} and {@link #changed}
+     * results.
      */
     public List<Group> toReview() {
         return groups().stream()
@@ -104,7 +105,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
         return isUnread || scored.needsReview();
     }
 
-    /** The labels of a cell. Those that ask for a review of the points are hidden once the teacher has given a mark. */
+    /** The labels to show for a result. Labels that ask for a review of the points are hidden once the teacher has given a mark. */
     public List<SubmissionMark> labels(Scored scored) {
         return gradebook.marks(scored.result()).stream()
                 .filter(each -> !scored.isMarked() || !each.callsForReview())
@@ -144,7 +145,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
                         gradebook.exercises().stream().flatMap(each -> gradebook.scored(learner, each).stream()));
     }
 
-    /** The results for which a line of an overrides file counts. */
+    /** The results to which a teacher's mark in an overrides file applies. */
     public List<Scored> overridden() {
         return all().filter(Scored::isMarked).toList();
     }

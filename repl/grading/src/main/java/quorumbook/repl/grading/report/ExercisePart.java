@@ -24,11 +24,11 @@ import quorumbook.repl.page.timeline.Moment;
 import quorumbook.repl.page.timeline.OutputText;
 import quorumbook.repl.page.timeline.Timeline;
 
-/** One exercise of one learner: its points, its checks with their failing cases, and the details of the run. */
+/** The report's section for one learner and exercise: the points, the checks with their failing cases, and the details of the run. */
 public final class ExercisePart {
-    /** In a timeline with more moments, consecutive acknowledged operations are merged. */
+    /** If a timeline has more moments (numbered entries) than this, consecutive acknowledged operations are merged. */
     private static final int MERGE_THRESHOLD = 200;
-    /** A timeline that still has more moments is not drawn, because it would be unreadable and slow in a browser. */
+    /** A timeline with more moments than this after merging is not drawn, because it would be unreadable and slow in a browser. */
     private static final int MAX_MOMENTS = 800;
 
     private static final int MAX_LINKS = 5;
@@ -72,7 +72,7 @@ public final class ExercisePart {
         return Score.of(scored);
     }
 
-    /** Whether it passed and has no mark. A teacher's mark or comment may refer to the code, which must then be visible. */
+    /** Whether the exercise passed and has no teacher's mark. A mark or comment may refer to the code, which must then be visible. */
     public boolean isFlawless() {
         return result.verdict() == Outcome.PASS && !scored.isMarked();
     }
@@ -119,7 +119,7 @@ public final class ExercisePart {
         return stored.submission().map(code -> UntrustedText.cut(code, MAX_CODE_LENGTH));
     }
 
-    /** The failing case of the check; empty if it has none. */
+    /** The events at which the check failed, as text; empty if there are none to show. */
     public String example(CheckResult check) {
         return stored.history()
                 .map(history -> ExampleText.of(history, check.events(), ExampleText.PAGE_ROWS)

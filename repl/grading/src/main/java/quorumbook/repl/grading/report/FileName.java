@@ -23,7 +23,7 @@ public final class FileName {
 
     /** The name itself if it is safe; otherwise its safe characters, followed by some digits of its hash. */
     static String of(String name) {
-        // Two hyphens introduce the hash, so a name that contains them could imitate the file name of another learner.
+        // Two hyphens precede the hash, so a name with two hyphens could imitate the file name of another learner.
         boolean isSafe = SAFE.matcher(name).matches() && !DEVICE.matcher(name).matches() && !name.contains("--");
         if (isSafe) {
             return name;
@@ -35,7 +35,7 @@ public final class FileName {
     }
 
     /**
-     * Maps each key to a file name: the key if it is safe, else the learner's name in any script. A hash of the key resolves collisions.
+     * Maps each learner's key to a file name: the key if it is safe, else the learner's name in any alphabet. A hash resolves collisions.
      */
     public static Map<String, String> readable(Collection<String> keys, UnaryOperator<String> names) {
         Map<String, String> files = new HashMap<>();

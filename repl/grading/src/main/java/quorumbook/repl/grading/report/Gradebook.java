@@ -47,7 +47,9 @@ public final class Gradebook {
         }
     }
 
-    /** The later of two results for one learner and exercise counts. Exercises outside the course's order come last, sorted by id. */
+    /**
+     * Of two results for one learner and exercise, the later result counts. Exercises that are not in the course come last, sorted by id.
+     */
     Gradebook(Collection<Scored> results, ClassInfo info) {
         this.info = info;
         List<String> order = info.order();
@@ -163,7 +165,7 @@ public final class Gradebook {
         return at(learner, exercise).map(Standing::of).orElse(Standing.ABSENT);
     }
 
-    /** The highest maximum of any learner, which is that of a learner with a result for every exercise. */
+    /** The highest possible total of any learner. A learner with a result for every exercise has this maximum. */
     public BigDecimal maxPoints() {
         return learners().stream().map(learner -> score(learner).max()).reduce(BigDecimal.ZERO, BigDecimal::max);
     }
@@ -201,7 +203,7 @@ public final class Gradebook {
         return tally;
     }
 
-    /** The kinds of result to show: pass, fail and unknown, and any other that occurs. */
+    /** The kinds of result to show: pass, fail and unknown, and every other kind that occurs in the tally. */
     public static Set<Standing> shown(Map<Standing, Integer> tally) {
         Set<Standing> shown = new LinkedHashSet<>(List.of(Standing.PASS, Standing.FAIL, Standing.UNKNOWN));
         shown.addAll(tally.keySet());

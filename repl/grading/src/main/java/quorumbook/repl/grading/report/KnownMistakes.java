@@ -24,8 +24,8 @@ import quorumbook.repl.proof.Fingerprint;
 import quorumbook.repl.proof.MistakeDigest;
 
 /**
- * Names a learner's mistake by matching its {@link Fingerprint} with the course's wrong answers. These are read from a folder with
- * {@code <track>/<exercise>/wrong/*.jsh} and the approved page beside each. Without that folder no mistake has a name.
+ * Names a learner's mistake by comparing its failed checks (its {@link Fingerprint}) with those of the course's wrong answers. The wrong
+ * answers are read from {@code <track>/<exercise>/wrong/*.jsh}, each with its approved output in a {@code .page.txt} file.
  */
 public final class KnownMistakes {
     /** The most wrong answers with the same evidence that are listed by name. */
@@ -50,8 +50,8 @@ public final class KnownMistakes {
      * One of the course's wrong answers.
      *
      * @param name describes the mistake, such as {@code one-replica}
-     * @param caughtBy the check that it fails
-     * @param why the author's sentence on what is wrong with it; may be empty
+     * @param caughtBy the id of the check that this answer fails
+     * @param why the author's sentence on what is wrong with the answer; may be empty
      * @param predictions by question, the predictions that differ from the model answer's
      */
     public record Mistake(String name, String caughtBy, String why, Map<String, String> predictions) {
@@ -66,7 +66,10 @@ public final class KnownMistakes {
             return answer.toLowerCase(Locale.ROOT).replaceAll("(zk|kafka)(?=\\d)", "");
         }
 
-        /** Whether a learner might write it. The answers w1 to w8 test the grader, with an empty file or endless output. */
+        /**
+         * Whether a learner might make this mistake. For example, the answers w1 to w8 only test the grader, with an empty file or endless
+         * output.
+         */
         public boolean isRealistic() {
             return !name.matches("w\\d+-.*|starter-unchanged|only-.*-the-lesson.*");
         }
@@ -90,7 +93,7 @@ public final class KnownMistakes {
         return new KnownMistakes(folders);
     }
 
-    /** Combines these mistakes with those of further exercises. */
+    /** Combines these mistakes with the mistakes of further exercises. */
     public KnownMistakes and(KnownMistakes more) {
         Map<String, Path> all = new LinkedHashMap<>(folders);
         all.putAll(more.folders);
@@ -143,7 +146,8 @@ public final class KnownMistakes {
             }
         }
         known.remove(new Fingerprint(List.of()));
-        // In a large group, put the shortest realistic program first, because it shows the mistake most plainly.
+        // If too many mistakes share a fingerprint to list, put the shortest realistic program first, as it shows the
+        // mistake most plainly.
         known.values().stream()
                 .filter(alike -> alike.size() > MAX_LISTED)
                 .forEach(alike -> alike.sort(Comparator.comparing((Mistake each) -> !each.isRealistic())
@@ -151,7 +155,10 @@ public final class KnownMistakes {
         return known;
     }
 
-    /** The mistake that names a group too large to list. Empty if the group fails like an empty answer, where any name would mislead. */
+    /**
+     * The mistake that represents a group too large to list. Empty for a small group, and if at least half of the mistakes are unrealistic:
+     * such a group fails like an empty answer, so any name would mislead.
+     */
     public static Optional<Mistake> typical(List<Mistake> alike) {
         long realistic = alike.stream().filter(Mistake::isRealistic).count();
         return alike.size() > MAX_LISTED && 2 * realistic > alike.size() ? Optional.of(alike.get(0)) : Optional.empty();
@@ -200,15 +207,15 @@ public final class KnownMistakes {
         return found;
     }
 
-    /** The wrong answers that fail the same checks with the same evidence. There may be none, one, or several indistinguishable ones. */
+    /** The wrong answers that fail the same checks as this result, with the same evidence. The list may be empty. */
     List<Mistake> matching(AttemptResult result) {
         Map<Fingerprint, List<Mistake>> known = ofExercise(result.exercise());
         List<Fingerprint.Failed> failed = result.checks().stream()
                 .filter(check -> check.verdict() == Outcome.FAIL)
                 .map(check -> Fingerprint.Failed.of(check.id(), check.expected(), check.actual()))
                 .toList();
-        // An approved page ends at the trial's failure, but a scoring run may have added later failures. So try the
-        // list's prefixes too.
+        // A wrong answer's approved output ends at the trial's failure, but a run for partial credit may add later
+        // failures. So try prefixes too.
         boolean wasScored =
                 result.checks().stream().anyMatch(check -> check.shares().isPresent());
         int fewest = wasScored ? 1 : failed.size();

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 
-/** One learner's feedback. It is handed out alone, so it links to no other file, and names no other learner or known wrong answer. */
+/** One learner's feedback page. It is handed out alone, so it links to no other file, and names no other learner or known wrong answer. */
 public record LearnerPage(Gradebook gradebook, String learner, List<ExercisePart> parts) {
     static String render(Gradebook gradebook, String learner, Function<AttemptResult, Stored> stored) {
         List<ExercisePart> parts = new ArrayList<>();

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.MarkedWork;
 
 /**
- * One submission to mark, beside the others of its group.
+ * The page on which a teacher marks one submission. Its group holds the submissions with the same mistake or verdict.
  *
  * @param judged the work whose code and checks are shown
  */
@@ -53,7 +53,9 @@ public record MarkingScreen(
         return work(shown).byGrader();
     }
 
-    /** The latest texts that do not count, such as a late one that earns less than the punctual one. */
+    /**
+     * The learner's latest submitted texts that do not count, such as a late text that earns fewer points than the text that was on time.
+     */
     public List<String> otherVersions() {
         return work(shown).latest().stream()
                 .filter(each -> !each.submitted().equals(shown.result().submitted()))
@@ -86,7 +88,8 @@ public record MarkingScreen(
     }
 
     /**
-     * The members that are preselected for a group's mark: the unmarked ones on the review list, or all unmarked ones if none was listed.
+     * The learners who are preselected for a group's mark: the unmarked members that were on the review list. If no member was on that
+     * list, all unmarked members.
      */
     public Set<String> selected() {
         List<Scored> listed = group.members().stream().filter(this::wasListed).toList();
@@ -107,7 +110,9 @@ public record MarkingScreen(
                 .get(Math.floorMod(position() + places, group.members().size())));
     }
 
-    /** The page to open after saving: the next on the review list if this submission was on it, and otherwise the next of its group. */
+    /**
+     * The link to open after saving: the next submission to review if this submission was on the review list, else the group's next member.
+     */
     public String afterSaving() {
         if (shown.is(Adjustment.Flag.CHANGED)) {
             return page.changed().stream()

@@ -38,7 +38,7 @@ public final class PageVersion {
         }
     }
 
-    /** @param heading whatever the page shows besides the results */
+    /** @param heading the page's content other than the results, such as the learner's name */
     public static String of(String heading, List<Scored> results) {
         StringBuilder content = new StringBuilder(BUILD + Translator.current().language() + heading);
         for (Scored each : results) {

@@ -35,7 +35,7 @@ public final class ReportPages {
         void write(Path file) throws IOException;
     }
 
-    /** @param known gives wrong answers their names, on the page of the class only */
+    /** @param known used to name the learners' mistakes, on the class's page only */
     public ReportPages(
             Path out, Function<AttemptResult, Stored> stored, Optional<KnownMistakes> known, WriteFailures failures) {
         this.out = out;
@@ -96,7 +96,7 @@ public final class ReportPages {
         return Document.render("report/index.jte", page(report));
     }
 
-    /** The marking screen; empty if the class has no such result. */
+    /** Renders the page for marking one submission; empty if the class has no such result. */
     public Optional<String> submission(ServedReport report, String learner, String exercise) {
         ClassPage page = page(report);
         List<ClassPage.Group> groups = page.groups();
@@ -113,7 +113,7 @@ public final class ReportPages {
         return new ClassPage(new Gradebook(report.results(), report.info()), texts, Optional.of(report));
     }
 
-    /** One learner's page with only these results, to be handed out. */
+    /** Renders the page that is handed out to one learner, with only these results. */
     public static String handOut(List<Scored> results, ClassInfo info, Function<AttemptResult, Stored> stored) {
         return LearnerPage.render(
                 new Gradebook(results, info), results.get(0).result().learner(), stored);

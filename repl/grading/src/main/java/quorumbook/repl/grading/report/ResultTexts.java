@@ -50,7 +50,7 @@ public final class ResultTexts {
                 result, any -> known.map(each -> each.matching(result)).orElse(List.of()));
     }
 
-    /** The headlines that most of the group's members have. */
+    /** The group's title: the most common combination of failure headlines among its members. */
     public String title(WrongAnswers.Group group) {
         group.results().stream().filter(each -> !headlines.containsKey(each)).forEach(this::read);
         Map<List<String>, Long> counts = group.results().stream()

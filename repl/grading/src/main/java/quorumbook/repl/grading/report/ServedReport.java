@@ -10,13 +10,13 @@ import quorumbook.repl.grading.term.MarkedWork;
 /**
  * The current state of a class that the teacher marks in the browser.
  *
- * @param uncounted gives a draft, or work from an import for other exercises, where a result has no work that counts
+ * @param uncounted for a result without work that counts, gives the learner's draft, or their work from an import for other exercises
  * @param problem why the files in the grades folder lack the current marks
  * @param hasLostMarks whether another program has reverted marks that were saved in the page
- * @param toAccept identifies what has disappeared since the last run, if anything, so that the teacher can accept that
+ * @param toAccept identifies the data that has disappeared since the last run, if any, so that the teacher can accept its loss
  * @param toRescale the exercises whose marks were given for a different maximum
  * @param downloads the names of the formats that can be downloaded
- * @param notes advice to read before a gradebook is imported
+ * @param notes advice for the teacher to read before importing a gradebook into a course site
  */
 public record ServedReport(
         List<Scored> results,

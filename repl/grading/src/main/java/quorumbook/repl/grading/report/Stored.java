@@ -17,10 +17,11 @@ import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.SourceFile;
 
 /**
- * The parts of a result's receipt that a learner's page shows. Stored texts have lost their translation templates, which this restores.
+ * The parts of a result's receipt that a learner's page shows. A text needs its message template to be translated. Stored texts have lost
+ * their templates, and this record restores them.
  *
  * @param translatable maps a stored check to the same check with texts that have their templates
- * @param translatableNote does the same for the note of a limit, or the reason for refusing a file
+ * @param translatableNote restores the template of a message about an exceeded limit or a refused file
  * @param currentReport the report from judging the history again with the current version, if a check has failed
  */
 public record Stored(
@@ -35,7 +36,9 @@ public record Stored(
         this(history, submission, Map.of(), UnaryOperator.identity(), Optional.empty());
     }
 
-    /** The check with its templates, even if this version has reworded one of its texts; otherwise as it was stored. */
+    /**
+     * The matching check in {@code translatable}, even if this version has reworded one of its texts; otherwise the check as it was stored.
+     */
     public static CheckResult withTemplates(CheckResult check, Map<CheckResult, CheckResult> translatable) {
         return translatable.values().stream()
                 .filter(now -> now.id().equals(check.id()) && now.verdict() == check.verdict())
@@ -61,7 +64,9 @@ public record Stored(
                         .flatMap(check -> Stream.of(check.claim(), check.expected(), check.actual(), check.why())));
     }
 
-    /** The headline of a failed check. It is the neutral one unless the current version finds the same failure in the history. */
+    /**
+     * The headline of a failed check. Falls back to a generic headline unless the current version finds the same failure in the history.
+     */
     public Headline headline(CheckResult check) {
         return currentReport
                 .flatMap(report -> report.judged().stream()
@@ -77,7 +82,7 @@ public record Stored(
         return events.equals(check.events()) && (expected.equals(check.expected()) || actual.equals(check.actual()));
     }
 
-    /** Empty unless the check has failed at steps of a program. */
+    /** The page that shows the failure step by step. Empty unless the check failed during the steps of a learner's program. */
     public Optional<FailurePage> failurePage(String exercise, CheckResult check) {
         FailedCheck failed = new FailedCheck(headline(check).text(), check.expected(), check.actual(), check.events());
         return history.filter(any -> check.verdict() == Outcome.FAIL)

@@ -6,8 +6,8 @@ import quorumbook.labs.text.Texts;
 /** Removes terminal control sequences from a learner's output, and truncates long text. */
 public final class UntrustedText {
     private static final Pattern SEQUENCES = Pattern.compile(
-            // A terminated control string, such as a window title. The match also stops at the start of another string,
-            // because a text of unterminated starts would otherwise be scanned to its end from each of them.
+            // A terminated control string, such as a window title. The match also stops at the start of another control
+            // string. Otherwise a text with many unterminated strings would be scanned to its end once for each string.
             "(?:\u001b[\\]PX^_]|[\u0090\u0098\u009d-\u009f])[^\u0007\u001b\u0090\u0098\u009c-\u009f\n]*+"
                     + "(?:\u0007|\u001b\\\\|\u009c)"
                     // Sequences for colours and cursor movement.

@@ -21,7 +21,8 @@ public final class WrongAnswers {
     /**
      * One mistake, and the results that show it.
      *
-     * @param names the known wrong answers with the same evidence. The learners' code may have another mistake, so these are not the title.
+     * @param names the known wrong answers with the same evidence. They are not used as the title, as the learners' mistake may be
+     *     different.
      */
     public record Group(List<Mistake> names, List<AttemptResult> results) {
         public Group {
