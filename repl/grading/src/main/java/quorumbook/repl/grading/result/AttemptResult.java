@@ -8,14 +8,14 @@ import java.util.Optional;
 import quorumbook.labs.ExtendedCheck;
 
 /**
- * The result of judging one learner's submission to one exercise. All formats are written from it.
+ * The result of judging one learner's submission to one exercise. All output formats are written from this record.
  *
  * @param learner the learner's key in all files: the sanitised name of the submission's folder or archive
  * @param exercise such as {@code zookeeper/tree}
  * @param title the title of the exercise's lesson
  * @param attempt a UUID
  * @param seed the seed from which the attempt's given values were drawn
- * @param submitted SHA-256 of the judged text, in hexadecimal digits; empty if none was judged
+ * @param submitted SHA-256 of the judged text, in hexadecimal digits; empty if no text was judged
  * @param gradedAt when the verdict was reached
  * @param took the time from a ready cluster to the verdict
  * @param trouble a sentence on why some or all checks could not be judged: no file, an unreadable file, or an infrastructure failure
@@ -24,8 +24,8 @@ import quorumbook.labs.ExtendedCheck;
  * @param declared how many checks the exercise has; a result with fewer checks never passes
  * @param checks in the exercise's order
  * @param output the output that the learner would have seen, limited in length
- * @param again whether this is a second run on a new cluster, because the first one's verdict was unknown
- * @param leftOutCode whether the check did not run code that changes a variable of the program; {@code limits} quotes that code
+ * @param again whether this is a second run on a new cluster, because the first run's verdict was unknown
+ * @param leftOutCode whether the grader skipped submitted code that changes a variable of the program; {@code limits} quotes that code
  */
 public record AttemptResult(
         String learner,
@@ -77,7 +77,7 @@ public record AttemptResult(
                 leftOutCode);
     }
 
-    /** A result without a run, for the same exercise and with the same time and engine. */
+    /** Creates a result for work that was not run, with this result's exercise, time and engine. */
     public AttemptResult withoutRun(String learner, String attempt, long seed, String why, Blame blame) {
         return new AttemptResult(
                 learner,
@@ -201,19 +201,19 @@ public record AttemptResult(
         return has(Outcome.SKIPPED) ? Outcome.UNKNOWN : Outcome.PASS;
     }
 
-    /** The check that this one needs, if there is one and it has not passed. */
+    /** The check that must pass before the given check is judged; empty if there is no such check or it has passed. */
     public Optional<CheckResult> unmetPrerequisite(CheckResult check) {
         return checks.stream()
                 .filter(each -> check.needs().equals(Optional.of(each.id())) && each.verdict() != Outcome.PASS)
                 .findFirst();
     }
 
-    /** Whether it was judged with the exercise's rules for partial credit. */
+    /** Whether this result was judged with the exercise's rules for partial credit, which give each check a weight. */
     public boolean hasShares() {
         return checks.stream().anyMatch(check -> check.shares().isPresent());
     }
 
-    /** Whether a check other than the extended one has failed, so that the rules for partial credit decide the points. */
+    /** Whether a check other than the optional extended check has failed, so that the rules for partial credit decide the points. */
     public boolean failsOrdinaryCheck() {
         return checks.stream()
                 .anyMatch(

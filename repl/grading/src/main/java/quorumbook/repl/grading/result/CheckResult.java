@@ -11,14 +11,14 @@ import quorumbook.labs.PartialShare;
  * @param id kebab-case, unique in its exercise
  * @param claim the sentence that was judged
  * @param why the evidence for a pass, or the reason for an unknown or skipped check; empty for a fail
- * @param expected what would have been right; empty unless it failed
- * @param actual what was observed instead; empty unless it failed
+ * @param expected what would have been right; empty unless the check failed
+ * @param actual what was observed instead; empty unless the check failed
  * @param see for a fail, a command that shows the problem; for an unknown verdict, what to do next; otherwise empty
- * @param hint the first of the lesson's hints, if it has any
- * @param needs the id of the check that must pass before this one is judged
+ * @param hint the first of the lesson's hints, if the lesson has any
+ * @param needs the id of the check that must pass before this check is judged
  * @param events the indices of the stored history's events at which the check failed
- * @param shares its weight when it was judged; empty if the exercise declared none then, so that all checks weigh the same
- * @param partial the partial credit that it earns although it has not passed
+ * @param shares the check's weight at the time of judging; empty if the exercise declared no weights, so that all checks weigh the same
+ * @param partial the partial credit that the check earns although it has not passed
  */
 public record CheckResult(
         String id,
@@ -72,7 +72,7 @@ public record CheckResult(
         return bothFailed && expected.equals(other.expected) && actual.equals(other.actual);
     }
 
-    /** Whether the grader could not decide its verdict or its partial credit. */
+    /** Whether the grader could not decide this check's verdict or partial credit. */
     public boolean needsAnotherRun() {
         return verdict == Outcome.UNKNOWN || partial.filter(PartialShare::open).isPresent();
     }
