@@ -10,7 +10,7 @@ public enum Column {
     NAME("name", "names", "fullname", "student", "studentname", "learner", "vollstandigername", "姓名", "学生姓名", "名字"),
     FIRST_NAME("firstname", "givenname", "vorname"),
     LAST_NAME("lastname", "surname", "familyname", "nachname"),
-    /** Canvas's user id, Moodle's participant number, or a student number. The other columns determine which one it is. */
+    /** Canvas's user id, Moodle's participant number, or a student number. The roster's other columns determine the meaning. */
     ID("id", "identifier"),
     NUMBER(
             "sisuserid",
@@ -29,7 +29,7 @@ public enum Column {
     EMAIL("email", "emailaddress", "emailadresse", "邮箱", "电子邮箱", "电子邮件"),
     SECTION("section"),
     ROLE("role"),
-    /** A column that the teacher adds, to assign submissions to a student by their keys. */
+    /** A column that the teacher adds, to assign submissions to a student. It lists the submissions' keys (their names in the results). */
     KEYS("quorumbook"),
     GRADE("grade", "bewertung"),
     MAXIMUM_GRADE("maximumgrade", "bestwertung"),
@@ -49,7 +49,9 @@ public enum Column {
         this.headings = Set.of(headings);
     }
 
-    /** Letter case, accents, spaces and punctuation do not matter. Of a heading such as 学号/工号, one part is enough. */
+    /**
+     * The column with this heading. Case, accents, spaces and punctuation are ignored. For a heading such as 学号/工号, either part may match.
+     */
     static Optional<Column> withHeading(String heading) {
         return Stream.concat(Stream.of(heading), PARTS.splitAsStream(heading))
                 .map(Spelling::letters)

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds a person again in a later run, after a first hand-in or a corrected row of the roster has changed their key. */
+/**
+ * Recognizes a person in a later run. A person's key (their name in the results) can change when they first hand in, or when their roster
+ * row is corrected.
+ */
 public final class LastingIds {
     private final Map<String, List<Person>> owners = new HashMap<>();
 
@@ -18,7 +21,10 @@ public final class LastingIds {
                                 .add(person)));
     }
 
-    /** The ids to store for a person: their submissions' keys and the digests of their name and ids, except those that others share. */
+    /**
+     * The ids to store for a person: their submissions' keys and the digests of their name and ids. Ids that several people share are
+     * omitted.
+     */
     public List<String> of(Person person) {
         return all(person).filter(this::isUnique).toList();
     }

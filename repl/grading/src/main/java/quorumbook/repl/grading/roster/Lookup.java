@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import quorumbook.repl.grading.intake.Identity;
 
-/** Finds the students whom one submission could belong to. */
+/** Finds the students on a roster to whom one submission could belong. */
 final class Lookup {
     /** A shorter number in a file's name may be that of the assignment. */
     private static final int SHORTEST_ID = 4;
@@ -61,7 +61,7 @@ final class Lookup {
         }
     }
 
-    /** Tries the teacher's assignment in the roster first, then the ids, and then the name. */
+    /** Tries the submission keys that the teacher has written into the roster first, then the ids, and then the name. */
     Candidates candidates(String key, Identity identity) {
         List<Student> assigned = byId(Field.KEY, key);
         if (!assigned.isEmpty()) {
@@ -82,8 +82,8 @@ final class Lookup {
     }
 
     /**
-     * Searches a text such as {@code Berg_Mia_20230420_hw2}. Gives one student if id and name agree, several if not, none if one is
-     * missing.
+     * Searches a text such as {@code Berg_Mia_20230420_hw2} for a student number and a name. Returns the number's student if the two agree,
+     * and all matches if they disagree. A name alone matches nobody, and a number alone matches only a student without a name.
      */
     private List<Student> byIdAndName(String text) {
         List<String> parts = Spelling.parts(text);
@@ -130,7 +130,7 @@ final class Lookup {
         };
     }
 
-    /** Whether the student is only a namesake, with a different id. Moodle's numbers differ between assignments, so they prove nothing. */
+    /** Whether a student with the same name has a different id. Moodle's numbers differ between assignments, so they prove nothing. */
     private static boolean hasAnotherId(Student student, Identity identity) {
         return switch (identity.site()) {
             case CANVAS -> !identity.id().isEmpty() && !student.canvasId().isEmpty();

@@ -14,10 +14,11 @@ import java.util.stream.Collectors;
 import quorumbook.repl.grading.intake.Identity;
 
 /**
- * Which submission belongs to which student. The result is a pure function of the arguments, and does not depend on their order.
+ * Which submission belongs to which student on the roster. A learner's key names a submission. Matching is deterministic and independent of
+ * the input's order.
  *
  * @param matched by the learner's key; a student has several keys if they handed in through several channels
- * @param unmatched by the learner's key, the students whom it could belong to; an empty list if it matches no student
+ * @param unmatched by the learner's key, the students to whom the submission could belong; an empty list if it matches no student
  * @param left the keys of learners who were only on an earlier roster; they are in neither map
  * @param ofChangedRows the keys that matched a row which the roster no longer has
  */
@@ -54,7 +55,8 @@ public record Matching(
         learners.forEach((key, identity) -> {
             Lookup.Candidates candidates = Objects.requireNonNull(found.get(key));
             List<Student> students = candidates.students();
-            // Two learners of one site are two people, so a name alone cannot make them one student.
+            // Two learners of one course site are different people, so a name alone must not match both to the same
+            // student.
             if (students.size() == 1
                     && (candidates.basis() == Lookup.Basis.ID
                             || claims.getOrDefault(new Claim(students.get(0), identity.site()), 0) == 1)) {

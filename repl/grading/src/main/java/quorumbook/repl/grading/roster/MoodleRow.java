@@ -12,7 +12,7 @@ import quorumbook.repl.grading.intake.Arrival;
 /**
  * What Moodle's English or German grading worksheet says about one student ({@code mod/assign/gradingtable.php}).
  *
- * @param saved the time of the worksheet's file
+ * @param saved the time at which the worksheet's file was saved
  */
 public record MoodleRow(Student cells, Instant saved, Arrival submitted, Arrival graded) {
     private static final Pattern LATE =
@@ -28,19 +28,19 @@ public record MoodleRow(Student cells, Instant saved, Arrival submitted, Arrival
         return DRAFT.matcher(cells.cell(Column.STATUS)).lookingAt();
     }
 
-    /** The number of started days by which the submission missed the student's due time in Moodle. */
+    /** The number of days, rounded up, by which the submission missed the student's due time in Moodle. */
     public long daysLate() {
         Matcher late = LATE.matcher(cells.cell(Column.STATUS));
         return late.find() ? 1 + Long.parseLong(Objects.requireNonNullElse(late.group(1), "0")) : 0;
     }
 
-    /** Whether the worksheet was downloaded after that time, and the student had handed in nothing. */
+    /** Whether the student had handed in nothing, and the worksheet says "overdue" or was saved after {@code due}. */
     public boolean isMissingAfter(Instant due) {
         boolean isAfter = OVERDUE.matcher(cells.cell(Column.STATUS)).find() || saved.isAfter(due);
         return isAfter && cells.cell(Column.SUBMISSION_MODIFIED).equals("-");
     }
 
-    /** The student's own due time: the end of an extension, which is the last part of the status, or else the due date of an override. */
+    /** The student's own due time: the end of an extension (the last part of the status text), or else the date in the due date column. */
     public Arrival ownDue() {
         String status = cells.cell(Column.STATUS);
         Arrival extension = Student.time(status.substring(status.lastIndexOf(": ") + 1));

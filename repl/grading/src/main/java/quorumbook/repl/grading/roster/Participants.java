@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The students of the teacher's roster and of Moodle's grading worksheets, each once. Moodle numbers them anew for each assignment, so
- * rows are joined by an id or the email address. A name joins them only where it is unique and no id contradicts it.
+ * Merges the students of the teacher's roster and of Moodle's grading worksheets into one list. Moodle renumbers participants for each
+ * assignment, so rows are joined by an id or the email address. Rows are joined by name only if the name is unique and no id differs.
  */
 public final class Participants {
     private static final List<Column> IDS = List.of(Column.NUMBER, Column.LOGIN, Column.EMAIL);
@@ -35,7 +35,7 @@ public final class Participants {
 
     /**
      * @param worksheets the newest first
-     * @param replaced the worksheets that a newer one has replaced
+     * @param replaced the older worksheets that newer downloads have replaced
      */
     public Participants(Optional<Roster> given, List<Roster> worksheets, List<Roster> replaced) {
         Stream.concat(worksheets.stream(), replaced.stream())
@@ -116,7 +116,7 @@ public final class Participants {
         return byName.getOrDefault(Spelling.letters(name), Set.of());
     }
 
-    /** Empty without a roster and a worksheet. */
+    /** The merged roster; empty if there is neither a roster nor a worksheet. */
     public Optional<Roster> roster() {
         return roster;
     }
@@ -125,7 +125,7 @@ public final class Participants {
         return Optional.ofNullable(byParticipant.get(participant)).map(students::get);
     }
 
-    /** The names that may be one student split into two rows: their ids differ, but no single list has both rows. */
+    /** The names for which one student may have become two rows: the rows' ids differ, but no single file has both rows. */
     public Set<String> perhapsSplit() {
         return Collections.unmodifiableSet(perhapsSplit);
     }
@@ -134,7 +134,7 @@ public final class Participants {
         return named(name).size() > 1;
     }
 
-    /** Whether the teacher has written that key into a student's row. */
+    /** Whether the teacher has assigned the submission with this key to a student in the roster. */
     public boolean isListed(String key) {
         return students.stream().anyMatch(each -> each.keys().contains(key));
     }

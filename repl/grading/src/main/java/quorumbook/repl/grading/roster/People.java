@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 
-/** The people of a class, with their keys. The classroom, the gradebooks, extensions and overrides all identify people through this. */
+/**
+ * The people of a class, and the keys that name their submissions. The classroom, gradebooks, extensions and overrides all use this lookup.
+ */
 public final class People {
     private final List<Person> all = new ArrayList<>();
     private final Map<String, Person> byKey = new HashMap<>();
@@ -85,7 +87,7 @@ public final class People {
         }
     }
 
-    /** The key of a student without a submission, for this run's files only. */
+    /** Creates an unused key for a student without a submission. It is used only in this run's files. */
     private static String freeKey(Student student, Set<String> taken) {
         String plain =
                 student.label().replaceAll("[^\\p{L}\\p{N}\\p{M}._@]+", "-").replaceAll("^[-.@]+|[-.]+$", "");
@@ -106,7 +108,7 @@ public final class People {
         }
     }
 
-    /** The students in the roster's order, then the others by key. */
+    /** The students in the roster's order, then the unmatched learners sorted by key. */
     public List<Person> all() {
         return Collections.unmodifiableList(all);
     }

@@ -5,9 +5,9 @@ import java.util.Optional;
 import quorumbook.repl.grading.intake.Identity;
 
 /**
- * One row of every table: a student of the roster, or a learner who is not matched to one.
+ * One person in a class's results: a student on the roster, or a learner who is not matched to any student.
  *
- * @param sources the keys of their submissions. Workbooks that the teacher has merged in the classroom are one source.
+ * @param sources the keys that name the person's submissions. Workbooks that the teacher has merged in the classroom form one inner list.
  */
 public record Person(String key, Identity identity, Optional<Student> student, List<List<String>> sources) {
 
@@ -21,7 +21,7 @@ public record Person(String key, Identity identity, Optional<Student> student, L
                 .orElse(identity.name().isEmpty() ? key : identity.name());
     }
 
-    /** Whether the teacher has written that key into the student's row of the roster. */
+    /** Whether the teacher has written this submission's key into the student's row of the roster. */
     public boolean isConfirmed(String submission) {
         return student.stream()
                 .flatMap(each -> each.keys().stream())

@@ -36,12 +36,12 @@ public record Roster(
         return new RosterFile(file).read();
     }
 
-    /** Whether it has Moodle's numbers of participants, which only a grading worksheet has. */
+    /** Whether the roster has Moodle's participant numbers, which only a grading worksheet has. */
     public boolean isMoodleWorksheet() {
         return students.stream().anyMatch(each -> !each.participant().isEmpty());
     }
 
-    /** The headings in {@link #pointsPossible} with that title, whatever its case and punctuation. Canvas appends its id to a title. */
+    /** The headings in {@link #pointsPossible} with this title. Ignores case, punctuation, and the assignment id that Canvas appends. */
     public List<String> canvasAssignments(String title) {
         return pointsPossible.keySet().stream()
                 .filter(heading -> Spelling.letters(heading.replaceFirst("\\(\\d+\\)$", ""))
@@ -53,12 +53,12 @@ public record Roster(
         return students.stream().map(Student::participant).collect(Collectors.toSet());
     }
 
-    /** Whether it is the worksheet of an assignment that students submit in groups. */
+    /** Whether this is Moodle's worksheet for an assignment that students submit in groups. */
     public boolean hasGroups() {
         return isMoodleWorksheet() && headings.containsKey(Column.GROUP);
     }
 
-    /** Gives the rows of this worksheet that an upload belongs to. */
+    /** Returns a function from the identity in a Moodle upload to the students on this worksheet who submitted it. */
     public Function<Identity, List<Student>> authors() {
         boolean byGroup = hasGroups();
         Map<String, List<Student>> rows =
@@ -68,7 +68,7 @@ public record Roster(
                 : List.of();
     }
 
-    /** A grade or maximum, with a decimal point or comma. */
+    /** Parses a grade or maximum, with a decimal point or comma. */
     public static Optional<BigDecimal> number(String cell) {
         return Optional.of(cell.replace(',', '.'))
                 .filter(text -> text.matches("\\d+(\\.\\d+)?([Ee][+-]?\\d\\d?)?"))
