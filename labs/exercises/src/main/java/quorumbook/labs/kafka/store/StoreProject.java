@@ -16,11 +16,11 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.PartitionProbe;
 
-/** The parts that the four stages share: their topics, their methods and the actions of {@code /system}. */
+/** The topics, method signatures and {@code /system} actions that the four stages of the key-value store exercise share. */
 final class StoreProject {
     static final int INSTANCES = 3;
 
-    /** Each instance has several clients, and the sandbox limits connections. */
+    /** How many cases run at once. Each instance of the store has several Kafka clients, and the sandbox limits connections. */
     static final int PARALLELISM = 4;
 
     static final String METHODS =
@@ -142,7 +142,10 @@ final class StoreProject {
         return "r" + UUID.randomUUID().toString().substring(0, 8);
     }
 
-    /** Allows only letters and digits, as the lessons promise. A record that the program cannot parse would stay in its log. */
+    /**
+     * Returns a key or value argument, which may have only letters and digits. A record that the program cannot parse would stay in its
+     * log.
+     */
     private static String word(List<String> words, int index) {
         RunningSystem.require(
                 words.get(index).matches("[A-Za-z0-9]+"),

@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 
-/** The first stage of the store: all instances apply the same writes in the same order. */
+/** The first stage of the key-value store exercise: all instances apply the same writes in the same order. */
 public final class StoreReplicate extends Exercise {
     private static final Claim REPLICATED = Claim.of(
                     "writes-reach-every-copy", "a write on one instance reaches all instances")

@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Replication;
 
-/** The third stage of the store: a repeated call takes effect once, and the death of the leading broker loses nothing. */
+/** The third stage of the key-value store exercise: a repeated call takes effect once, and a crash of the leader loses no write. */
 public final class StoreRetries extends Exercise {
     private static final Claim ONCE = Claim.of(
                     "repeated-call-takes-effect-once", "a repeated call takes effect once, and has the same result")

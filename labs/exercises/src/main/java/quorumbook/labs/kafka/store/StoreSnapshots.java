@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 
-/** The last stage of the store: instances save snapshots and delete the start of the log. */
+/** The last stage of the key-value store exercise: instances save snapshots and delete the start of the log. */
 public final class StoreSnapshots extends Exercise {
     private static final Claim RESTARTS = Claim.of(
                     "restarts-from-a-snapshot", "snapshot shortens the log, and a new instance still has every write")

@@ -18,7 +18,10 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 
-/** The actions and the invariants of a random walk on the store. Each stage allows more actions than the previous one. */
+/**
+ * A random walk on the learner's key-value store: a test that repeatedly picks a call or a fault at random, and checks invariants. Each
+ * stage of the exercise allows more actions than the previous stage.
+ */
 final class StoreWalk {
     enum Stage {
         REPLICATE,
@@ -29,7 +32,7 @@ final class StoreWalk {
 
     private static final int STEPS = 60;
 
-    /** A correct program may need a second for each call. Its walks end after this time, so that its check does not take minutes. */
+    /** A walk chooses no more actions after this time. A correct program may need a second per call, and the check would take minutes. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(40);
 
     private final Case run;
@@ -119,7 +122,10 @@ final class StoreWalk {
                 .whenIdle();
     }
 
-    /** Most mistakes show on an instance with a stale value. A walk makes few calls in that state, so it prefers untried kinds of call. */
+    /**
+     * Declares the actions that make one kind of call. Most bugs show on an instance with a stale value, and a walk makes few calls in that
+     * state, so it prefers the kinds of call that it has not tried.
+     */
     private void call(String kind, int weight, StoreInstance instance, Trial.Action start, Object... details) {
         String name = kind + List.of(details);
         Trial.Action startAndCheck = () -> {
@@ -139,7 +145,7 @@ final class StoreWalk {
                 .whenIdle();
     }
 
-    /** The kind and the details appear only in the log, since each action records its own steps. */
+    /** Declares an action. Its kind and details appear only in the log, since the action records its own steps in the history. */
     private WalkAction action(String kind, int weight, Trial.Action effect, Object... details) {
         return walk.action(kind + "{0}", effect, List.of(details).toString())
                 .describesItself()
@@ -156,7 +162,9 @@ final class StoreWalk {
                 && instances.stream().filter(StoreInstance::isDelayed).count() < INSTANCES - 1;
     }
 
-    /** The first write that a lagging instance misses does not count as unread, because it is already in the held reply. */
+    /**
+     * Whether a snapshot would delete records that the instance has not read. Its first missed write is already in the delayed fetch reply.
+     */
     private boolean wouldLoseUnreadRecords(StoreInstance instance) {
         int unread = firstMissedWrite.getOrDefault(instance, 0) + 1;
         return instance.lags() && writesBeforeSnapshot <= unread && unread < writes.count();
@@ -172,12 +180,15 @@ final class StoreWalk {
         instance.lag(writes.values());
     }
 
-    /** Workers get the JVMs in turn. So no JVM has two instances of one case, which could exceed the sandbox's thread limit. */
+    /**
+     * Workers are assigned to JVMs in turn. Replacing the oldest avoids two instances of one case in one JVM, which could exceed the
+     * sandbox's thread limit.
+     */
     private void replaceOldest() throws Exception {
         instances.get(replaced++ % INSTANCES).replace();
     }
 
-    /** Each write is read back, since the next write would hide a wrong value. */
+    /** Finishes the calls, and reads back each written key at once, since the next write would hide a wrong value. */
     private void expectInvariants() throws Exception {
         for (StoreInstance instance : instances) {
             finishCall(instance);
@@ -194,7 +205,7 @@ final class StoreWalk {
         expectOneOrder();
     }
 
-    /** A correct program may wait for a delayed instance, for example for the end of its transaction. */
+    /** Waits for the call, and ends overdue delays meanwhile: a correct program may wait for a delayed instance's transaction. */
     private void finishCall(StoreInstance instance) throws Exception {
         do {
             for (StoreInstance each : instances) {
@@ -210,7 +221,8 @@ final class StoreWalk {
             if (instances.stream().anyMatch(StoreInstance::isBusy)) {
                 return;
             }
-            // This stage allows stale reads. But an instance that shows the last write must show all earlier ones.
+            // This stage allows stale reads, so write a marker first. An instance that shows the marker must show all
+            // earlier writes.
             String marker = Integer.toString(++markers);
             instance.start(store.put("last", marker));
             finishCall(instance);
@@ -251,7 +263,8 @@ final class StoreWalk {
     private void expectState(List<StoreInstance> checked, int firstWrite) throws Exception {
         readAllKeys(checked);
         if (hasRepeats()) {
-            // Newest first, so that writes which take effect again do not end with the right value.
+            // Repeat the newest write first, so that a store that wrongly applies the repeats does not end with the
+            // right value.
             for (int index = writes.count() - 1; index >= firstWrite; index--) {
                 StoreInstance instance = checked.get(index % checked.size());
                 writes.repeat(instance, index);

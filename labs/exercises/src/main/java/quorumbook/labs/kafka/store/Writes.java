@@ -31,7 +31,7 @@ final class Writes {
         return all.size();
     }
 
-    /** The values if the writes took effect in the order of their starts. That is a guess, so no verdict uses it. */
+    /** The expected values if the writes took effect in the order in which they started. That is a guess, so no verdict uses it. */
     Map<String, String> values() {
         return Map.copyOf(current);
     }
@@ -53,7 +53,7 @@ final class Writes {
         start(instance, store.compareAndSet(key(), choose(instance, expected), choose(instance, value)));
     }
 
-    /** Does nothing for an index before the first write. */
+    /** Repeats the write with that index on the instance. Does nothing for a negative index. */
     void repeat(StoreInstance instance, int index) throws Exception {
         if (index >= 0) {
             instance.repeat(all.get(index));
