@@ -25,7 +25,7 @@ import quorumbook.labs.probe.ReplicaProbe;
 final class Benchmark implements AutoCloseable {
     private static final int RECORD_BYTES = 100;
 
-    /** Together with the duration, this bounds the disk space of a run. */
+    /** A run ends after this many records, which together with its duration limits the disk space that it needs. */
     private static final int MAX_RECORDS = 400_000;
 
     private static final Duration RUN = Duration.ofMillis(800);
@@ -56,7 +56,7 @@ final class Benchmark implements AutoCloseable {
                 .await(List.of(topic), Duration.ofSeconds(20), "get its replicas", ReplicaProbe::isFullyInSync);
     }
 
-    /** The first record fetches the metadata and the producer id, and is not measured. */
+    /** Creates a producer and sends one unmeasured record, which fetches the metadata and the producer id. */
     private KafkaProducer<byte[], byte[]> open(Tuning tuning) throws ExecutionException, InterruptedException {
         Map<String, Object> settings = new HashMap<>(tuning.settings());
         settings.putAll(Map.of(

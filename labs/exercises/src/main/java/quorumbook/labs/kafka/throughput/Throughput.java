@@ -73,7 +73,7 @@ public final class Throughput extends Exercise {
                 .script(trial -> measure(trial, METHODS)));
     }
 
-    /** The starter code's empty settings are allowed, so that claim alone earns no points. */
+    /** The starter code's empty settings are allowed, so the claim ALLOWED alone earns no points. */
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
@@ -132,7 +132,7 @@ public final class Throughput extends Exercise {
         Stream.of(Producer.values()).forEach(producer -> trial.note(RUN.of(producer), runs.get(producer.ordinal())));
     }
 
-    /** A submission repeats the learner's runs of kafka-producer-perf-test. */
+    /** Allows for much traffic, because grading a submission repeats the learner's runs of kafka-producer-perf-test. */
     @Override
     public int trafficMegabytes() {
         return 1024;
@@ -251,7 +251,7 @@ public final class Throughput extends Exercise {
         return require(evidence.phase(SETTINGS).calls(method).stream().findFirst(), "{0}() was not called", method);
     }
 
-    /** The default linger.ms puts 5 ms between the two baselines, and the goal is half-way. */
+    /** The goal is half-way between the reference producer and the default producer, whose linger.ms makes it 5 ms slower. */
     private static Verdict latency(Evidence evidence) {
         Evidence phase = evidence.phase(ONE_AT_A_TIME);
         long slow = median(phase, Producer.DEFAULTS).p50Micros();

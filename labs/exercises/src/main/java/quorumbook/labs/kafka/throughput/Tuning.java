@@ -31,7 +31,7 @@ record Tuning(Map<String, String> settings) {
         }
     }
 
-    /** @param shown a map as {@code toString} prints it */
+    /** @param shown the settings as {@code Map.toString()} prints them */
     static Tuning parse(String shown) {
         Map<String, String> settings = new TreeMap<>();
         for (String entry : shown.replaceAll("^\\{|}$", "").split(", ", -1)) {
@@ -43,7 +43,7 @@ record Tuning(Map<String, String> settings) {
         return new Tuning(settings);
     }
 
-    /** Includes the defaults of the two settings that decide how records are batched. */
+    /** Lists the settings for a message, with the defaults of batch.size and linger.ms if they are not set. */
     String describe() {
         return Stream.concat(BATCHING_DEFAULTS.keySet().stream().sorted(), settings.keySet().stream())
                 .distinct()
