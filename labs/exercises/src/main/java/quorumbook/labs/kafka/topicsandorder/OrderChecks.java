@@ -23,7 +23,7 @@ import quorumbook.labs.kit.Prediction;
 final class OrderChecks {
     private OrderChecks() {}
 
-    /** A key's records before and after the learner answered the question moving-keys. */
+    /** A key's records before and after the learner predicted which keys will move to another partition (the question moving-keys). */
     private record KeyRecords(String key, List<Event.LogEntry> before, List<Event.LogEntry> after) {}
 
     private static List<KeyRecords> recordsByKey(Evidence evidence) {
@@ -85,9 +85,7 @@ final class OrderChecks {
         return pass("each key's records count up in each partition");
     }
 
-    /**
-     * Whether each key has records in its partition for both the first and the final partition count. It needs no answer to moving-keys.
-     */
+    /** Whether each key has records in its partition under both the initial and the final partition count. Needs no prediction. */
     static boolean wasWrittenBeforeAndAfter(Evidence evidence) {
         Event.LogSeen log = evidence.last(Event.LogSeen.class);
         return TopicsAndOrder.keys(evidence.given()).stream()
@@ -97,7 +95,7 @@ final class OrderChecks {
                         .allMatch(chosen -> log.of(key).stream().anyMatch(entry -> entry.partition() == chosen)));
     }
 
-    /** Whether each key has enough records, whose values count up. It needs no answer to moving-keys. */
+    /** Whether each key has enough records, whose values count up. Needs no prediction. */
     static boolean allEventsCountUp(Evidence evidence) {
         List<List<Event.LogEntry>> byKey = TopicsAndOrder.keys(evidence.given()).stream()
                 .map(evidence.last(Event.LogSeen.class)::of)
@@ -146,7 +144,7 @@ final class OrderChecks {
                     records.key(),
                     partitions,
                     chosen);
-            // One record in the new partition is enough, since a producer can get old metadata again from a broker that
+            // One record in the new partition is enough, since a producer can get outdated metadata from a broker that
             // lags.
             if (records.after().stream().noneMatch(entry -> entry.partition() == chosen)) {
                 return failure.actual(

@@ -29,7 +29,10 @@ record TopicAtPrediction(Event.Predicted answer) {
         return situation;
     }
 
-    /** The state at the last answer. If that answer repeats or corrects one that was in time, the state at the earlier answer counts. */
+    /**
+     * The topic's state at the last answer to the question. If that answer repeats or corrects an earlier answer that satisfies
+     * {@code inTime}, returns the state at the earlier answer.
+     */
     static Optional<TopicAtPrediction> of(
             Evidence evidence, Question<?> question, Predicate<TopicAtPrediction> inTime) {
         List<TopicAtPrediction> answers = new ArrayList<>(
@@ -56,12 +59,12 @@ record TopicAtPrediction(Event.Predicted answer) {
         return IntStream.range(0, (int) partitions()).allMatch(partition -> end(partition) == 0);
     }
 
-    /** 0 if there was no such topic. */
+    /** The number of partitions, or 0 if the topic did not exist. */
     long partitions() {
         return PARTITIONS.in(answer).orElse(0L);
     }
 
-    /** A topic that was deleted and created again has the same name but another id. */
+    /** Whether this state belongs to that topic. Compares ids, because a recreated topic has the same name. */
     boolean isOf(Event.TopicSeen topic) {
         return TOPIC_ID.in(answer).equals(Optional.of(topic.id()));
     }

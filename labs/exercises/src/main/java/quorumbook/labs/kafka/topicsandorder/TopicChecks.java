@@ -93,8 +93,8 @@ final class TopicChecks {
             List<Event.LogEntry> entries = log.of(key);
             require(!entries.isEmpty(), "no record with the key {0} was read", key);
             int chosen = TopicsAndOrder.partition(key, partitions);
-            // If the value 1 was sent twice, use the record in the expected partition. The check events-count-up judges
-            // duplicates.
+            // If the value 1 was sent twice, use the record in the expected partition. A separate check,
+            // events-count-up, judges duplicates.
             int first = entries.stream()
                     .filter(entry -> entry.value().equals("1"))
                     .min(Comparator.comparing(entry -> entry.partition() != chosen))
