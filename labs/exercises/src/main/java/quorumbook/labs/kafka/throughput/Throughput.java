@@ -201,7 +201,10 @@ public final class Throughput extends Exercise {
         return pass("the settings are allowed");
     }
 
-    /** The goal is the geometric mean of the two baselines. All of the learner's runs must agree on which side of it they are. */
+    /**
+     * The goal is the geometric mean of the default and the reference producer's throughput. The learner's median run must reach it, but
+     * the check fails only if all of the learner's runs are below it.
+     */
     private static Verdict throughput(Evidence evidence) {
         Evidence phase = evidence.phase(FULL_SPEED);
         require(
