@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * An assignment with its due time for one learner, including any extension. The constructor sanitises the text for display.
  *
- * @param worth the points of each exercise; absent unless the teacher's file of assignments names a rubric
+ * @param worth each exercise's points, and whether full points need the extended check; absent unless the assignments have a rubric
  */
 public record DueDate(String assignment, List<String> exercises, Instant due, Optional<Map<String, Worth>> worth) {
     public DueDate {
