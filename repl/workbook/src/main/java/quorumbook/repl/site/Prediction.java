@@ -13,15 +13,15 @@ import quorumbook.repl.page.timeline.Markup;
 import quorumbook.repl.workbook.html.Markdown;
 
 /**
- * A question before an experiment. Fields that end in {@code html} are already escaped.
+ * The template's data for a question that asks the reader to predict an experiment's result. {@code html} is already escaped.
  *
  * @param choices empty if the answer is typed
- * @param type how the exercise reads the answer
+ * @param type how the exercise parses the answer
  */
 public record Prediction(String id, String html, List<Choice> choices, Optional<AnswerType<?>> type)
         implements LessonPage.Part {
 
-    /** @param reasonHtml empty if the prediction is graded, and none of its choices is then marked as the result */
+    /** One choice. For a graded prediction, {@code reasonHtml} is empty and {@code isResult} is false, so the result is not revealed. */
     public record Choice(String value, String html, boolean isResult, String reasonHtml) {}
 
     static Prediction graded(Block.Predict block, Site site, LessonId lesson, Markdown markdown) {
@@ -41,7 +41,7 @@ public record Prediction(String id, String html, List<Choice> choices, Optional<
         return word + Translator.current().answerWord(word).map(" · "::concat).orElse("");
     }
 
-    /** The options keep the author's order, because they are often servers or numbers. */
+    /** Converts an ungraded prediction. The options are not shuffled, because they are often servers or numbers in a natural order. */
     static Prediction ungraded(Question question, Markdown markdown) {
         List<Choice> choices = IntStream.range(0, question.options().size())
                 .mapToObj(index -> {

@@ -10,9 +10,9 @@ import quorumbook.repl.workbook.web.StageView;
 /** The page of a lesson's recorded run, in one language. */
 public record RunPage(Location location, String title, RecordedRun run, List<Caption> captions) {
     /**
-     * A caption, which is shown until the next one begins.
+     * A caption, which is shown until the next caption begins.
      *
-     * @param from the id of its first frame
+     * @param from the id of the first frame (playback position) of the run at which it is shown
      */
     public record Caption(long from, String text) {}
 
@@ -44,7 +44,7 @@ public record RunPage(Location location, String title, RecordedRun run, List<Cap
         return new RunPage(location, title, run, captions);
     }
 
-    /** The state to show first: the last one under the first caption, because nothing has happened yet in the first frame. */
+    /** The cluster state to show first: the last state before the second caption, because nothing has happened yet at the run's start. */
     public StageView opening() {
         long end = captions.size() > 1 ? captions.get(1).from() : 0;
         return run.stages().stream()

@@ -22,7 +22,7 @@ import quorumbook.repl.site.data.LessonData;
  * The data about the course that all pages of the site share.
  *
  * @param repository the address from which a visitor can clone Quorumbook
- * @param outputs by lesson, in the order of the syllabus: a value for each placeholder, and the outputs that are still valid
+ * @param outputs by lesson, in syllabus order: the values for the lesson's placeholders, and the stored outputs of its unchanged examples
  */
 public record Site(
         CourseContent content,

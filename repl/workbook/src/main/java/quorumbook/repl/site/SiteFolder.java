@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The folder of a site. It lists the files that were written, so that a later run replaces and deletes only those. */
+/** The output folder of a site. A file in it lists the written files, so that a later run replaces and deletes only those files. */
 public record SiteFolder(Path root) {
     private static final String LIST = ".quorumbook-site";
 

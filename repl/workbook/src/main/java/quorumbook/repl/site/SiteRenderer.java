@@ -33,7 +33,7 @@ public final class SiteRenderer {
     private final Site site;
     private final SortedMap<String, String> files = new TreeMap<>();
 
-    /** @param lesson the lesson that {@code failure} belongs to, or else the first lesson */
+    /** @param lesson the lesson of the example {@code failure}; the first lesson if there is no example */
     public record FrontPage(Location location, LessonId lesson, Optional<FailureExample.Shown> failure) {}
 
     public record Reference(Location location, ReferencePage content) {}
@@ -65,7 +65,8 @@ public final class SiteRenderer {
         for (String name : names) {
             try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name))) {
                 String text = new String(in.readAllBytes(), UTF_8);
-                // A page at file:// cannot load modules. A strict block gives a script the same scope.
+                // A page at file:// cannot load modules. Wrapping the script in a strict-mode block keeps its names
+                // local, as in a module.
                 files.put("assets/" + name, name.endsWith(".js") ? "'use strict';\n{\n" + text + "}\n" : text);
             }
         }
@@ -88,7 +89,7 @@ public final class SiteRenderer {
                                 glossary.links(), id -> site.outputsOf(id).values())));
         add(at("search.html"), "search", at("search.html"));
         add(at("index.html"), "front", frontPage(at("index.html")));
-        // A script and not JSON, because a page at file:// cannot fetch.
+        // Write the index as a script instead of JSON, because a page at file:// cannot call fetch().
         String index = JsonMapper.shared().writeValueAsString(SearchIndex.of(site.content(), Translator.current()));
         files.put(at("search-index.js").file(), "globalThis.searchIndex = " + index + ";\n");
     }
