@@ -43,7 +43,7 @@ public record ExampleOutputs(int version, Map<String, String> values, List<Examp
         examples = List.copyOf(examples);
     }
 
-    /** The examples before the first one whose source has changed. Later examples may depend on the effects of the changed one. */
+    /** The stored examples up to the first example whose source has changed. Later outputs may depend on that example, so are invalid. */
     public List<Example> validFor(Lesson lesson) {
         List<Block.Run> runs = lesson.runs();
         return IntStream.range(0, Math.min(runs.size(), examples.size()))

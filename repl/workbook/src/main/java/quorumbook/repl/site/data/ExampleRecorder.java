@@ -27,7 +27,7 @@ import quorumbook.repl.runtime.AttemptResources;
 
 /** Runs the examples of lessons on real servers, and stores their output. It reuses the servers where it can, and runs no check. */
 public final class ExampleRecorder implements AutoCloseable {
-    /** Fixed, so that a new recording changes only the output that has changed. */
+    /** The seed is fixed, so that a new recording has the same given values and differs only where the real output has changed. */
     public static final long SEED = 4711;
 
     private static final Duration INPUT_TIMEOUT = Duration.ofSeconds(90);
@@ -35,7 +35,9 @@ public final class ExampleRecorder implements AutoCloseable {
     /** How long to wait for more output, because a watch fires after the input that caused it has returned. */
     private static final Duration QUIET_PERIOD = Duration.ofMillis(200);
 
-    /** Simulates the time to read a paragraph. A lesson may rely on what the servers do meanwhile, such as deleting an empty container. */
+    /**
+     * Simulates the time to read a paragraph. A lesson may rely on what servers do meanwhile, such as deleting an empty container znode.
+     */
     private static final Duration READING_TIME = Duration.ofSeconds(1);
 
     private static final int MAX_QUIET_WAITS = 10;

@@ -26,10 +26,10 @@ import tools.jackson.databind.node.ObjectNode;
 public record FailureExample(CourseContent content, LessonData data) {
     private static final String RECORDING = "// recording:";
 
-    /** @param introduction plain text, which may be empty */
+    /** The example as the front page shows it. {@code introduction} is plain text, and may be empty. */
     public record Shown(String introduction, FailurePage page) {}
 
-    /** In the current language. Empty if the lesson has no example, or if the current checks do not fail on it. */
+    /** Builds the example in the current language. Empty if the lesson has no example, or if the current checks do not fail on it. */
     public Optional<Shown> shown() {
         return content.failureExcerpt(data.lesson().id()).flatMap(excerpt -> {
             List<String> lines = Translator.current()
@@ -49,7 +49,7 @@ public record FailureExample(CourseContent content, LessonData data) {
         });
     }
 
-    /** Does nothing if the lesson has no such example. */
+    /** Stores a copy of a wrong answer's recorded history, without the hidden lines. Does nothing if the lesson has no failure example. */
     void copyFromRecording() throws IOException {
         Optional<String> source = content.failureExcerpt(data.lesson().id());
         if (source.isEmpty()) {
@@ -77,7 +77,7 @@ public record FailureExample(CourseContent content, LessonData data) {
                 .collect(Collectors.joining()));
     }
 
-    /** Works on the JSON, because several kinds of event hold a source line. */
+    /** Empties the text of the event's source lines that must not be shown. Works on JSON, because several event types have such lines. */
     private static String withoutOtherLines(String event, List<String> shown) {
         JsonNode tree = JsonMapper.shared().readTree(event);
         for (JsonNode sourceLine : tree.findParents("text")) {

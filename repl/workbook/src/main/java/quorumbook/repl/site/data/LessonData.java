@@ -20,7 +20,7 @@ import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The files beside a lesson that only the site uses. Reading one that is damaged throws a {@link CourseException}. */
+/** The files beside a lesson that only the static site uses. Reading a damaged file throws a {@link CourseException}. */
 public record LessonData(Lesson lesson) {
     private static final String EXAMPLES = ".examples.json";
     private static final String DEMO_SCRIPT = ".demo.jsh";
@@ -38,7 +38,7 @@ public record LessonData(Lesson lesson) {
         return lesson.runs().stream().skip(outputs().validFor(lesson).size()).toList();
     }
 
-    /** The inputs of the recorded run, which are typed after the examples. Its comments are captions. */
+    /** The inputs of the lesson's demo, which are typed after the examples. The comments, which are captions, are removed. */
     Optional<String> demoScript() {
         return parse(DEMO_SCRIPT, script -> script.replaceAll("(?m)^//.*\\R?", ""));
     }

@@ -18,7 +18,7 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.PartitionProbe;
 import quorumbook.repl.attempt.AttemptSession;
 
-/** Observes the servers between the inputs of a recorded run, and the first partition of each topic that existed before it. */
+/** Observes the servers between the inputs of a recorded run. Also observes the first partition of each topic that existed at the start. */
 final class RunSampler {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -32,7 +32,7 @@ final class RunSampler {
         this.partitions = partitions;
     }
 
-    /** Takes the first sample. Earlier events of the attempt are left out. */
+    /** Creates a sampler and takes the first sample. Its history leaves out the attempt's earlier events. */
     static RunSampler start(AttemptSession session) throws InterruptedException {
         Bench bench = session.attempt().bench();
         RunSampler sampler = new RunSampler(
@@ -54,7 +54,7 @@ final class RunSampler {
                 .orElseThrow(() -> new ClusterException("The brokers did not list their topics."));
     }
 
-    /** Waits for an observation that is newer than this call. */
+    /** Takes a sample of the servers and partitions. Waits for an observation of the servers that is newer than this call. */
     void sample() throws InterruptedException {
         Instant now = Instant.now();
         Observation observation = Eventually.look(
