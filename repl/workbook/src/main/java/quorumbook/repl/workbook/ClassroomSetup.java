@@ -6,7 +6,7 @@ import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Screen;
 
-/** Creates a workbook's link to a class, with the progress of earlier starts. */
+/** Creates a workbook's {@link ClassroomLink}, and loads the progress of the workbook's earlier starts into it. */
 final class ClassroomSetup {
     private ClassroomSetup() {}
 

@@ -13,7 +13,7 @@ import quorumbook.repl.page.Span;
  * always opens the next lesson of the syllabus, so without these notes they would miss some lessons and repeat others.
  */
 record CourseOrderNotes(Syllabus syllabus, ProgressSummary standing) {
-    /** Lists the earlier lessons of the track that were never opened. It does so only at the end of a chapter, to avoid repetition. */
+    /** Lists the earlier lessons of the track that were never opened. To avoid repetition, the page is empty unless a chapter ends here. */
     Page onLeaving(LessonId id) {
         String missed = syllabus.tracks().stream()
                 .filter(track -> track.chapters().stream().anyMatch(chapter -> endsWith(chapter, id)))

@@ -6,7 +6,8 @@ import java.util.stream.LongStream;
 import quorumbook.labs.kit.Causes;
 
 /**
- * Chooses the seed of a drill's next attempt, so that a cause that the learner has solved recurs only after all others are solved.
+ * Chooses the seed for the next attempt at a drill: a troubleshooting exercise whose seed selects the cause of the problem. A cause that
+ * the learner has solved recurs only after all other causes are solved.
  *
  * @param passed the seeds of the attempts that have passed
  */

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates Java inputs that recreate files in the given {@code folder}, for an attempt that has a different folder. */
+/** Generates Java inputs that recreate files in {@code given("folder")}, so that another attempt gets the files in its own folder. */
 final class FilesInJava {
     private static final String WRITE = """
             void write(String name, String... lines) throws Exception {

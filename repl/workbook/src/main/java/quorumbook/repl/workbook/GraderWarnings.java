@@ -34,7 +34,8 @@ public final class GraderWarnings {
         Lab lab = content.lab(exercise).orElseThrow();
         int level = content.syllabus().javaLevel();
         if (level >= Runtime.version().feature()) {
-            // The learner has already seen such lines as compile errors.
+            // This JVM is not newer than the grader's Java, so the learner has already seen any too new syntax as a
+            // compile error.
             return Page.empty();
         }
 

@@ -27,14 +27,14 @@ public final class IdePasses {
                 ProgressSummary.of(journal.readFrom(0).entries()).hasOpenedAnswer(exercise.toString());
         String header =
                 Submission.header(lab, seed) + (hasOpenedAnswer ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
-        // With file marks, line numbers count from each mark. Without them, a header at the top would shift the line
-        // numbers.
+        // If the source has marks that separate several files, line numbers count from each mark. Otherwise a header
+        // would shift them.
         String work = JavaSources.of(source).filter(JavaSources::isMarked).isPresent()
                 ? header + source
                 : source + "\n" + header;
         Solutions solutions = Solutions.in(Optional.of(journal.sibling("solutions")));
-        // Adopt the stored solutions first. Otherwise each run of a changed class would leave a numbered copy of the
-        // previous solution.
+        // Mark the stored solutions as this process's own, so that replacing one does not leave a numbered backup copy
+        // after each run.
         solutions.adopt();
         solutions.save(exercise, work + new PromptVerdict(true, List.of(), List.of()).line());
         journal.append(ProgressSummary.entry("checked", exercise.toString(), JOURNAL_DETAILS));

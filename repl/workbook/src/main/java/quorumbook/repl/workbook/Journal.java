@@ -102,7 +102,7 @@ public final class Journal {
         FolderLock.holding(sibling("").toAbsolutePath(), () -> write(entry));
     }
 
-    /** Uses no channel, because an interrupt would close it. */
+    /** Appends with a stream instead of a FileChannel, because an interrupt would close a channel. */
     private void write(Entry entry) throws IOException {
         try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
             out.write(((endsWithIncompleteLine() ? INCOMPLETE_LINE_END : "") + entry.line())

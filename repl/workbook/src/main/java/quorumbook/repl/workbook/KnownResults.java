@@ -12,7 +12,7 @@ import quorumbook.repl.attempt.Submission;
 final class KnownResults {
     private KnownResults() {}
 
-    /** The result is known if the input was the lesson's experiment for the question. */
+    /** Marks a question's result as known if the input is the lesson's example that runs the experiment for that question. */
     static void afterInput(Attempt attempt, Reading reading, String input) {
         Map<String, String> values = attempt.given().values();
         String typed = Submission.withGivenValues(input, values).replaceAll("\\s+", " ");
@@ -24,8 +24,8 @@ final class KnownResults {
     }
 
     /**
-     * The result is known if the servers show that the learner has run an experiment of their own. If that cannot be determined, the answer
-     * counts as a prediction.
+     * Marks the result as known if the servers' state shows that the learner has already run the experiment. If that cannot be determined,
+     * the answer counts as a prediction.
      */
     static void beforeAnswer(Attempt attempt, String question) throws InterruptedException {
         try {
@@ -39,7 +39,7 @@ final class KnownResults {
         }
     }
 
-    /** The results are known if a check has run the experiments, and has reported an answer as wrong. */
+    /** If a check has reported a wrong prediction, marks as known the results of all answered questions that cannot be answered again. */
     static void afterCheck(Attempt attempt, Report report) {
         List<Event> evidence = report.judged().stream()
                 .flatMap(judged -> report.evidence(judged).stream())

@@ -14,11 +14,11 @@ import quorumbook.repl.workbook.program.ProgramStore;
  * All stored data of a learner, and the link that shares some of it with a class. Besides the files in docs/contributing/formats.md, the
  * data folder has these:
  * <ul>
- * <li>{@code programs/TRACK/.NAME.jsh.start} is the initial text of a program's file. While the two are equal, the file may be regenerated.
+ * <li>{@code programs/TRACK/.NAME.jsh.start} is a program file's initial text. A program file that still has it may be regenerated.
  * <li>{@code definitions/TRACK/NAME.jsh} of a programming exercise, and the copies of opened files in {@code NAME.jsh.opened/}, are from
  * releases up to 1.3.0. They provide the initial text of the program's file, and are never changed.
  * <li>{@code .lock} in a folder is locked while a file there is read and replaced.
- * <li>{@code .open} is locked by each open workbook. Without file locks, every start keeps copies as if another workbook were open.
+ * <li>{@code .open} is locked by each open workbook. Without file locks, a workbook backs up files as if another workbook were open.
  * <li>{@code failure.html} and {@code feedback/} have pages of failing cases.
  * <li>{@code history} has the typed lines, and {@code language} has the language that was chosen last, for all courses.
  * </ul>
@@ -39,7 +39,8 @@ record LearnerData(
         Screen screen = host.screen();
         LearnerProgress progress = LearnerProgress.of(journal, screen);
         Solutions solutions = Solutions.in(journal.map(each -> each.sibling("solutions")));
-        // Copying another computer's data folder over this one replaces the journal, but keeps the solutions of both.
+        // The journal may lack a pass: copying another computer's data folder here replaces the journal, but keeps the
+        // stored solutions.
         content.syllabus().lessons().stream().filter(solutions::isStored).forEach(progress.summary()::markSolved);
         Optional<Path> folder = journal.map(each -> each.sibling(".").normalize());
         LessonDefinitions definitions = new LessonDefinitions(folder, content, host.interpreters(), screen);

@@ -50,7 +50,7 @@ final class LearnerProgress {
         }
     }
 
-    /** Includes what other workbooks and the tests of an IDE have written until now. */
+    /** The current summary. It includes the entries that other workbooks and the tests in an IDE have written to the journal. */
     ProgressSummary summary() {
         try {
             readNewEntries();
@@ -98,8 +98,8 @@ final class LearnerProgress {
     }
 
     /**
-     * Records a quiz answer. Earlier releases resume at the lesson of the last line, so the entry names the open lesson, and the question's
-     * lesson is in its details.
+     * Records a quiz answer. Earlier releases resume at the lesson of the journal's last entry. So the entry's lesson is the open lesson,
+     * and the question's lesson is in the entry's details.
      */
     void answered(QuizAnswer answer) {
         write(new Journal.Entry(
@@ -116,7 +116,7 @@ final class LearnerProgress {
         write(ProgressSummary.entry(kind, lesson.toString(), details));
     }
 
-    /** Entries that failed earlier are written first, in their order, because a full disk may have space again. */
+    /** Writes the entry. Entries that could not be written earlier are retried first, because a full disk may have space again. */
     private void write(Journal.Entry entry) {
         summary().add(entry);
         if (journal.isEmpty()) {

@@ -33,12 +33,14 @@ final class LessonAutosave {
         return true;
     }
 
-    /** A pass has archived the inputs, so they must be saved again if a later check fails. */
+    /** Makes {@link #saveInputs} save all inputs again. This is needed if a check fails after a pass, because the pass archived them. */
     void markUnsaved() {
         savedInputs = 0;
     }
 
-    /** Saves the inputs with the verdict's line, because they may be handed in after a restart without being restored. */
+    /**
+     * Saves the inputs followed by {@code line}, which states the last verdict. After a restart, they may be handed in without a new check.
+     */
     void saveVerdict(String line) {
         if (!lesson.isSolved()
                 && lesson.program().isEmpty()
@@ -48,7 +50,7 @@ final class LessonAutosave {
         }
     }
 
-    /** A new attempt begins with an empty folder, so {@code /restore} needs Java that writes the files again. */
+    /** Saves the attempt's files as Java that writes them again, because {@code /restore} begins with an empty folder. */
     void saveFiles() {
         Map<String, String> files = readableFiles();
         if (!files.isEmpty()) {
@@ -56,7 +58,7 @@ final class LessonAutosave {
         }
     }
 
-    /** Also records the seed again if another workbook has changed it, because {@code /restore} uses the journal's last seed. */
+    /** Saves the inputs. Also records the seed again if another workbook has changed it, because {@code /restore} uses the last seed. */
     private void saveUnfinished(String inputs) {
         if (data.progress()
                 .summary()
@@ -75,7 +77,7 @@ final class LessonAutosave {
         return HandInLines.withEndMarks(lines, lesson.session().typed(), Map.of());
     }
 
-    /** The attempt's files; empty if they cannot be read. That must not prevent leaving the lesson, and the folder remains on the disk. */
+    /** The attempt's files; empty if they cannot be read. A read error must not prevent leaving the lesson, and the files stay on disk. */
     Map<String, String> readableFiles() {
         try {
             return lesson.files();

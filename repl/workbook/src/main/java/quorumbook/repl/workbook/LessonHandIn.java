@@ -58,7 +58,7 @@ public final class LessonHandIn {
                         .orElse("");
     }
 
-    /** Returns the work with that report's verdict. Later hand-ins have the verdict too, for as long as the work is the same. */
+    /** Appends the report's verdict to the work. Also remembers the verdict, for later hand-ins of the same work. */
     public String noteVerdict(String work, Report report) {
         Optional<PromptVerdict> verdict =
                 PromptVerdict.of(report, lesson.program().isEmpty());

@@ -21,8 +21,8 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
- * Moves between lessons and their steps. Only reading another lesson never ends an unfinished attempt, which keeps the cluster. The session
- * of the shown lesson starts only when the learner runs something there, and agrees to end that attempt.
+ * Moves between lessons and their steps. An unfinished attempt keeps running on the cluster while the learner only reads another lesson.
+ * That lesson's session starts when the learner runs something in it, and agrees to end the unfinished attempt.
  */
 public final class LessonNavigator {
     private static final String WELCOME_BACK =
@@ -34,7 +34,7 @@ public final class LessonNavigator {
     private final LearnerData data;
     private final LongSupplier seeds;
 
-    // The status line and the live page read it from their own threads.
+    // Volatile, because the status line and the live page read it from their own threads.
     private volatile OpenLesson current;
 
     /** The unfinished attempt that has the cluster while another lesson is on the screen. */
@@ -61,7 +61,7 @@ public final class LessonNavigator {
         return hasOpened;
     }
 
-    /** Opens the lesson that was open last, at its step and with its values; the first lesson for a newcomer. */
+    /** Opens the lesson that was open last, at its step and with its given values. Opens the first lesson for a new learner. */
     public Page resume() {
         Page page = openLast();
         return page.then(current.program().map(LearnerProgram::unsavedNote).orElse(Page.empty()));
@@ -132,7 +132,7 @@ public final class LessonNavigator {
     /**
      * Shows a lesson, and keeps an unfinished attempt running.
      *
-     * @param step if empty, the step at which an unfinished attempt was left, or else the first
+     * @param step if empty, the step at which an unfinished attempt was left, or else the first step
      */
     public Page visit(LessonId id, OptionalInt step) {
         return visit(id, step, false);
@@ -211,7 +211,7 @@ public final class LessonNavigator {
                 .findFirst();
     }
 
-    /** Whether moving on leaves out the lessons that are not on the syllabus's core path. */
+    /** Whether navigation skips the lessons that are not on the core path, the syllabus's short selection of lessons. */
     public boolean followsCorePath() {
         return data.progress().summary().followsCorePath()
                 && !content.syllabus().core().isEmpty();
@@ -327,7 +327,7 @@ public final class LessonNavigator {
                 : Page.empty();
     }
 
-    /** Ends the suspended attempt after a confirmation. A script only gets the warning, because its next line would not be an answer. */
+    /** Ends the suspended attempt if the learner confirms. A script is only warned, because it cannot answer the confirmation question. */
     private void endSuspended() {
         if (suspended.isEmpty()) {
             return;

@@ -9,7 +9,7 @@ import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.workbook.program.ProgramSubmission;
 
-/** Decides what Enter, and the page's main button, do next in an open lesson. */
+/** Decides which input is offered next in an open lesson. Enter on an empty line, or the live page's main button, accepts the offer. */
 public final class LessonOffer {
     private final OpenLesson lesson;
     private Optional<String> command = Optional.empty();
@@ -20,7 +20,7 @@ public final class LessonOffer {
         this.lesson = lesson;
     }
 
-    /** The input that Enter runs, or fills in to be completed, on an empty line. */
+    /** The offered input. Enter on an empty line runs it or, if it is incomplete, puts it on the line for the learner to complete. */
     public Optional<String> line() {
         AttemptSession session = lesson.session();
         Reading reading = lesson.reading();
@@ -51,7 +51,9 @@ public final class LessonOffer {
         return needsServers() ? Optional.of("/task") : next;
     }
 
-    /** Whether the learner still has to start the servers. Some checks start them, so the task must also mention {@code /start}. */
+    /**
+     * Whether the learner must still start the servers: all are down, and the task mentions {@code /start} (else a check may start them).
+     */
     private boolean needsServers() {
         AttemptSession session = lesson.session();
         boolean areAllDown = session.observation()
@@ -62,24 +64,26 @@ public final class LessonOffer {
         return areAllDown && !hasStartedOne && lesson.reading().commandsInTask().contains(Command.START);
     }
 
-    /** Enter runs this command, until the learner works on the exercise, checks it or turns to another part. */
+    /** Offers this command, until the learner works on the exercise, checks it, or moves to another step of the lesson. */
     public void set(String offered) {
         command = Optional.of(offered);
     }
 
-    /** Ends the offer of that command, and returns whether there was one. */
+    /** Stops offering that command, and returns whether it was offered. */
     public boolean take(String offered) {
         boolean wasOffered = command.equals(Optional.of(offered));
         command = command.filter(any -> !wasOffered);
         return wasOffered;
     }
 
-    /** The check to offer after an edit. Once the learner has requested the extended check, that one is offered until it passes. */
+    /**
+     * The command to offer after an edit: {@code /check}, or {@code /check extended} if the learner has tried that and not yet passed it.
+     */
     public String checkCommand() {
         return worksOnExtended ? "/check extended" : "/check";
     }
 
-    /** Offers {@code /restore}, unless the program's file has all the work. */
+    /** Offers {@code /restore}, unless the program's file already contains all the work in the earlier inputs. */
     void offerRestore(String earlier) {
         AttemptSession session = lesson.session();
         offersRestore = lesson.program()

@@ -95,8 +95,8 @@ final class LessonRecorder implements SessionListener {
 
     @Override
     public void inputEnded() {
-        // Prepare the compiler now, because the live page's editor needs what an example has just defined, and because
-        // a learner who resumes may run a check without viewing the task first.
+        // Prepare the compiler after each input. The live page's editor needs the definitions that an example has just
+        // made. Also, a learner who resumes a lesson may run a check without viewing the task first.
         lesson.program()
                 .filter(any -> lesson.session().screen().isAttended())
                 .ifPresent(LearnerProgram::prepareCompiler);

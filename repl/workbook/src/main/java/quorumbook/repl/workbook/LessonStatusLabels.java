@@ -9,7 +9,7 @@ import quorumbook.repl.page.Span;
 public final class LessonStatusLabels {
     private LessonStatusLabels() {}
 
-    /** A lesson without an exercise is finished once its last part has been shown. */
+    /** The label in the table of contents. A lesson without an exercise is "finished" once its last step has been shown. */
     public static Span inContents(CourseContent content, ProgressSummary progressSummary, LessonId id) {
         Optional<ProgressSummary.Lesson> lesson = progressSummary.lesson(id.toString());
         boolean isFinished = content.lab(id).isEmpty()

@@ -9,7 +9,10 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.Section;
 
-/** The section after a programming task that shows how to run the program. {@code /try} runs it. Enter does not offer its lines, because trying is optional. */
+/**
+ * The section after a programming task that shows how to run the program. {@code /try} runs its code blocks. Unlike a lesson's examples,
+ * they are not suggested when the learner presses Enter, because running them is optional.
+ */
 public record LinesToTry(String markdown) {
 
     private static final Pattern FENCE = Pattern.compile("(?ms)^```command\n(.*?)\n```$");

@@ -17,7 +17,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.workbook.program.LearnerProgram;
 import quorumbook.repl.workbook.program.ProgramEdits;
 
-/** A lesson with its reading position and its session. */
+/** The lesson that the learner has open, with its reading position and its attempt session. */
 public final class OpenLesson {
     private final LearnerData data;
     private final long seed;
@@ -66,12 +66,12 @@ public final class OpenLesson {
         return edits;
     }
 
-    /** The current step. A programming task ends with its signatures and its file. */
+    /** The page of the current step. A programming task is followed by the methods to write and the path of the program's file. */
     public Page page() {
         return reading.page().then(reading.isAtTask() ? programSummary() : Page.empty());
     }
 
-    /** See {@link LearnerProgram#summary}. */
+    /** The methods to write and the path of the program's file; an empty page if the lesson has no program. */
     public Page programSummary() {
         return program.map(LearnerProgram::summary).orElse(Page.empty());
     }
@@ -146,7 +146,7 @@ public final class OpenLesson {
         return edits.map(each -> each.restorable(inputs)).orElse(inputs);
     }
 
-    /** Takes note that {@code /restore} has run, and moves the offer past the last example among those inputs. */
+    /** Records that {@code /restore} has run these inputs. If the last is an example, Enter then offers the input after that example. */
     public void restored(List<String> inputs) {
         offer.endRestore();
         inputs.stream()
@@ -170,7 +170,7 @@ public final class OpenLesson {
                 .orElse(Map.of());
     }
 
-    /** This lesson's Java definitions. If the session has started, this first waits until those of an earlier start are restored. */
+    /** This lesson's Java definitions. If the session has started, first waits until the definitions from an earlier run are restored. */
     List<String> definitions() throws InterruptedException {
         if (session.isStarted() && data.definitions().needRestoring(id())) {
             session.awaitReady();
@@ -184,8 +184,8 @@ public final class OpenLesson {
     }
 
     /**
-     * Reports a compilation to the class. A failure is also written to the journal, because the server notices only a count of checks that
-     * is higher than before, even after a restart.
+     * Reports a compilation to the teacher's server. A failure counts as a check, and is also written to the journal: the server notices a
+     * check only if the count is higher than before, so the count must survive a restart.
      */
     public void noteCompilation(boolean succeeded) {
         if (succeeded) {

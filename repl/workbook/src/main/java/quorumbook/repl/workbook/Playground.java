@@ -69,7 +69,7 @@ public final class Playground implements AutoCloseable {
                 .toList();
     }
 
-    /** Binds the standard ports of servers that are down, so that no other program takes them before {@link #freePorts}. */
+    /** Binds the standard ports of servers that are down, so that no other program takes those ports before {@link #freePorts}. */
     public void occupyPorts() {
         Optional<Cluster> ready = session.attemptNow().map(Attempt::cluster);
         ready.ifPresent(cluster -> standardPorts(cluster.spec()).stream()
@@ -78,7 +78,7 @@ public final class Playground implements AutoCloseable {
                 .forEach(port -> port.occupy().ifPresent(occupiedPorts::add)));
     }
 
-    /** Call it before anything that may start a server. */
+    /** Releases the ports that {@link #occupyPorts} has bound. Must be called before anything that may start a server. */
     public void freePorts() {
         occupiedPorts.forEach(Runnable::run);
         occupiedPorts.clear();

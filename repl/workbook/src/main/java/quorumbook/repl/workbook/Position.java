@@ -44,7 +44,7 @@ final class Position {
     /**
      * The step at which a lesson is resumed.
      *
-     * @param isBuiltIn whether the lesson is built in. Only for those can a step number from an earlier release be converted to a position.
+     * @param isBuiltIn whether the lesson is built in; only then can a step number from an earlier release be converted to a position
      */
     static int stepIn(Lesson lesson, ProgressSummary progressSummary, boolean isBuiltIn) {
         String id = lesson.id().toString();
@@ -58,7 +58,7 @@ final class Position {
                 .orElse(number);
     }
 
-    /** The welcome lesson restarts from its beginning. Resumed on new servers, its experiment would seem to lose a confirmed write. */
+    /** Whether the position is inside the welcome lesson. That lesson then restarts, because new servers would lack its earlier write. */
     private static boolean isInFirstExperiment(String lesson, String position) {
         return lesson.equals(PracticeCluster.WELCOME.toString()) && !position.equals(END);
     }

@@ -31,7 +31,10 @@ public final class Quizzes {
         this.clock = clock;
     }
 
-    /** Questions may reveal the solution, so they are unlocked when the exercise has passed, or when a lesson without one is opened. */
+    /**
+     * Whether the lesson's quiz is unlocked. Questions may reveal the solution, so an exercise must pass first. Other lessons must be
+     * opened.
+     */
     public boolean isUnlocked(LessonId lesson) {
         return isUnlocked(lesson, data.progress().summary());
     }
@@ -50,7 +53,7 @@ public final class Quizzes {
                 .toList();
     }
 
-    /** The longest overdue first. */
+    /** The questions that are due for review, the longest overdue first. */
     public List<Item> due() {
         LocalDate today = LocalDate.now(clock);
         return schedule().stream()
@@ -59,7 +62,7 @@ public final class Quizzes {
                 .toList();
     }
 
-    /** Empty if no question has been answered. */
+    /** The days until the next question is due for review. Empty if no question has been answered. */
     public Optional<Long> daysUntilNext() {
         return schedule().stream()
                 .filter(entry -> item(entry).isPresent())
@@ -77,7 +80,7 @@ public final class Quizzes {
                 .findFirst();
     }
 
-    /** One line if questions are due, or else nothing. */
+    /** A one-line reminder if questions are due for review, or else an empty page. */
     public Page reminder() {
         int count = due().size();
         return count == 0

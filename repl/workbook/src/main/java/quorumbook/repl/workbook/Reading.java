@@ -25,9 +25,14 @@ import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.program.Examples;
 
-/** The text of the open lesson with this attempt's given values, the current step, and the example that Enter offers next. */
+/**
+ * The learner's reading state in the open lesson: its text with this attempt's given values, the current step (a part that is shown at
+ * once), and the input that is offered when the learner presses Enter.
+ */
 public final class Reading {
-    /** After this many other inputs, the examples are no longer offered. A single input may be only a variation of the example. */
+    /**
+     * After this many inputs other than the examples, the examples are no longer offered. One such input may be a variation of an example.
+     */
     private static final int INPUTS_TO_SKIP_EXAMPLES = 2;
 
     private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
@@ -35,7 +40,7 @@ public final class Reading {
     private final Lesson english;
     private final Map<String, String> given;
     private final List<Step> steps;
-    // The live page reads it from a thread of its own.
+    // Volatile, because the live page reads these fields from its own thread.
     private volatile int step;
     private volatile int furthestStep;
     private volatile int offerIndex;
@@ -59,7 +64,7 @@ public final class Reading {
         return english.id();
     }
 
-    /** In the current language. A translation has the same steps. */
+    /** The lesson in the current language, with the given values filled in. A translation has the same steps. */
     Lesson lesson() {
         Translator language = Translator.current();
         Translated cached = translated
@@ -157,7 +162,7 @@ public final class Reading {
         return steps.isEmpty() ? List.of() : steps.get(step).offers();
     }
 
-    /** Moves past an example that was run, or past all examples once the learner works on something else. */
+    /** Advances the offered input past an example that was run, or past all examples once the learner works on something else. */
     public void entered(String text) {
         List<String> remaining = offers().stream().skip(offerIndex).toList();
         boolean isWork = Language.of(text) != Language.COMMAND
@@ -186,7 +191,7 @@ public final class Reading {
         return page("", blocks, startOfTask(blocks));
     }
 
-    /** The offset in the Markdown of all these blocks. */
+    /** The offset at which the task starts in the concatenated Markdown of the blocks. */
     private static int startOfTask(List<Block> blocks) {
         StringBuilder earlier = new StringBuilder();
         for (Block block : blocks) {
@@ -199,7 +204,7 @@ public final class Reading {
         return earlier.lastIndexOf("\n## ") + 1;
     }
 
-    /** The commands that the task names as code. */
+    /** The commands that appear in the task's code spans. */
     public Set<Command> commandsInTask() {
         return CODE_SPAN
                 .matcher(task().plainText())
@@ -227,7 +232,9 @@ public final class Reading {
                 : page;
     }
 
-    /** A lesson with an exercise mentions its quiz after the pass instead. */
+    /**
+     * Whether to mention the quiz: at the last step of a lesson without an exercise. Other lessons mention it after the exercise passes.
+     */
     private boolean isTimeForQuiz() {
         boolean hasExercise = english.blocks().stream().anyMatch(Block.CheckHints.class::isInstance);
         return step == steps.size() - 1 && !hasExercise && !english.questions().isEmpty();
@@ -253,7 +260,7 @@ public final class Reading {
                 .toList();
     }
 
-    /** Moves the offer past that example, if it is still to come. */
+    /** Stops offering that example and the examples before it, if it has not been run or skipped yet. */
     public void skipExample(Block.Run example) {
         if (comingExamples().contains(example)) {
             entered(example.source().strip());

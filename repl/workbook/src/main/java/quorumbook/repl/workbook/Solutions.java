@@ -24,13 +24,13 @@ public final class Solutions {
         return new Solutions(folder);
     }
 
-    /** See {@link LessonFiles#adopt}. */
+    /** Treats the existing files as written by this workbook, so that they are replaced without a backup copy. */
     void adopt() {
         files.ifPresent(LessonFiles::adopt);
     }
 
     /**
-     * Replaces the stored solution. If another workbook wrote the old one, a copy of it is retained.
+     * Replaces the stored solution. If another workbook wrote the old solution, a backup copy is retained.
      *
      * @throws IOException if the file could not be written; the solution then stays in memory, and the next call writes it
      */

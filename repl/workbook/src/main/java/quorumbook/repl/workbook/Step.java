@@ -8,7 +8,7 @@ import quorumbook.lessons.Lesson;
 
 /** The part of a lesson that is shown at once: prose, followed by the examples, questions or task that it introduces. */
 public record Step(List<Block> blocks) {
-    /** Matches a question such as "Question 2, for step 4". It is answered during the task, so its own step does not offer it. */
+    /** Matches a question such as "Question 2, for step 4", which is answered at a step of the task. {@link #offers} leaves it out. */
     private static final Pattern FOR_A_STEP = Pattern.compile("(?i)\\bstep \\d");
 
     public Step {
@@ -39,7 +39,7 @@ public record Step(List<Block> blocks) {
         return steps;
     }
 
-    /** The lines that this step offers at the prompt, one after the other. */
+    /** The inputs that the prompt suggests, one after the other, when the learner presses Enter in this step. */
     List<String> offers() {
         List<String> offers = new ArrayList<>();
         for (Block block : blocks) {

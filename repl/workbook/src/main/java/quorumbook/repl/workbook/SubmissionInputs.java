@@ -17,8 +17,8 @@ final class SubmissionInputs {
     private SubmissionInputs() {}
 
     /**
-     * The typed inputs or, if the exercise judges files, Java that writes those files. The grader starts without definitions, so the inputs
-     * are preceded by this lesson's definitions, and by those of other lessons that they use.
+     * The typed inputs or, if the exercise judges files, Java that writes those files. The grader starts without Java definitions, so the
+     * inputs are preceded by this lesson's definitions, and by any definitions from other lessons that this code uses.
      */
     static List<String> of(OpenLesson lesson) throws InterruptedException {
         Map<String, String> files = lesson.files();
@@ -44,7 +44,9 @@ final class SubmissionInputs {
         return Stream.concat(before, typed.stream()).toList();
     }
 
-    /** A definition that asks for a value that is not given here was written for another exercise, and would fail. */
+    /**
+     * Whether each {@code given("name")} in the definition has a value here. Otherwise it was written for another exercise, and would fail.
+     */
     private static boolean fits(String definition, Map<String, String> given) {
         return GIVEN.matcher(definition).results().allMatch(asked -> given.containsKey(asked.group(1)));
     }

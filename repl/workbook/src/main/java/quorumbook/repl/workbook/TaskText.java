@@ -18,8 +18,8 @@ import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.program.Starter;
 
 /**
- * Adapts a lesson's task for a reader who has only a source file, as Markdown. It leaves out how to try a program at the prompt, and adds
- * the questions and SQL tables that the lesson has shown earlier. It relies on code spans and punctuation, so it works in any language.
+ * Adapts a lesson's task, as Markdown, for a reader who has only a source file. Leaves out how to try a program at the prompt, and adds the
+ * questions and SQL tables that the lesson has shown earlier. Uses code spans and punctuation, so it works in any language.
  *
  * @param lesson in the current language
  * @param methods the names of the methods that the learner has to write
@@ -163,7 +163,10 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
                 || CODE_SPAN.matcher(text).results().anyMatch(span -> isPromptCommand(span.group(1)));
     }
 
-    /** Whether the command works only at the prompt. A class can have saved commands as comments, and the IDE replaces /edit and /check. */
+    /**
+     * Whether the command works only at the prompt. Commands that a hand-in saves also work as comments in a class. An IDE has its own
+     * equivalents of /edit and /check.
+     */
     private static boolean isPromptCommand(String line) {
         return Command.in(line)
                 .filter(command -> !command.isSaved() && !line.equals("/check") && !line.equals("/edit"))

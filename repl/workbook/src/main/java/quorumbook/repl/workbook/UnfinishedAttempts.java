@@ -21,7 +21,7 @@ final class UnfinishedAttempts {
     private final Optional<LessonFiles> files;
     private final Screen screen;
 
-    /** What this workbook has last read or saved. */
+    /** The inputs that this workbook has last read or saved, by lesson. */
     private final Map<LessonId, String> known = new HashMap<>();
 
     private final Set<LessonId> unwritten = new HashSet<>();
@@ -34,7 +34,7 @@ final class UnfinishedAttempts {
         this.screen = screen;
     }
 
-    /** See {@link LessonFiles#adopt}. */
+    /** Treats the existing files as written by this workbook, so that they are replaced without a backup copy. */
     void adopt() {
         files.ifPresent(LessonFiles::adopt);
     }
@@ -54,7 +54,7 @@ final class UnfinishedAttempts {
         change(lesson, inputs, () -> files.orElseThrow().replace(lesson, inputs));
     }
 
-    /** Stops offering the inputs. Their file stays as {@code NAME.previous.jsh}. */
+    /** Stops offering the inputs for {@code /restore}. Their file is renamed to {@code NAME.previous.jsh}. */
     void archive(LessonId lesson) {
         change(lesson, "", () -> files.orElseThrow().rename(lesson, lesson.name() + ".previous.jsh"));
     }

@@ -40,7 +40,7 @@ public final class Workbook implements AutoCloseable {
     private final LessonNavigator navigator;
     private Clock reviewClock = Clock.system(ZoneId.systemDefault());
 
-    // The status line and the live page read it from their own threads.
+    // Volatile, because the status line and the live page read it from their own threads.
     private volatile Optional<Playground> playground = Optional.empty();
 
     /**
@@ -85,7 +85,7 @@ public final class Workbook implements AutoCloseable {
         return mirror;
     }
 
-    /** The host of the lessons' sessions. The playground has its own. */
+    /** The host of the lessons' sessions. The playground has a separate host. */
     public SessionHost host() {
         return host;
     }
@@ -122,7 +122,7 @@ public final class Workbook implements AutoCloseable {
         return data.programs();
     }
 
-    /** The program that input goes to. Empty in the playground, and in a lesson that asks for none. */
+    /** The learner's program in the open lesson. Empty in the playground, and in a lesson without a programming exercise. */
     public Optional<LearnerProgram> openProgram() {
         return playground.isPresent() ? Optional.empty() : lesson().program();
     }
@@ -162,7 +162,7 @@ public final class Workbook implements AutoCloseable {
         return playground;
     }
 
-    /** Replaces the playground, if there is one. The lesson's servers keep running. */
+    /** Starts a playground, and ends any previous playground. The lesson's servers keep running. */
     public void startPlayground(ClusterSpec cluster) {
         endPlayground();
         playground = Optional.of(new Playground(app, screen(), cluster));
