@@ -14,7 +14,7 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
-/** Shows the model answer of the exercise. In a project, it also chooses the code with which a stage starts. */
+/** Shows the exercise's model answer. In a project (a series of exercises, called stages), it can also load the previous stage's code. */
 final class AnswerCommand implements CommandHandler<Workbook> {
 
     private static final String PREVIOUS = "previous";

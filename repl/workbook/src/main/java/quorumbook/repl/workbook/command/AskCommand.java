@@ -18,7 +18,7 @@ import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.web.LastFailure;
 
-/** Raises or lowers the learner's hand on the teacher's page. */
+/** Handles {@code /ask}: sends or cancels a request for help, which the teacher's page shows as a raised hand. */
 final class AskCommand implements CommandHandler<Workbook> {
     private static final String SHARE = "--share";
     private static final String CANCEL = "--cancel";

@@ -41,8 +41,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
-        // Unknown arguments in a script are ignored. But a misspelt "extended" must not give a pass that looks like an
-        // extended one.
+        // Unknown arguments in a script are ignored. But reject a misspelt "extended", or an ordinary pass would be
+        // taken for an extended pass.
         if (!asksForExtended(arguments) && arguments.all().stream().anyMatch(word -> word.matches("(?i)-*ex.*"))) {
             return Reply.refused(Message.of(
                     "/check does not take \"{0}\". Type /check, /check details or /check extended.", arguments.text()));
@@ -95,7 +95,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             return new Reply(reply.page().then(offer), reply.turn(), reply.scripts());
         }
         if (workbook.screen().isInPage()) {
-            // The page has buttons for what follows a pass.
+            // The live page has buttons for the next actions after a pass, so no hint is needed.
             return Reply.done(reply.page());
         }
         return Reply.done(reply.page()
@@ -122,7 +122,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 .then(extendedAdvice(workbook, report))
                 .then(workbook.openProgram().map(LearnerProgram::editedNote).orElse(Page.empty()))
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
-        // There is no work to save if the exercise was solved from another program.
+        // The work can be empty: the learner may have solved the exercise with an external program, without typing
+        // anything here.
         Optional<String> work = repeats
                 ? Optional.empty()
                 : checkedWork.call().map(text -> lesson.handIn().noteVerdict(text, report));

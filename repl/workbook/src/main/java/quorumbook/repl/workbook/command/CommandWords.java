@@ -46,7 +46,8 @@ final class CommandWords {
             case TIMELINE -> "\\S+|--html .+";
             case WATCH -> "--extended( .+)?|" + FILE;
             case ASK, HELP, JOIN, PREDICT, SEARCH -> ".*";
-            // Their handlers know the servers, names or options that exist, and refuse others before they act.
+            // The handlers of these commands validate the arguments, because they know which servers, names or options
+            // exist.
             case START, STOP, KILL, RESTART, PAUSE, RESUME, ISOLATE, REJOIN, WIPE -> ".*";
             case CONFIG, DROP, LANGUAGE, LOGS, PLAY, SYSTEM, WEB -> ".*";
         };

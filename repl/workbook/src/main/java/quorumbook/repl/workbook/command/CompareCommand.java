@@ -75,7 +75,8 @@ final class CompareCommand implements CommandHandler<Workbook> {
         CourseContent content = workbook.content();
         Optional<String> solution = workbook.solutions().of(id);
         Optional<History> history = workbook.latestPass(lab);
-        // Only a drill's answers depend on the seed, and its solution always names it.
+        // Only the answers of a drill (a troubleshooting exercise) depend on the seed, and a drill's stored solution
+        // always states the seed.
         long seed = solution.map(text -> Submission.answeredSeed(lab, text).orElse(0))
                 .or(() -> history.map(passed -> passed.given().seed()))
                 .orElse(0L);
@@ -116,7 +117,9 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 : InputReader.write(current).stripTrailing();
     }
 
-    /** Leaves out failed inputs and the first run of each example, except for declarations that the rest needs. */
+    /**
+     * The learner's own inputs: without failed inputs and the first run of each lesson example, except for declarations that are needed.
+     */
     private static List<String> ownWork(Lesson lesson, List<Typed> inputs) {
         List<String> examples = lesson.blocks().stream()
                 .flatMap(block -> block instanceof Block.Run run ? Stream.of(run.source()) : Stream.empty())

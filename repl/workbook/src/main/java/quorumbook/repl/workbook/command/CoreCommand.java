@@ -12,7 +12,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 
-/** Chooses between the syllabus's core path and the whole course. */
+/** Handles {@code /core}: switches between the whole course and its core path, a short selection of the lessons. */
 final class CoreCommand implements CommandHandler<Workbook> {
     @Override
     public List<String> choices(Workbook workbook, CommandArguments before) {
@@ -44,7 +44,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
                 .build());
     }
 
-    /** Empty unless every lesson of the path has an estimate. */
+    /** The estimated total time of the core path. Empty unless every lesson of the path has an estimate. */
     private static Page length(Syllabus syllabus) {
         if (syllabus.corePath().stream().anyMatch(entry -> entry.minutes().isEmpty())) {
             return Page.empty();

@@ -63,7 +63,7 @@ final class DueDates {
                 .build();
     }
 
-    /** A note if the class is not connected, because another computer may have replaced a hand-in since the last response. */
+    /** A note that the shown state may be outdated, if the class is not connected. Another computer may have replaced a hand-in since. */
     static Page offlineNote(Workbook workbook) {
         return workbook.classroom().isConnected()
                 ? Page.empty()
@@ -117,7 +117,7 @@ final class DueDates {
                 : "not solved, and the class has another version";
     }
 
-    /** The exercises that are due next, and those that were due lately. */
+    /** The exercises of the next assignment that is due, and of assignments that were due within {@link #SHOWN_AFTER_DUE}. */
     static Set<String> dueNow(List<DueDate> dates, Instant now) {
         Instant next = dates.stream()
                 .map(DueDate::due)
@@ -130,7 +130,7 @@ final class DueDates {
                 .collect(Collectors.toSet());
     }
 
-    /** Empty unless the class gives points for the extended check, and the learner has never passed it. */
+    /** A reminder to run the extended check. Empty unless the class gives points for that check and the learner has never passed it. */
     static Page extendedReminder(Workbook workbook, LessonId id) {
         boolean counts = workbook.classroom().lastDueDates().stream()
                 .flatMap(date -> date.worthOf(id.toString()).stream())

@@ -15,12 +15,14 @@ import quorumbook.repl.workbook.web.LastFailure;
 
 /** Builds the line below a failed check that offers the page with the failing case's steps. */
 final class FailureOffer {
-    /** After a failure, the live page opens at the failing case. */
+    /** The command that opens the live page. After a failure, that page shows the failing case. */
     static final String COMMAND = "/web";
 
     private FailureOffer() {}
 
-    /** Empty if the last check has no such page. Without a desktop, it writes the page as a file. */
+    /**
+     * Builds the offer; empty if the last check has no failure page. Without a desktop, writes the failure page to a file and links to it.
+     */
     static Page make(Workbook workbook, boolean hasDesktop) {
         Optional<FailurePage> failure = LastFailure.build(workbook.session());
         if (failure.isEmpty()) {
@@ -36,7 +38,7 @@ final class FailureOffer {
         }
         try {
             Path file = AtomicFiles.write(workbook.failureFile(), failure.get().document());
-            // Wrapping would break the address.
+            // Print verbatim, because line wrapping would break the URL.
             return Page.builder()
                     .verbatim(Tone.PLAIN, Message.of("See every step: {0}", file.toUri()))
                     .build();

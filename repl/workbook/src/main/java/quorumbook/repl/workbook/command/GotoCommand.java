@@ -55,7 +55,7 @@ final class GotoCommand implements CommandHandler<Workbook> {
                         Message.of("There is no lesson '{0}'. {1}", name, suggestion(workbook, name))));
     }
 
-    /** Offers the lesson with the nearest name, and those that the search finds. */
+    /** A message that suggests the lesson with the most similar name, and the lessons that a search for the text finds. */
     static String suggestion(Workbook workbook, String text) {
         Syllabus syllabus = workbook.content().syllabus();
         LessonSearch search = new LessonSearch(SearchIndex.of(workbook.content(), Translator.current()));
