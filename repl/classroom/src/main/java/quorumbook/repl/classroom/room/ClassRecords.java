@@ -41,8 +41,7 @@ public final class ClassRecords {
     }
 
     /**
-     * Returns the class's folder, if the path is its submissions folder or a learner's folder directly below the submissions folder.
-     * Uploaded files cannot imitate a class's folder.
+     * Returns the class's folder, if the path is its submissions folder or a learner's folder in there. Uploads cannot imitate this layout.
      */
     public static Optional<Path> rootOf(Path given) throws IOException {
         return Stream.iterate(given.toRealPath(), Objects::nonNull, Path::getParent)

@@ -14,7 +14,6 @@ import quorumbook.repl.classroom.protocol.Json;
 /**
  * Everything that is stored about one learner, except their submissions.
  *
- * @param left whether the learner has left the class
  * @param exercises the progress in each exercise that the learner has opened, by the exercise's id
  * @param handedIn the ids of the exercises for which a submission is stored
  * @param hand the learner's open request for help (a "raised hand")
@@ -55,8 +54,8 @@ public record Learner(
         }
 
         /**
-         * Merges a new request into this unanswered request: the earlier question is appended to the new question. The learner keeps their
-         * place in the queue if the hand was raised less than an hour ago.
+         * Appends this unanswered question to the next question. For an hour after raising the hand, the learner keeps their queue
+         * position.
          */
         Hand followedBy(HelpRequest next, Instant now) {
             String earlier = request.question();

@@ -147,10 +147,7 @@ public final class Room {
         }
     }
 
-    /**
-     * Adds a learner. Only the token identifies a learner: for a known token, the existing member is returned. If the name is taken, a
-     * number is appended to it.
-     */
+    /** Adds a learner, identified only by the token. A known token gets its existing member, and a taken name gets a number appended. */
     public synchronized Member join(JoinRequest request) throws IOException {
         if (!request.token().matches("[A-Za-z0-9_-]{22,64}")) {
             throw new RefusedException(RefusedException.INVALID, "The token of this request is not valid.");
@@ -269,10 +266,7 @@ public final class Room {
                         .or(() -> Optional.of(new Learner.Hand(now, request)))));
     }
 
-    /**
-     * Dismisses the row's requests for help (raised hands). If a version is given, dismisses only the request with that
-     * {@link Learner.Hand#version}.
-     */
+    /** Dismisses the row's requests for help. If a version is given, dismisses only the request with that {@link Learner.Hand#version}. */
     public void lowerHand(int rowId, Optional<String> version) throws IOException {
         Predicate<Learner.Hand> isUnread =
                 hand -> version.isPresent() && !version.get().equals(hand.version());

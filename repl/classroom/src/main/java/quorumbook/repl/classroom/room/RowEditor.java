@@ -3,10 +3,7 @@ package quorumbook.repl.classroom.room;
 import java.io.IOException;
 import quorumbook.repl.classroom.protocol.SafeText;
 
-/**
- * The teacher's edits to the rows of a class, one row per learner. An invalid edit throws an {@link IllegalArgumentException} with a
- * message for the teacher.
- */
+/** The teacher's edits to the list of learners. An invalid edit throws {@link IllegalArgumentException} with a message for the teacher. */
 public record RowEditor(Room room) {
 
     public void rename(int id, String typed) throws IOException {

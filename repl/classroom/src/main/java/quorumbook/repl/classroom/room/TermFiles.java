@@ -62,8 +62,7 @@ public final class TermFiles {
     }
 
     /**
-     * Applies the files to the learners in {@code rows}. The teacher's page calls this several times a second, so names are matched with
-     * the roster again only when the rows or the files have changed.
+     * Applies the files. The teacher's page calls this several times a second, so names are rematched only if rows or files have changed.
      */
     public synchronized Applied applyTo(List<ClassRow> rows) {
         List<String> problems = new ArrayList<>();
