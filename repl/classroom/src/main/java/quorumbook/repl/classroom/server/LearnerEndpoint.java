@@ -68,10 +68,7 @@ record LearnerEndpoint(
         config.routes.exception(InvalidPathException.class, this::handleStorageFailure);
     }
 
-    /**
-     * Stores a request for help. The question is shown only on the teacher's page, because the teacher's terminal, which shows the
-     * invitation, may be on a projector.
-     */
+    /** Stores a help request. Only the teacher's page shows the question, since the terminal with the invitation may be on a projector. */
     private void raiseHand(Context request) throws IOException {
         Member member = sender(request);
         room.raiseHand(member, read(request, HelpRequest.class, Limits.HELP_REQUEST_BYTES));
