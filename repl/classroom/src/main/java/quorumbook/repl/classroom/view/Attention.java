@@ -11,10 +11,7 @@ import quorumbook.repl.classroom.room.Learner;
 
 /** The learners whom the teacher may want to visit. In projector mode the entries have no names and no text that learners typed. */
 public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stuck, List<NotStarted> notStarted) {
-    /**
-     * A learner's request for help. {@code learner} is the learner's id, or 0 in projector mode. {@code waiting} is the formatted waiting
-     * time, and {@code lines} are the typed lines that the learner shares.
-     */
+    /** A request for help. {@code learner} is the learner's id, or 0 in projector mode. {@code waiting} is the formatted waiting time. */
     public record Hand(
             int learner,
             String version,

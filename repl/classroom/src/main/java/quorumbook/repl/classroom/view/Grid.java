@@ -9,10 +9,7 @@ import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.term.Assignment;
 
-/**
- * The table of learners and exercises on the teacher's page. Its columns are the exercises of the assignment that contains the exercise in
- * focus, or else of that exercise's chapter.
- */
+/** The table of learners and exercises. Its columns are the exercises of the focused exercise's assignment, or else of its chapter. */
 public record Grid(Optional<Assignment> assignment, String chapter, List<Column> columns, List<Row> rows) {
     public record Column(String exercise, String name, boolean inFocus) {}
 

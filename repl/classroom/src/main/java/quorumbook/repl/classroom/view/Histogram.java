@@ -9,8 +9,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.room.Curriculum;
 
 /**
- * The learners' latest predictions for one question. The correct answer is not marked, because the class discusses the predictions before
- * the experiment.
+ * The learners' latest predictions for one question. The right answer is not marked, since the class discusses it before the experiment.
  */
 public record Histogram(String id, String question, int answered, List<Bar> bars) {
     private static final int MAX_BARS = 6;
