@@ -46,10 +46,7 @@ final class PromptLauncher {
 
     private static final String DAYS_AHEAD = "QUORUMBOOK_DAYS_AHEAD";
 
-    /**
-     * System property that disables the early start of the first lesson's three servers, for terminal tests that only pass through that
-     * lesson.
-     */
+    /** System property that stops the first lesson's three servers from starting early, for terminal tests that do not need them. */
     private static final String DEFER_WELCOME = "quorumbook.deferWelcome";
 
     private static final LongSupplier SEEDS = () -> ThreadLocalRandom.current().nextLong(Integer.MAX_VALUE);
@@ -239,8 +236,7 @@ final class PromptLauncher {
     }
 
     /**
-     * Removes what killed runs have left behind, and reports it above the input line. The warm-up or the first exercise calls this,
-     * whichever is first.
+     * Removes what killed runs left behind, and reports that above the input line. Called by the warm-up or the first exercise, if earlier.
      */
     private static void removeLeftovers(AppContext app, Screen screen) {
         List<String> removed = app.removeLeftovers();
@@ -251,10 +247,7 @@ final class PromptLauncher {
         }
     }
 
-    /**
-     * Warms up what the first inputs would wait for, in the order of need: the agent JVM, the runtime, and its class data sharing (CDS)
-     * archives.
-     */
+    /** Warms up what the first inputs would wait for, in order of need: the agent JVM, the runtime, and its class data sharing archives. */
     private static void warmUp(AppContext app, Workbook workbook, Screen screen) {
         try {
             workbook.host().interpreters().warmUp();
