@@ -37,7 +37,7 @@ public final class BenchmarkSuite {
     /**
      * Creates the suite of all benchmarks.
      *
-     * @param choice the runtime whose server start is measured; all runtimes for auto
+     * @param choice the runtime whose server start is measured; {@code AUTO} measures all runtimes
      */
     public static BenchmarkSuite of(AppContext app, CourseContent content, RuntimeChoice choice) {
         List<SpeedBenchmark> benchmarks = new ArrayList<>();
@@ -87,8 +87,8 @@ public final class BenchmarkSuite {
     }
 
     /**
-     * Runs the benchmarks that have a figure with one of these names or name prefixes, or all if there are no names. Unknown names are
-     * ignored here; {@link #unknownFigureMessage} reports them.
+     * Runs the benchmarks that have a figure (a measured quantity) with one of these names or name prefixes, or all benchmarks if there are
+     * no names. Unknown names are ignored here; {@link #unknownFigureMessage} reports them.
      *
      * @param output receives each benchmark's rows as soon as they are measured, so that an interrupted run loses only one benchmark
      */
@@ -107,7 +107,7 @@ public final class BenchmarkSuite {
         output.accept(Page.builder().gap().line(Span.faint(load())).build());
     }
 
-    /** Returns an error message that lists the known figures, if one of the names matches none of them. */
+    /** Returns an error message that lists the known figures, if one of the names matches no figure. */
     public Optional<String> unknownFigureMessage(Collection<String> names) {
         Set<String> known = new TreeSet<>();
         benchmarks.forEach(benchmark -> benchmark.figures().forEach(figure -> known.add(figure.name())));

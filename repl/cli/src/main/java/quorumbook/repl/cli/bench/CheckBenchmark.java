@@ -14,7 +14,9 @@ import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
-/** Measures the time from {@code /check} to its verdict. The model answer is run first if it is installed; otherwise nothing is solved. */
+/**
+ * Measures the time from {@code /check} to its verdict. Runs the model answer first, if installed, or else checks the unsolved exercise.
+ */
 final class CheckBenchmark implements SpeedBenchmark {
     private static final double GOAL_SECONDS = 0.3;
     private static final int WARM_UPS = 2;

@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 
-/** Compares the start of Quorumbook's three Kafka nodes in containers with that of one node in Testcontainers' own Kafka container. */
+/** Compares the start-up time of Quorumbook's three Kafka nodes in containers with that of one node in Testcontainers' Kafka container. */
 final class ContainerBenchmark implements SpeedBenchmark {
     private static final Figure CONTAINERS =
             new Figure("containers", "3 Kafka nodes ready, against one", Unit.SECONDS, new Goal.Ratio(1));

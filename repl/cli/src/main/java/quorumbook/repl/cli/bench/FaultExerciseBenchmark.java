@@ -22,7 +22,7 @@ import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
-/** Measures an exercise with faults, from ready servers to the verdict on the model answer, and splits that time into parts. */
+/** Measures an exercise with faults, from ready servers to the verdict on the model answer, and splits that time into categories. */
 final class FaultExerciseBenchmark implements SpeedBenchmark {
     private static final Duration FORK_TIMEOUT = Duration.ofSeconds(60);
 
@@ -123,7 +123,7 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
         });
     }
 
-    /** Deletes the attempt's files. A workbook retains them as a learner's work, but those of a benchmark are not needed. */
+    /** Deletes the attempt's files. A workbook would retain them as a learner's work, but a benchmark does not need them. */
     private static void deleteAttemptFiles(Workbook open) {
         open.session().attemptNow().ifPresent(Attempt::clear);
     }

@@ -3,11 +3,10 @@ package quorumbook.repl.cli.bench;
 import java.util.Optional;
 
 /**
- * One measured quantity, which is a row of the result table.
+ * One measured quantity of a benchmark, which is a row of the result table.
  *
- * @param name the name that {@code --only} accepts
- * @param what a description of what is measured
- * @param goal empty if the figure only gives context for another one
+ * @param name the name that {@code bench --only} accepts
+ * @param goal empty if the figure only gives context for another figure
  */
 record Figure(String name, String what, Unit unit, Optional<Goal> goal) {
     Figure(String name, String what, Unit unit, Goal goal) {

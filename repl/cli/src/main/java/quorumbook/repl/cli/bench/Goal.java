@@ -3,7 +3,7 @@ package quorumbook.repl.cli.bench;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** The target that a figure's measured value should meet. */
+/** The target that a benchmark's measured value should meet. */
 sealed interface Goal {
     boolean isMet(double value, OptionalDouble baseline);
 

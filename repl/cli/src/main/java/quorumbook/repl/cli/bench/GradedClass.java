@@ -127,7 +127,7 @@ record GradedClass(Duration took, List<AttemptResult> results, StageTimes spent)
                 .orElse("not every check was judged");
     }
 
-    /** A ledger that delegates to another one, and also collects every graded run. */
+    /** A result store that delegates to another store, and also collects every graded run. */
     private record RecordingLedger(Grading.ResultStore ledger, Queue<GradedRun> tries) implements Grading.ResultStore {
         @Override
         public Optional<AttemptResult> finished(GradingTask task) {

@@ -19,20 +19,22 @@ import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.runtime.AppContext;
 
 /**
- * Measures a grader's mean wait for servers, in an exercise whose submissions leave their servers unusable. Each job starts two clusters
- * when grading begins, whatever the size of the class, so its first two submissions are not counted.
+ * Measures a grader's mean wait for servers, in an exercise whose submissions leave their servers unusable. Each parallel job starts two
+ * clusters when grading begins, whatever the class's size, so the job's first two submissions are not counted.
  */
 final class GraderWaitBenchmark implements SpeedBenchmark {
     private static final int UNCOUNTED = 2;
     private static final int SUBMISSIONS_PER_JOB = 8;
-    /** The number of parallel jobs is chosen as for a class of this size, but only its first submissions are graded. */
+    /** The number of parallel jobs is chosen as for a class of this size, but only {@link #SUBMISSIONS_PER_JOB} per job are graded. */
     private static final int CLASS_SIZE = 300;
 
     private final AppContext app;
     private final CourseContent content;
     private final LessonId lesson;
     private final Figure usual;
-    /** Has the same value as the default figure, because both use the same jobs. It exists because {@code --only} accepts its name. */
+    /**
+     * Has the same value as {@link #usual}, because both use the same number of jobs. It exists because {@code --only} accepts its name.
+     */
     private final Figure busy;
 
     private long seed;
@@ -82,7 +84,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
 
     @Override
     public void close() {
-        // Nothing to close: each graded class stops its own servers.
+        // Nothing to close: each grading run stops its own servers.
     }
 
     /** A runner that records the stage times of one job's submissions, except for the first two. */

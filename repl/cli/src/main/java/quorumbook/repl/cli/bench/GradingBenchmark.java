@@ -20,8 +20,8 @@ import quorumbook.repl.runtime.AppContext;
 /**
  * Measures grading a class that hands in one exercise. The baseline starts a new cluster for each submission.
  *
- * <p>The goal applies only to exercises that are judged by the state they leave. Where the learner's Java runs, as in Kafka's exercises,
- * each learner needs a new JVM even if the servers are reused, which limits the speed-up to about 5 times.
+ * <p>The speed goal applies only to exercises that are judged by the cluster's final state. If an exercise runs the learner's Java, as
+ * Kafka's do, each learner needs a new JVM even if the servers are reused, which limits the speed-up to about 5 times.
  */
 final class GradingBenchmark implements SpeedBenchmark {
     private static final int LEARNERS = 300;
@@ -48,7 +48,7 @@ final class GradingBenchmark implements SpeedBenchmark {
                 isQuick ? Optional.of(new Goal.Ratio(1 / 20.0)) : Optional.empty());
     }
 
-    /** Whether only a state is judged: no program runs under faults, so the servers can be used again at once. */
+    /** Whether only the cluster's state is judged. No program runs under faults then, so the servers can be used again at once. */
     static boolean canReuseServers(Lab lab) {
         return lab.programs() == 0 && lab.demands().isEmpty() && lab.cluster().initially() == Initially.RUNNING;
     }
@@ -100,7 +100,7 @@ final class GradingBenchmark implements SpeedBenchmark {
 
     @Override
     public void close() {
-        // Nothing to close: each graded class stops its own servers.
+        // Nothing to close: each grading run stops its own servers.
     }
 
     /** The baseline's runner, which starts a new cluster for each submission. */

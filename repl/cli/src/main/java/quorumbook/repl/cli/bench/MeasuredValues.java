@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** The measured values of either Quorumbook or the baseline, by the name of their figure. */
+/** The benchmark values that were measured for either Quorumbook or the baseline, by the name of the measured quantity. */
 final class MeasuredValues {
     private final Map<String, List<Double>> values = new HashMap<>();
 

@@ -80,13 +80,13 @@ final class NextLessonBenchmark implements SpeedBenchmark {
 
             prompt.enter("/next");
             double untilTheText = prompt.await("topics-and-order> ");
-            // A prediction waits for the servers but not for the agent JVM, so it shows when the servers are usable.
+            // /predict waits for the servers but not for the agent JVM, so its reply shows when the servers are usable.
             prompt.enter("/predict order-within partition");
             return Map.of(NEXT.name(), untilTheText + prompt.await("Locked in"));
         }
     }
 
-    /** The data folders are deleted with the run's folder. */
+    /** Nothing to close: the learner's data folders are deleted with this process's run folder. */
     @Override
     public void close() {}
 }

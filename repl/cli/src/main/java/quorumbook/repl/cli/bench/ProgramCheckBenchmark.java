@@ -17,7 +17,9 @@ import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.runtime.AppContext;
 
-/** Measures how long {@code /check} of a program takes: for the model answer of each exercise, and a wrong answer of every third. */
+/**
+ * Measures how long {@code /check} of a program takes: for each exercise's model answer, and for a wrong answer of every third exercise.
+ */
 final class ProgramCheckBenchmark implements SpeedBenchmark {
     private static final Figure AGAIN = seconds("loop-again", "the same failure after an edit, median", 3);
     private static final Figure AGAIN_ZOOKEEPER = seconds("loop-again-zookeeper", "the same for ZooKeeper", 2);
@@ -35,7 +37,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
     private static final String FAILED = "Not yet\\.";
     private static final String VERDICT = SOLVED + "|" + FAILED + "|could not reach a result";
 
-    /** The second alternative is the wording of an older checkout, which may be the baseline. */
+    /** The regex's second alternative is the wording of an older checkout, which may be the baseline. */
     private static final String FAILURE_SHOWN = "confirming: |A case has failed|" + VERDICT;
 
     private final AppContext app;
@@ -136,7 +138,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
         return values;
     }
 
-    /** Loads and checks the answer that many times on new servers. Returns the seconds until each check showed its pass or failure. */
+    /** Loads and checks the answer {@code times} times on new servers. Returns the seconds until each check showed its pass or failure. */
     private List<Double> check(Path home, Answer answer, int times) throws Exception {
         List<Double> seconds = new ArrayList<>();
         try (TimedPrompt prompt = TimedPrompt.start(app, home, answer)) {

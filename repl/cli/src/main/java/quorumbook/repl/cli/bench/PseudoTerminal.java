@@ -19,7 +19,7 @@ import quorumbook.labs.io.DaemonThreads;
 
 /** Runs a program in a pseudo-terminal, using {@code script} of util-linux. The benchmark types into it and reads its output. */
 final class PseudoTerminal implements AutoCloseable {
-    /** The terminal has enough rows that no first screen needs the pager. */
+    /** Sets the terminal's size, with so many rows that the program's first output never starts the pager. */
     private static final String SIZE = "stty cols 100 rows 300; ";
 
     private static final Pattern ESCAPES =
@@ -107,7 +107,7 @@ final class PseudoTerminal implements AutoCloseable {
         out.flush();
     }
 
-    /** Waits up to ten seconds for the program to exit, as the caller has told it to, and then kills it and its descendants. */
+    /** Waits up to ten seconds for the program, which the caller has told to exit. If it still runs, kills it and its descendants. */
     @Override
     public void close() {
         try {

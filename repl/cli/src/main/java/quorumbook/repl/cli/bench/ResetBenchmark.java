@@ -122,8 +122,9 @@ final class ResetBenchmark implements SpeedBenchmark {
             NewTopic topic = new NewTopic("left", Optional.of(PARTITIONS), Optional.empty());
             Admin admin = attempt.bench().admin();
             admin.createTopics(List.of(topic)).all().get();
-            // Brokers create the partitions after they have acknowledged the request. Wait for that here, because it is
-            // part of the attempt and not of the reset, as is a check's read of them.
+            // Brokers create the partitions after they have acknowledged the request. Wait for the partitions here,
+            // because in a real attempt a check would read them, so this time belongs to the attempt and not to the
+            // reset.
             if (!Eventually.holds(TIMEOUT, () -> serving(admin, topic.name()) == PARTITIONS)) {
                 throw new ClusterException("a new topic was not served within " + TIMEOUT.toSeconds() + " s");
             }

@@ -68,7 +68,7 @@ final class SimulatedClass implements AutoCloseable {
                 exercises, Comparator.comparing(each -> Collections.frequency(chapters, each.chapter())));
     }
 
-    /** Joins the learners. Each has passed all other exercises, which gives the largest page, and opens both of its connections. */
+    /** Joins the learners. Each has passed all exercises but one, which gives the largest page, and opens its two HTTP connections. */
     void join(int count) throws IOException, InterruptedException {
         Random random = new Random(1);
         for (int number = 0; number < count; number++) {
@@ -103,7 +103,7 @@ final class SimulatedClass implements AutoCloseable {
         }
     }
 
-    /** The 99th percentile of the update latency. It counts from when an update was due, so a slow server cannot reduce the load. */
+    /** The 99th percentile of the update latency, measured from each update's scheduled time, so a slow server cannot reduce the load. */
     long updateNanos() throws IOException, InterruptedException, TimeoutException {
         HttpRequest events = HttpRequest.newBuilder(page.resolve("events"))
                 .header("Accept", "text/event-stream")
@@ -171,7 +171,7 @@ final class SimulatedClass implements AutoCloseable {
         }
     }
 
-    /** From the teacher's request until the last learner has the message. */
+    /** Returns the nanoseconds from the teacher's request to send a message until the last learner has the message. */
     long messageNanos() throws IOException, InterruptedException, ExecutionException, TimeoutException {
         long sent = System.nanoTime();
         browser.send(

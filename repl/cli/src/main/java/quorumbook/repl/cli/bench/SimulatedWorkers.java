@@ -42,9 +42,9 @@ import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.store.Store;
 
 /**
- * Grades a class through a real queue, with workers whose runners only wait.
+ * Grades a class through a real Kafka queue, with workers whose runners only sleep instead of running a submission.
  *
- * @param sample what every runner returns
+ * @param sample the result that every runner returns
  */
 record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId exercise, RunEvidence sample) {
     /** Returns the nanoseconds from the start of the first job to the last receipt. */
@@ -96,7 +96,8 @@ record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId e
                     try {
                         worker.run();
                     } finally {
-                        // A worker returns early only if it has failed, and the coordinator must not wait for it then.
+                        // A worker returns early only if it has failed, and then the coordinator must not wait for that
+                        // worker.
                         coordinator.stop();
                     }
                     return null;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.cluster.Progress;
 
-/** A benchmark that measures Quorumbook, and optionally a baseline that does the same task. One run may yield several figures. */
+/** A benchmark of Quorumbook, and optionally of a baseline that does the same task. One run may yield several figures (measurements). */
 interface SpeedBenchmark extends AutoCloseable {
     List<Figure> figures();
 
@@ -25,10 +25,10 @@ interface SpeedBenchmark extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Does the work that must not be timed, such as creating CDS archives and warming up. */
+    /** Does the work that must not be timed, such as creating class data sharing archives and warming up. */
     void prepare(Set<String> wanted, Progress progress) throws Exception;
 
-    /** Measures Quorumbook once. Returns a value for each wanted figure, by the figure's name. */
+    /** Measures Quorumbook once. Returns a value for each figure whose name is in {@code wanted}, by that name. */
     Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception;
 
     /** Measures the baseline once. Returns no values if there is no baseline. */

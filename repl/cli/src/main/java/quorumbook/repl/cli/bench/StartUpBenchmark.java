@@ -76,8 +76,8 @@ final class StartUpBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         folder = Optional.of(Files.createTempDirectory("quorumbook-bench"));
-        // Otherwise each measured start would create the servers' CDS archives in the background, which would slow it
-        // down.
+        // Create the servers' class data sharing archives now. Otherwise each measured start would be slowed by
+        // creating them.
         progress.phase("making the servers' class-data archives where there are none, which takes a minute");
         app.chosen().backend().warm(app.run());
         progress.phase("a first start, which makes the workbook's class-data archives");
@@ -90,7 +90,7 @@ final class StartUpBenchmark implements SpeedBenchmark {
         measureBaseline(wanted);
     }
 
-    /** The launcher's marker file exists while a training run is in progress, and after one has failed. */
+    /** Whether the launcher's marker file exists, as it does while the launcher creates its archives, and after that has failed. */
     private boolean isTraining() throws IOException {
         Path folder = LearnerArchive.fromLauncher()
                 .map(archive -> archive.file().getParent())

@@ -41,7 +41,9 @@ final class TimedPrompt implements AutoCloseable {
                 : new StartUpBenchmark(app, "").skipReason();
     }
 
-    /** Opens the answer's exercise with the answer's seed. The learner's data is deleted with the run's folder. */
+    /**
+     * Opens the answer's exercise with the answer's seed. The learner's data is stored in {@code app}'s run folder, and deleted with it.
+     */
     static TimedPrompt start(AppContext app, Path home, Answer answer) throws IOException {
         Path data = Files.createTempDirectory(Files.createDirectories(app.run().folder()), "learner");
         Journal.at(data.resolve(app.places().journal().getFileName()))
@@ -72,7 +74,7 @@ final class TimedPrompt implements AutoCloseable {
         terminal.type(line + "\r");
     }
 
-    /** Returns the seconds from the last input until this output. */
+    /** Waits for output that matches {@code regex}, and returns the seconds since the last input. */
     double await(String regex) throws InterruptedException, TimeoutException {
         terminal.await(Pattern.compile(regex), TIMEOUT);
         return Unit.SECONDS.of(System.nanoTime() - entered);

@@ -42,7 +42,7 @@ final class WatchBenchmark implements SpeedBenchmark {
         this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
-        // There is no goal for Kafka's exercises. They judge behaviour and not state, so their answers start tools and
+        // Kafka's exercises have no time goal. They judge behaviour and not state, so their answers start tools and
         // send records.
         Optional<Goal> goal =
                 lab.cluster() instanceof Ensemble ? Optional.of(new Goal.Below(GOAL_SECONDS)) : Optional.empty();
@@ -109,7 +109,7 @@ final class WatchBenchmark implements SpeedBenchmark {
     }
 
     private record Watching(PromptConversation dialogue, CompletableFuture<Turn> end) {
-        /** Sends Ctrl-C until {@code /watch} returns, because the first one may only interrupt a running check. */
+        /** Sends Ctrl-C until {@code /watch} returns, because the first Ctrl-C may only interrupt a running check. */
         void stop() {
             try {
                 Eventually.holds(TIMEOUT, () -> {

@@ -99,7 +99,7 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
         measureQuorumbook(wanted);
     }
 
-    /** The stream ends when the page is closed. */
+    /** Stores the latest server-sent event in {@link #page}, in the background. The event stream ends when the live page is closed. */
     private void listen(URI events) {
         StringBuilder event = new StringBuilder();
         HttpRequest request = HttpRequest.newBuilder(events)
@@ -120,8 +120,8 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         if (changes == 0) {
-            // Wait for the page's first read of the tree, because it lists a new znode only if it has read the tree
-            // before.
+            // Wait for the page's first read of the znode tree, because the page reports a znode as new only after that
+            // read.
             time(() -> true, "From the data files");
         }
         Cluster cluster = attempt.orElseThrow().cluster();
