@@ -2,9 +2,7 @@ package quorumbook.repl.cli.terminal;
 
 import org.jline.terminal.Size;
 
-/**
- * The active input line, or a question that waits for a key. Background output uses these methods so that it does not overwrite the line.
- */
+/** The line being typed, or a question that waits for a key. Background output uses these methods to avoid overwriting that line. */
 interface ActiveInput {
     /** Used while no input is being read. */
     ActiveInput NONE = new ActiveInput() {

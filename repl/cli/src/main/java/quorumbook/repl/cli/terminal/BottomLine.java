@@ -49,7 +49,7 @@ final class BottomLine {
         return shown && (now.getRows() != size.getRows() || now.getColumns() != size.getColumns());
     }
 
-    /** Draws the line if it differs from the one that is displayed. The line must fit the window's width. */
+    /** Draws the line if it differs from the displayed line. The line must fit the window's width. */
     void show(String line, Size now) {
         if (!shown) {
             reserve(now);

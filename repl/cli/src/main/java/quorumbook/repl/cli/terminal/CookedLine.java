@@ -20,7 +20,7 @@ final class CookedLine implements ActiveInput, TypedInput {
         this(terminal, Optional.empty());
     }
 
-    /** {@link #read} also returns a remote command as if it had been typed. A half-typed line stays in the kernel's buffer meanwhile. */
+    /** {@link #read} also returns a command from the web page as if it had been typed. A half-typed line stays in the kernel's buffer. */
     CookedLine(Terminal terminal, Optional<RemoteCommands> remote) {
         this.terminal = terminal;
         this.remote = remote;

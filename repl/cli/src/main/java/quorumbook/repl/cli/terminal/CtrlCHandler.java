@@ -28,7 +28,9 @@ final class CtrlCHandler {
         new Thread(interrupt, "interrupt").start();
     }
 
-    /** Returns false while an editor or a question has the keyboard, because an interrupted editor would lose its text. */
+    /**
+     * Runs the Ctrl-C action, unless an editor or a question reads the keyboard: an editor would lose its text. Returns whether it runs.
+     */
     boolean interruptUnlessSuspended() {
         if (isSuspended) {
             return false;

@@ -20,12 +20,12 @@ import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.page.look.DisplayMode;
 
 /**
- * Runs the user's editor in the terminal, or the built-in editor if none is configured or it does not start.
+ * Runs the user's external editor in the terminal, or the built-in editor if no external editor is configured or it does not start.
  *
  * @param original the terminal's settings before the workbook switched to raw mode
  */
 record Editors(Terminal terminal, Attributes original, DisplayMode displayMode, Optional<ExternalEditor> external) {
-    /** JLine polls for 100 ms at a time. */
+    /** How long to wait for JLine's last poll of the keyboard to end. Each poll takes 100 ms. */
     private static final Duration LAST_POLL = Duration.ofMillis(250);
 
     EditResult edit(Path file, int line, List<Screen.LineNote> notes, Consumer<String> showMessage) {
@@ -60,7 +60,8 @@ record Editors(Terminal terminal, Attributes original, DisplayMode displayMode, 
     }
 
     /**
-     * After an interrupted read, JLine's thread keeps reading and would take a byte of the editor's input. A read that times out stops it.
+     * Stops JLine's reader thread with a read that times out. After an interrupted read, that thread keeps reading and would take a byte of
+     * the editor's input.
      */
     private void stopReading() throws IOException {
         terminal.reader().peek(1);

@@ -11,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import quorumbook.repl.file.StoredFile;
 
-/** The file with the prompt's input history. Only its owner can read it, and it is repaired if a crash left half a UTF-8 character. */
+/** The file with the prompt's input history. Only its owner can read the file. It is repaired if a crash left half a UTF-8 character. */
 record InputHistoryFile(Path file) {
     /** Creates or repairs the file, so that JLine can read it. */
     void prepare() throws IOException {
@@ -20,7 +20,7 @@ record InputHistoryFile(Path file) {
                 create();
                 return;
             } catch (FileAlreadyExistsException e) {
-                // Another workbook has just created the file. Both use the same one.
+                // Another workbook has just created the file. The two workbooks share it.
             }
         }
         byte[] bytes = StoredFile.bytes(file);

@@ -68,7 +68,7 @@ public final class InteractivePrompt {
         return input.endsWith("\n") ? withoutLineEnd(input.substring(0, input.length() - 1)) : input;
     }
 
-    /** Reads one input. If the user only presses Enter, it returns the offered input. */
+    /** Reads one input. If the user only presses Enter, returns {@code offered}, the input that the prompt suggests. */
     private interface InputSource {
         String read(String offered);
     }

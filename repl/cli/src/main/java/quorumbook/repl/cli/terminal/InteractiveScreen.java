@@ -113,7 +113,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         }
     }
 
-    /** For a learner who works in the browser, and would not see that the pager blocks the prompt. */
+    /** Shows the page without the pager, for a learner who works in the browser and would not see that the pager blocks the prompt. */
     public void showWithoutPager(Page page) {
         printer.print(writer.text(page, columns()).lines().toList());
     }
@@ -139,7 +139,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         }
     }
 
-    /** Any key or Ctrl-C stops following. The last version of the page stays in the scrolling output. */
+    /** Shows a changing page until any key or Ctrl-C is pressed. The last version of the page stays in the scrolling output. */
     @Override
     public void follow(Callable<Page> shown) throws Exception {
         PageFollower follower = new PageFollower(terminal, displayMode, keys);
@@ -186,7 +186,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     @Override
     public Optional<String> ask(String prompt) {
         if (updater.isTyping()) {
-            // The user is typing at the prompt, and that line is not meant for a background program.
+            // The user is typing at the prompt, and that input is not meant for the background program that asks here.
             return Optional.empty();
         }
         return ctrlC.whileSuspended(() -> {
@@ -217,7 +217,8 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         try {
             return updater.whileTyping(line, () -> line.read(prompt));
         } finally {
-            // The next line may be read by another editor, such as the one for a tool's input.
+            // Return unread keys to the buffer, because another line editor may read the next line, such as the editor
+            // for a tool's input.
             if (line instanceof LineEditor editor) {
                 keys.putBack(editor.takeUnread());
             }

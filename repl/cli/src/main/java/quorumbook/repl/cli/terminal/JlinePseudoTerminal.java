@@ -25,7 +25,8 @@ public final class JlinePseudoTerminal implements AutoCloseable {
     public static JlinePseudoTerminal open() throws IOException {
         Terminal terminal = TerminalBuilder.builder()
                 .system(false)
-                // JLine copies no data, because the caller reads and writes the master side directly.
+                // Dummy streams: JLine need not copy data, because the caller reads and writes the master side
+                // directly.
                 .streams(new ByteArrayInputStream(new byte[0]), OutputStream.nullOutputStream())
                 .paused(true)
                 .provider("jni")

@@ -28,7 +28,7 @@ final class Keys {
     /** The listener waits this long before it reads, so that it does not slow down a command that finishes sooner. */
     private static final Duration START_DELAY = Duration.ofMillis(40);
 
-    /** A read timeout in ms. It is not zero, because JLine does a read without a timeout on the calling thread, uninterruptibly. */
+    /** A read timeout in ms. It is not zero (no timeout), because JLine would then read on the calling thread, uninterruptibly. */
     static final long READ_TIMEOUT_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final Terminal terminal;

@@ -22,7 +22,7 @@ import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.State;
 
-/** JLine's line editor, adapted to share the window with the status line and to accept remote commands. */
+/** JLine's line editor, adapted to share the window with the status line and to accept remote commands from the web page. */
 class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
     static final String CONTINUED = "  ...> ";
     private static final String ACCEPT_REMOTE = "quorumbook-accept-remote";
@@ -60,8 +60,8 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
     }
 
     /**
-     * JLine binds terminfo's mouse sequence without translating its {@code \E}. That makes the backslash a prefix key, which is lost
-     * before a letter that is not ASCII, as in a Windows path.
+     * Unbinds sequences that start with {@code \E}. JLine binds terminfo's mouse sequence without translating its {@code \E}. That makes
+     * the backslash a prefix key, which is lost before a non-ASCII character, as in a Windows path.
      */
     private static void unbindBackslashSequences(KeyMap<Binding> keys) {
         for (String sequence : keys.getBoundKeys().keySet()) {
@@ -74,7 +74,7 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
         }
     }
 
-    /** JLine binds only what terminfo lists, and {@code TERM} often names another terminal than the real one. */
+    /** Binds the usual cursor key sequences. JLine binds only what terminfo lists, and {@code TERM} often names the wrong terminal. */
     private static void bindCursorKeys(KeyMap<Binding> keys) {
         Map.of(
                         BEGINNING_OF_LINE,
@@ -99,9 +99,7 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
                         codes.forEach(code -> keys.bind(new Reference(widget), KeyMap.esc() + code)));
     }
 
-    /**
-     * JLine inserts the rest of an unknown escape sequence as text. So each unknown continuation of a known prefix is bound to be skipped.
-     */
+    /** Binds each unknown continuation of a known escape prefix to be skipped. Otherwise JLine would insert the rest as text. */
     private static void bindUnknownKeys(KeyMap<Binding> keys) {
         List<String> prefixes = keys.getBoundKeys().keySet().stream()
                 .filter(known -> known.startsWith(KeyMap.esc()))
@@ -198,7 +196,9 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
         }
     }
 
-    /** Leaves the redraw after a resize to the screen, because JLine would redraw immediately, even during an update of the status line. */
+    /**
+     * Leaves the redraw after a resize to {@code onResize}, because JLine would redraw at once, even during an update of the status line.
+     */
     @Override
     protected synchronized void handleSignal(Signal signal) {
         if (signal == Signal.WINCH) {

@@ -23,12 +23,12 @@ public final class LogSetup {
     private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
     private static final String SETTING = "org.slf4j.simpleLogger.";
 
-    /** Only these loggers go below {@code info}. Other libraries would log HTTP headers, which hold tokens and passwords. */
+    /** Only these loggers log more detail than {@code info}. Other libraries would log HTTP headers, which hold tokens and passwords. */
     private static final List<String> DETAILED = List.of("quorumbook", "org.apache.kafka", "org.apache.zookeeper");
 
     private LogSetup() {}
 
-    /** Empty if the variable has a value that is not a level. */
+    /** Returns the level that {@code QUORUMBOOK_LOG} sets, "warn" by default. Empty if the value is not a level. */
     public static Optional<String> level(Map<String, String> environment) {
         String value = environment.getOrDefault(VARIABLE, "").strip().toLowerCase(Locale.ROOT);
         return Optional.of(value.isEmpty() ? "warn" : value).filter(LEVELS::contains);
@@ -40,7 +40,7 @@ public final class LogSetup {
                 VARIABLE, environment.get(VARIABLE), LEVELS);
     }
 
-    /** Must run before the first logger is created. */
+    /** Starts logging to a file in {@code folder}. Must run before the first logger is created. */
     public static void start(Path folder, String level) {
         if (!Platform.canPassToJava(folder)) {
             // Servers and the learner's JVM have jars of this folder on their class path.
@@ -65,8 +65,8 @@ public final class LogSetup {
         System.setProperty(
                 SETTING + "defaultLogLevel", LEVELS.get(Math.min(LEVELS.indexOf(level), LEVELS.indexOf("info"))));
         DETAILED.forEach(name -> System.setProperty(SETTING + "log." + name, level));
-        // slf4j-simple truncates a log file that it is given. So it logs to System.err, which is replaced while slf4j
-        // starts and caches it.
+        // slf4j-simple would truncate a log file. So let slf4j cache System.err, and point System.err to the log while
+        // slf4j starts.
         System.setProperty(SETTING + "cacheOutputStream", "true");
         PrintStream standardError = System.err;
         PrintStream stream = new PrintStream(log, false, StandardCharsets.UTF_8);
@@ -95,7 +95,7 @@ public final class LogSetup {
         });
     }
 
-    /** docker-java does not catch this in one of its threads. The reader of the container's output notices the container's exit anyway. */
+    /** Whether this is a failed write to a container, which docker-java does not catch. The output's reader notices the exit anyway. */
     private static boolean isBrokenContainerInput(Thread thread, Throwable failure) {
         return thread.getName().startsWith("docker-java-httpclient5-hijacking-stream")
                 && failure.getCause() instanceof IOException;

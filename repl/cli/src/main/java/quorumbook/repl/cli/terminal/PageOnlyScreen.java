@@ -12,7 +12,7 @@ import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** Replaces the terminal when the learner has only the live page. Inputs and answers come from the page, and output goes to a log. */
+/** Replaces the terminal when the learner has only the web page. All input comes from that page, and output goes to a log. */
 public final class PageOnlyScreen implements Screen {
     private final Screen log;
     private volatile RemoteCommands commands = new RemoteCommands();
@@ -22,7 +22,7 @@ public final class PageOnlyScreen implements Screen {
         this.log = log;
     }
 
-    /** Runs the inputs of the page, which must be open, until {@code /exit}. */
+    /** Runs the inputs that arrive from the web page, which must already be open, until {@code /exit}. */
     public void serve(Conversation conversation) {
         commands = conversation.remoteCommands().orElseThrow();
         interrupt = () -> DaemonThreads.start("interrupt", conversation::interrupt);
@@ -51,7 +51,7 @@ public final class PageOnlyScreen implements Screen {
         return line;
     }
 
-    /** Returns empty for a background program, because the next line is meant for the prompt. */
+    /** Waits for a reply from the web page. Returns empty if a background program asks, because the next line is meant for the prompt. */
     @Override
     public Optional<String> ask(String prompt) {
         commands.setQuestion(Optional.of(prompt));

@@ -40,13 +40,13 @@ final class PagedOutput {
         return columns > 0 ? columns : DisplayMode.UNKNOWN_COLUMNS;
     }
 
-    /** The height of the scrolling area. It excludes the status line even on the first page, before that line appears with the prompt. */
+    /** The height of the scrolling area. The status line's row is excluded even on the first page, before the status line is shown. */
     private int windowRows() {
         int rows = terminal.getRows();
         return rows <= 0 ? Integer.MAX_VALUE : Math.max(4, rows - (updater.hasStatusLine() ? 1 : 0));
     }
 
-    /** Prints all rows at once if they fit, if the terminal only appends text, or if the user has already typed ahead. */
+    /** Shows the rows with the pager, or all at once if they fit, if the terminal only appends text, or if the user has typed ahead. */
     void show(List<Row> rows, Optional<RemoteCommands> remote) {
         List<String> all = rendered(rows);
         List<String> compacted = displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY
@@ -100,7 +100,7 @@ final class PagedOutput {
         return Pager.startOfScreen(rows, end, columns(), windowRows() - 1);
     }
 
-    /** Returns the first row that is not shown yet. */
+    /** Prints one screen that starts at {@code from}, and returns the index of the first row that is not shown yet. */
     private int showScreen(List<Row> rows, int from) {
         List<Row> heading = rows.get(from).heading();
         print(heading, 0, heading.size());

@@ -33,12 +33,12 @@ final class Pager {
         this.keys = keys;
     }
 
-    /** The number of rows that fit into the window above the pager's first question. */
+    /** The number of rows that fit into the window above the pager's first "more" prompt. */
     static int firstScreen(List<String> rows, int columns, int windowRows) {
         return countFittingRows(rows, 0, columns, windowRows - 1);
     }
 
-    /** Drops empty rows, the last ones first, if the text is a few rows too long. Otherwise its top would scroll out of sight. */
+    /** Drops empty rows, from the end, if the text is a few rows too long. Otherwise the text's top would scroll out of the window. */
     static List<String> withoutSurplusEmptyRows(List<String> rows, int columns, int windowRows) {
         int surplus = rows.stream().mapToInt(row -> heightOf(row, columns)).sum() - (windowRows - 1);
         List<String> kept = new ArrayList<>(rows);
@@ -88,7 +88,7 @@ final class Pager {
         return whole > from ? whole : limit;
     }
 
-    /** The end index of the row at {@code from} and the rows that belong to it. In a figure, these rows are one step. */
+    /** The end index of the row at {@code from} and the rows that must stay with it, such as the rows of one step of a diagram. */
     static int endOfRow(List<Row> rows, int from, int columns) {
         int last = from;
         while (last + 1 < rows.size()
@@ -101,7 +101,7 @@ final class Pager {
     }
 
     /**
-     * The start index of the screen that ends at {@code end}. The screen has at least one row, and starts with a whole step of a figure.
+     * The start index of the screen that ends at {@code end}. The screen has at least one row, and does not start inside a diagram's step.
      */
     static int startOfScreen(List<Row> rows, int end, int columns, int room) {
         int start = startOfRow(rows, end);
@@ -118,7 +118,7 @@ final class Pager {
         return start;
     }
 
-    /** The start index of the row before {@code end} and the rows that belong to it. */
+    /** The start index of the group of rows that must stay together and that ends at {@code end}. */
     static int startOfRow(List<Row> rows, int end) {
         int start = Math.max(0, end - 1);
         while (start > 0 && rows.get(start - 1).keepsWithNext()) {

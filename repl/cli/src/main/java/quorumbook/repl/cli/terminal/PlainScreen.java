@@ -11,8 +11,8 @@ import quorumbook.repl.page.look.EscapeFilter;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
- * A non-interactive {@link Screen}, which never reads input. Pages and output go to one stream, errors and progress messages to the other.
- * Thread-safe.
+ * A non-interactive {@link Screen}, which never reads input. Pages and output go to {@code out}, errors and progress messages to
+ * {@code err}. Thread-safe.
  */
 public final class PlainScreen implements Screen {
     private final PrintStream out;

@@ -96,7 +96,7 @@ public final class ProgressScreen implements Screen {
 
     private void render() {
         int width = Math.max(1, columns.getAsInt() - 1);
-        // One write, so that the block does not flicker.
+        // Use a single write, so that the progress lines do not flicker.
         err.print(eraseSequence()
                 + lines.stream()
                         .map(line -> ERASE + new AttributedString(line).columnSubSequence(0, width))

@@ -28,7 +28,7 @@ import quorumbook.repl.page.look.Row;
 
 /**
  * The line editor of the main prompt, with completion and syntax highlighting. The {@link Conversation} decides when an input is complete.
- * While the line is empty, it shows in faint text the offer: the input that Enter would run.
+ * While the line is empty, the editor shows the "offer" in faint text: a suggested input that Enter would run.
  */
 final class PromptLineEditor extends LineEditor {
     private static final String EXPLAIN = "quorumbook-explain";

@@ -44,7 +44,7 @@ final class ScreenUpdater implements AutoCloseable {
     private volatile boolean showsStatus;
     private volatile ActiveInput activeInput = ActiveInput.NONE;
     private volatile Phase phase = Phase.NONE;
-    /** The notices that wait for the end of a long page; null outside one. Guarded by {@link #pendingOutput}. */
+    /** The notices that {@link #withoutNotices} holds back; null outside that method. Guarded by {@link #pendingOutput}. */
     private @Nullable StringBuilder heldNotices;
 
     private Size size;
@@ -132,7 +132,7 @@ final class ScreenUpdater implements AutoCloseable {
         updateSoon();
     }
 
-    /** Shows earlier notices before the body's output, and those that arrive meanwhile after it. */
+    /** Runs {@code body} without interruption by notices. Pending notices are shown before it, and new notices after it. */
     void withoutNotices(Runnable body) {
         StringBuilder notices = new StringBuilder();
         synchronized (pendingOutput) {
@@ -235,8 +235,8 @@ final class ScreenUpdater implements AutoCloseable {
     }
 
     /**
-     * Redraws the status line after a resize, because the old one may be where text goes next. Call before writing, with {@link ScrollArea#lock}
-     * held.
+     * Redraws the status line after a resize, because the old status line may be where text goes next. Call before writing, with
+     * {@link ScrollArea#lock} held.
      */
     void redrawIfResized() {
         if (bottom.isMisplaced(terminal.getSize()) && !suspended) {
@@ -269,8 +269,8 @@ final class ScreenUpdater implements AutoCloseable {
         if (!showsStatus || !hasStatusLine()) {
             bottom.hide();
         } else {
-            // Read the status at every update. The servers' state is already delayed, and the total delay must stay
-            // within half a second.
+            // Read the status at every update. The servers' state in it is already delayed, and the display must lag by
+            // at most half a second.
             String phaseWords = isTyping() ? phase.words() : "";
             bottom.show(StatusFormat.line(status.get(), phaseWords, displayMode, size.getColumns() - 1), size);
         }

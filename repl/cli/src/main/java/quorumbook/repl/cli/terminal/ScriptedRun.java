@@ -49,8 +49,8 @@ public final class ScriptedRun {
     }
 
     /**
-     * Returns the input's line number, and clears its lines so that a later, equal input finds its own. An input that is not in the script,
-     * such as an added call of main, gets the last line number.
+     * Returns the input's line number, and clears its lines so that a later, equal input does not match them again. An input that is not in
+     * the script, such as an added call of main, gets the last line number.
      */
     private static int consumeLines(String input, List<String> lines) {
         List<String> own = input.lines().map(String::strip).toList();

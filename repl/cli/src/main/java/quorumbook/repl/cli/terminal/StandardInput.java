@@ -12,7 +12,7 @@ import quorumbook.labs.io.DaemonThreads;
 
 /** Detects whether standard input has a script or is empty, as under {@code nohup}, without consuming any of it. */
 public final class StandardInput {
-    /** An empty input ends at once. A pipe that is silent for this long is not empty: its writer may be waiting for the first output. */
+    /** An empty input reports its end at once. A pipe that is silent for this long is not empty: its writer may be waiting for output. */
     private static final long SILENCE_SECONDS = 2;
 
     private final BufferedReader reader;
@@ -22,7 +22,10 @@ public final class StandardInput {
         reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     }
 
-    /** Needed because {@code nohup} on macOS redirects only the output, and the system stops a background job that reads the terminal. */
+    /**
+     * Whether standard input is a terminal. On macOS {@code nohup} redirects only the output, and a background job that reads the terminal
+     * is stopped by the system.
+     */
     public static boolean isTerminal() {
         return Terminals.provider().isSystemStream(SystemStream.Input);
     }
@@ -46,7 +49,7 @@ public final class StandardInput {
         }
     }
 
-    /** After {@link #isEmpty}, this waits for the first character. */
+    /** Returns the reader. If {@link #isEmpty} was called, first waits for the first character or the end of the input. */
     public BufferedReader reader() {
         boolean unused = hasEnded.join();
         return reader;

@@ -6,7 +6,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import quorumbook.repl.page.look.DisplayMode;
 
-/** Determines what {@code System.out} and {@code System.err} can display. In a Windows console they use its code page, unlike JLine. */
+/** Determines what {@code System.out} and {@code System.err} can display. Unlike JLine, they use a Windows console's code page. */
 final class StandardStreams {
     private StandardStreams() {}
 
@@ -19,7 +19,7 @@ final class StandardStreams {
 
     static boolean canEncodeGlyphs(Properties system) {
         return Stream.of("stdout.encoding", "stderr.encoding")
-                // Before Java 19, the property has a prefix and is only set for a console.
+                // Before Java 19, the property has the prefix "sun." and is only set for a console.
                 .map(name -> system.getProperty(name, system.getProperty("sun." + name, "UTF-8")))
                 .allMatch(encoding -> Charset.isSupported(encoding)
                         && Charset.forName(encoding).newEncoder().canEncode('✓'));

@@ -47,7 +47,7 @@ final class TerminalPrinter {
         }
     }
 
-    /** Resets any colour that program output has set, and starts a new line unless the cursor is at the start of one. */
+    /** Resets any colour that program output has set, and starts a new line unless the cursor is at the start of a line. */
     void freshLine() {
         scrollArea.lock.lock();
         try {

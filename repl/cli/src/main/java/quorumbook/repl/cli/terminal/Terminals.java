@@ -21,7 +21,7 @@ import quorumbook.repl.page.look.DisplayMode;
 
 /** Opens the terminal in which this process was started, and determines its capabilities. */
 final class Terminals {
-    /** Maps terminal types for which JLine has no terminfo entry to equivalent types for which it has one. */
+    /** Maps terminal types for which JLine has no terminfo entry to equivalent types that have an entry. */
     private static final Map<String, String> SAME_CAPABILITIES =
             Map.of("tmux", "screen", "tmux-256color", "screen-256color");
 
@@ -54,7 +54,7 @@ final class Terminals {
     }
 
     /**
-     * Returns the type to use. A type without a terminfo entry becomes xterm: it is usually a new terminal, and those all emulate xterm.
+     * Returns the type to use. A type without a terminfo entry becomes xterm, because it is usually new, and new terminals emulate xterm.
      */
     static String knownType(String type) {
         // Try the built-in entries first. Otherwise JLine runs infocmp, which takes a fifth of the startup time.
@@ -74,7 +74,7 @@ final class Terminals {
         return knownType("xterm-256color");
     }
 
-    /** JLine would switch the application keypad on, in which the number pad sends escape sequences in place of digits. */
+    /** Registers the capabilities without smkx. With smkx, JLine would make the number pad send escape sequences in place of digits. */
     private static String register(String type, String capabilities) {
         InfoCmp.setLoadedInfoCmp(type, capabilities.replaceAll("\\bsmkx=[^,]*,", ""));
         return type;
@@ -94,7 +94,7 @@ final class Terminals {
                 .build();
     }
 
-    /** Creates the same terminal as JLine's builder on a POSIX system, but skips the builder's search. */
+    /** Creates the same terminal as JLine's builder on a POSIX system, but skips the builder's search for a provider. */
     private static Terminal openDirectly(TerminalProvider provider, String type) throws IOException {
         Charset encoding = encoding(System.getProperty("native.encoding", ""));
         return provider.sysTerminal(
