@@ -8,9 +8,7 @@ import java.util.TreeMap;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.room.Curriculum;
 
-/**
- * The learners' latest predictions for one question. The right answer is not marked, since the class discusses it before the experiment.
- */
+/** The learners' latest predictions for one question. They are discussed before the experiment, so the right answer is not marked. */
 public record Histogram(String id, String question, int answered, List<Bar> bars) {
     private static final int MAX_BARS = 6;
 
