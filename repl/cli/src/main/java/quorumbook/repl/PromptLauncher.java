@@ -236,7 +236,7 @@ final class PromptLauncher {
     }
 
     /**
-     * Removes what killed runs left behind, and reports that above the input line. Called by the warm-up or the first exercise, if earlier.
+     * Removes what killed runs left, and reports it above the input line. The warm-up or the first exercise, whichever is first, calls it.
      */
     private static void removeLeftovers(AppContext app, Screen screen) {
         List<String> removed = app.removeLeftovers();
