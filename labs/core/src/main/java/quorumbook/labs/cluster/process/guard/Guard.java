@@ -15,7 +15,7 @@ public final class Guard {
     /** The byte on standard input that requests a graceful shutdown, on systems without SIGTERM. */
     public static final int SHUT_DOWN = 'T';
 
-    // The exit codes after SIGKILL and SIGTERM.
+    // The exit codes that a process has after SIGKILL and after SIGTERM.
     private static final int HALTED = 137;
     private static final int TERMINATED = 143;
 
