@@ -30,8 +30,8 @@ import quorumbook.labs.cluster.ready.ReadinessState.Waiting;
 import quorumbook.labs.text.Texts;
 
 /**
- * Checks that Kafka is ready: every running broker is registered, and a partition with a replica on each of them accepts a record with
- * {@code acks=all}.
+ * Checks that Kafka is ready: every running broker is registered, and a partition with a replica on each of these brokers accepts a record
+ * with {@code acks=all}.
  */
 final class KafkaReadiness implements AutoCloseable {
     private static final String TOPIC = "__quorumbook_ready";
@@ -103,7 +103,7 @@ final class KafkaReadiness implements AutoCloseable {
         }
     }
 
-    /** Assigns the replicas explicitly, so that every running broker has one. */
+    /** Creates the test topic. The replicas are assigned explicitly, so that every running broker has a replica. */
     private void create() throws InterruptedException, ExecutionException, TimeoutException {
         List<Integer> replicas = brokers.stream().map(NodeSpec::serverId).toList();
         try {

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Chooses the lines of a server's log that explain why it does not serve. */
 public final class LastLines {
-    /** A broker logs hundreds of lines between a fatal error and its exit. */
+    /** How many lines to read from the end of a log. A broker logs hundreds of lines between a fatal error and its exit. */
     public static final int SEARCHED = 1000;
 
     private static final int SHOWN = 12;

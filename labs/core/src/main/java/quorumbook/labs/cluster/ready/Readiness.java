@@ -36,14 +36,14 @@ public final class Readiness {
         this.progress = progress;
     }
 
-    /** See {@link Cluster#awaitReady}. */
+    /** Blocks until the cluster serves clients. This implements {@link Cluster#awaitReady}. */
     public static void await(Cluster cluster, Duration timeout, Progress progress) {
         new Readiness(cluster, timeout, progress).await(true);
     }
 
     /**
-     * A quicker check for a cluster that was ready and has not been used since: ZooKeeper still serves, and every broker is still
-     * registered. It does not write a test record again, because that takes a second on newly started brokers.
+     * A quicker check than {@link #await}, for a cluster that was ready and has not been used since: ZooKeeper still serves, and every
+     * broker is still registered. It skips the write of a test record to Kafka, because that takes a second on newly started brokers.
      *
      * @throws ClusterException if the cluster is not ready within the timeout
      */
@@ -52,8 +52,8 @@ public final class Readiness {
     }
 
     private void await(boolean writing) {
-        // Query each node directly. The cached conditions may miss a crash, and the crashed node would then not be
-        // waited for at all.
+        // Query each node directly. The cached result of conditions() may miss a crash, and the checks below would skip
+        // the crashed node.
         until(() -> died(node -> cluster.condition(node) == Condition.DIED));
         List<NodeSpec> zooKeepers = running(Kind.ZK);
         List<NodeSpec> kafkas = running(Kind.KAFKA, Kind.CONTROLLER);

@@ -63,7 +63,9 @@ final class ZooKeeperReadiness {
                         Texts.of("and its peers to have one leader; they say {0}", String.valueOf(modes)));
     }
 
-    /** The servers' own status reports are not enough, so one server must also pass a client's request to the leader and answer it. */
+    /**
+     * Checks that one server passes a client's sync request to the leader and answers it. The servers' own status reports are not enough.
+     */
     ReadinessState serves() {
         NodeSpec server = running.get(0);
         Endpoint address = cluster.client(server.id());
