@@ -26,8 +26,8 @@ record BrokerAddressRewriter(Map<Integer, Integer> links) {
     private static final int LENGTH_PREFIX_BYTES = 4;
 
     /**
-     * Whether this kind of reply can contain broker addresses. A constant set would make ZooKeeper's proxies load all of Kafka's protocol
-     * classes too.
+     * Whether this kind of reply can contain broker addresses. This is a switch, because a static set of {@code ApiKeys} would load all of
+     * Kafka's protocol classes even in a proxy for ZooKeeper.
      */
     static boolean hasBrokerAddresses(ApiKeys reply) {
         return switch (reply) {

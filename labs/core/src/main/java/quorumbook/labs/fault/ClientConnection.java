@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection through a {@link ClientLink}. Each direction has a reader thread and a writer thread, so the delay of one frame
- * does not add to the delay of the next.
+ * One client's connection through the TCP proxy {@link ClientLink}. Each direction has a reader thread and a writer thread, so the delay of
+ * one frame (a length-prefixed message) does not add to the delay of the next frame.
  */
 final class ClientConnection {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
@@ -104,7 +104,8 @@ final class ClientConnection {
             Optional<byte[]> next = text ? frames.nextBytes() : frames.next();
             Optional<byte[]> passed = text || next.isEmpty() ? next : conversation.request(next.get());
             if (passed.isEmpty()) {
-                // A lost request ends the connection, but the requests that are already queued are still delivered.
+                // The end of the stream or a dropped request ends the connection, but queued requests are still
+                // delivered.
                 toServer.add(END);
                 return;
             }
@@ -114,7 +115,8 @@ final class ClientConnection {
 
     private void readReplies() throws IOException {
         FrameReader frames = new FrameReader(server.getInputStream());
-        // Wait for the first byte. A server only ever answers, so by then the request reader has set the text flag.
+        // Wait for the server's first byte. A server only sends replies, so by then readRequests has set
+        // isTextProtocol.
         frames.isText();
         while (true) {
             Optional<byte[]> next = text ? frames.nextBytes() : frames.next();
@@ -124,7 +126,7 @@ final class ClientConnection {
             }
             Optional<byte[]> passed = text ? next : conversation.reply(next.get());
             if (passed.isEmpty()) {
-                // A lost reply ends the connection, but the replies that are already queued are still delivered.
+                // A dropped reply ends the connection, but the replies that are already queued are still delivered.
                 toClient.add(END);
                 return;
             }
@@ -137,7 +139,8 @@ final class ClientConnection {
         for (QueuedFrame frame = queue.take(); !frame.isEnd(); frame = queue.take()) {
             rules.awaitRelease(frame.nanos(), this::isClosed);
             if (closed) {
-                // disconnect may not have closed the socket yet, and a held or delayed frame must not get through.
+                // close() sets this flag before it closes the sockets, and a held or delayed frame must not get through
+                // in between.
                 return;
             }
             out.write(frame.bytes());

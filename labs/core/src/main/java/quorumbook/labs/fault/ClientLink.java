@@ -24,14 +24,14 @@ import quorumbook.labs.text.Texts;
 
 /**
  * A TCP proxy in front of one server's client port, in either runtime. A client that connects to {@link #endpoint} reaches the server,
- * unless a fault such as {@link #cut} or {@link #hold} is active. Only one fault can be active at a time. {@link #pass} heals it, and by
- * then at the latest there is a proof that it took effect.
+ * unless a fault such as {@link #cut} or {@link #hold} is active. Only one fault can be active at a time. {@link #pass} heals the fault,
+ * and returns the proof that the fault took effect. A frame is one length-prefixed message of the protocol.
  */
 public final class ClientLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientLink.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    /** The active fault. Its function returns the evidence that it took effect, or empty if it did not. */
+    /** The active fault. {@code effectEvidence} returns the evidence that the fault took effect, or empty if it had no effect. */
     private record Disturbance(String description, Function<FrameRules, Optional<String>> effectEvidence) {}
 
     private final NodeId node;
@@ -178,8 +178,8 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /**
-     * Holds the reply to the next request of this kind, and all later frames in both directions. So whatever is done to the server now
-     * happens between that request and the client's next one. A Kafka client's requests that were sent before the reply arrived are not
+     * Holds the reply to the next request of this kind, and all later frames in both directions. The caller can then change the server's
+     * state between that request and the client's next request. A Kafka client's requests that were sent before the reply arrived are not
      * held.
      *
      * @param pathPrefix a path prefix, as in {@link #loseNextReply}
@@ -195,9 +195,9 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /**
-     * From now on, runs {@code action} whenever a request of this kind has been answered or dropped, before the client learns the result. So
-     * the data that the client reads may already be stale when it arrives. This is not a fault, and works alongside any fault. On a link to
-     * a broker, it runs only for replies, and the client's other connections continue.
+     * From now on, runs {@code action} whenever a request of this kind has been answered or dropped, before the client learns the result.
+     * So the data that the client reads may already be stale when it arrives. This is not a fault, and works alongside any fault. On a link
+     * to a broker, the action does not run for a dropped request, and does not block the client's other connections.
      *
      * @param pathPrefix a path prefix, as in {@link #loseNextReply}
      */
@@ -247,7 +247,9 @@ public final class ClientLink implements AutoCloseable {
         return rules.notifications();
     }
 
-    /** How many new connections were closed at once because the link was cut. That includes the test connection of {@link #cut}. */
+    /**
+     * How many new connections were closed at once because the link was cut, including the one that {@link #cut} opens to verify itself.
+     */
     public long refusals() {
         return refusals.get();
     }

@@ -10,8 +10,9 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
- * Makes the consumers on one {@link ClientLink} lag, by holding or refusing fetch replies that have records. Later replies on the same
- * connection wait behind a held one. Producers and admin clients have their own connections, and are not affected.
+ * Makes the consumers on one proxy ({@link ClientLink}) lag, by holding fetch replies that have records, or by replacing such a reply with
+ * an error. Later replies on the same connection wait behind a held reply. Producers and admin clients have their own connections, and are
+ * not affected.
  */
 public final class ConsumerLag {
     // Guarded by this.
@@ -27,13 +28,13 @@ public final class ConsumerLag {
         holding = true;
     }
 
-    /** Passes the replies that are held now, and holds the next ones. */
+    /** Forwards the replies that are held now. Later replies are held again. */
     public synchronized void advance() {
         round++;
         notifyAll();
     }
 
-    /** Passes all held replies, and holds no further ones. */
+    /** Forwards all held replies, and stops holding replies. */
     public synchronized void end() {
         holding = false;
         advance();
@@ -44,7 +45,7 @@ public final class ConsumerLag {
         return heldReplies;
     }
 
-    /** The next fetch reply that has records gets an authorization error instead, for which {@code poll} throws. */
+    /** Replaces the records in the next fetch reply that has any with an authorization error, so the consumer's {@code poll} throws. */
     public synchronized void refuseNext() {
         refusing = true;
     }

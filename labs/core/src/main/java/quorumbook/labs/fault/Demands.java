@@ -8,8 +8,8 @@ import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.text.Texts;
 
 /**
- * Checks before an exercise begins that the runtime supports the faults that it needs. A milder fault is never substituted, because it
- * would teach something false.
+ * Checks before an exercise begins that the runtime supports the faults that the exercise needs. A missing fault is never replaced by a
+ * milder fault, because the exercise would then teach something false.
  */
 public final class Demands {
     private static final Map<Capability, String> DESCRIPTIONS = Map.of(
@@ -24,7 +24,7 @@ public final class Demands {
     private Demands() {}
 
     /**
-     * Explains in a sentence which faults the runtime lacks and what to do. Empty if it supports all that are needed.
+     * Explains in a sentence which needed faults the runtime lacks, and what to do. Empty if the runtime supports all needed faults.
      *
      * @param runtime the backend's name, for the sentence
      */
@@ -42,8 +42,8 @@ public final class Demands {
     }
 
     /**
-     * Like {@link #refusal}, for pausing the learner's program when it runs as a process of this machine. Windows needs a native library
-     * for that.
+     * Like {@link #refusal}, but checks whether the learner's program can be paused when it runs as a process of this machine. On Windows,
+     * pausing needs a native library.
      *
      * @param system the value of {@code os.name}
      */

@@ -35,7 +35,8 @@ public sealed interface Fault
     List<Proof> inflict(Cluster cluster) throws InterruptedException;
 
     /**
-     * Heals the fault. Returns no proof if it has already healed. A fault whose effect is visible only afterwards is proved here.
+     * Heals the fault, and returns the proofs, or an empty list if the fault has already healed. For a fault whose effect is visible only
+     * afterwards, this method also verifies that the fault took effect.
      *
      * @throws ClusterException if the fault did not heal, or never took effect
      */
@@ -156,7 +157,7 @@ public sealed interface Fault
         }
     }
 
-    /** Delays the traffic between two servers, so a client of one server may read older data than the other has. */
+    /** Delays the traffic between two servers, so a client of one server may read older data than the other server has. */
     record SlowLink(NodeId one, NodeId other, Duration by) implements Fault {
         @Override
         public String words() {
@@ -262,10 +263,10 @@ public sealed interface Fault
 
     /**
      * The server carries out the next request of this kind, but the client loses its connection instead of getting the reply. A request
-     * that the server refuses does not count.
+     * that the server refuses is skipped.
      *
-     * @param below only requests for a path with this prefix count
-     * @deprecated use {@code Disturbance.lostReply()} in a search
+     * @param below the path prefix that the request must match
+     * @deprecated use {@code Disturbance.lostReply()} in a fault search
      */
     @Deprecated
     record LostReply(ClientLink link, RequestKind kind, String below) implements OnClientLink {
@@ -288,8 +289,8 @@ public sealed interface Fault
     /**
      * The next request of this kind never reaches the server. The client loses its connection, as it would if only the reply were lost.
      *
-     * @param below only requests for a path with this prefix count
-     * @deprecated use {@code Disturbance.lostRequest()} in a search
+     * @param below the path prefix that the request must match
+     * @deprecated use {@code Disturbance.lostRequest()} in a fault search
      */
     @Deprecated
     record LostRequest(ClientLink link, RequestKind kind, String below) implements OnClientLink {
@@ -305,10 +306,10 @@ public sealed interface Fault
     }
 
     /**
-     * Holds the reply to the next request of this kind, so that something can happen before the client sends another request.
+     * Holds the reply to the next request of this kind, so that the trial can act before the client sends another request.
      *
-     * @param below only requests for a path with this prefix count
-     * @deprecated use {@code Disturbance.change} in a search
+     * @param below the path prefix that the request must match
+     * @deprecated use {@code Disturbance.change} in a fault search
      */
     @Deprecated
     record ReplyHeld(ClientLink link, RequestKind kind, String below) implements OnClientLink {

@@ -3,8 +3,8 @@ package quorumbook.labs.fault;
 import java.util.regex.Pattern;
 
 /**
- * The kinds of fault that checks look for in a history. History format 1 stores a fault only as its description, so this enum is the one
- * place that parses descriptions.
+ * The kinds of fault that checks look for in a history. Version 1 of the history file format stores a fault only as its description, so
+ * this enum is the one place that parses descriptions.
  */
 public enum FaultKind {
     CUT_OFF(".* cut off"),

@@ -28,8 +28,9 @@ public final class Faults {
     }
 
     /**
-     * Injects the fault, runs the body once the fault is proved, and heals the fault even if the body throws. Each step is recorded. A
-     * missing proof is recorded too, and every invariant then judges the history as unknown.
+     * Injects the fault, runs the body once there is proof that the fault took effect, and heals the fault even if the body throws. The
+     * injection and the healing are recorded. A missing proof is recorded too, and every {@code Invariant} then judges the history as
+     * unknown.
      *
      * @throws ClusterException if the fault left no proof, or did not heal
      */
@@ -74,7 +75,7 @@ public final class Faults {
                 .collect(Collectors.toMap(node -> node, cluster::condition));
     }
 
-    /** A second failure must not hide the first. */
+    /** Heals the fault after the exception {@code first}. If healing fails too, that failure is added to {@code first} as suppressed. */
     private static void healAfter(Throwable first, Fault fault, Cluster cluster, Recorder recorder) {
         try {
             heal(fault, cluster, recorder);

@@ -10,7 +10,9 @@ import quorumbook.labs.io.FrameScanner;
 
 /** Splits a stream into frames. A frame is a four-byte length, followed by that many bytes. */
 final class FrameReader {
-    /** The limit on a frame's length. A four-letter word such as srvr or ruok, read as a length, exceeds it, and no real frame does. */
+    /**
+     * The limit on a frame's length. A four-letter ZooKeeper command such as srvr, read as a length, exceeds it, and no real frame does.
+     */
     private static final int MAX_FRAME_LENGTH = 0x20000000;
 
     private static final int CHUNK = 8 * 1024;
@@ -55,7 +57,7 @@ final class FrameReader {
         return Optional.of(rest);
     }
 
-    /** Whether the stream has a four-letter word as text instead of frames. Waits for the first bytes. */
+    /** Whether the stream begins with a four-letter command in plain text instead of a frame. Waits for the first bytes. */
     boolean isText() throws IOException {
         return fill() && Byte.toUnsignedInt(chunk[position]) >= MAX_FRAME_LENGTH >>> 24;
     }

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Decides which frames a {@link ClientLink} drops, holds or delays, and records what it did. Thread-safe. */
+/**
+ * Decides which frames (length-prefixed messages) the proxy {@link ClientLink} drops, holds or delays, and records what the proxy did.
+ * Thread-safe.
+ */
 final class FrameRules {
     private final ConsumerLag lag = new ConsumerLag();
     private boolean cut;
@@ -103,7 +106,8 @@ final class FrameRules {
     }
 
     /**
-     * Makes the link refuse every session. An abandoned session still gets the answer Expired, which simulates the client's own timeout.
+     * Makes the link refuse every session, except one that was passed to {@link #abandon}. The client of such a session gets the answer
+     * Expired, which simulates the client's own timeout.
      */
     synchronized void setUnreachable(boolean value) {
         unreachable = value;
@@ -162,12 +166,15 @@ final class FrameRules {
         return effect == Effect.HOLD_REPLY;
     }
 
-    /** Called when the server has refused the targeted request. It changed nothing, so the next matching request is targeted instead. */
+    /** Called when the server has refused the targeted request. That request changed nothing, so the next matching request is targeted. */
     synchronized void retarget() {
         target = matchedTarget;
     }
 
-    /** Called when the targeted reply arrives. Returns true if it must be dropped. Otherwise the link holds it before it is forwarded. */
+    /**
+     * Called when the reply to the targeted request arrives. Returns true if the reply must be dropped. Otherwise starts holding frames,
+     * beginning with this reply.
+     */
     synchronized boolean dropsReply(String evidence) {
         if (effect == Effect.DROP_REPLY) {
             recordLoss(evidence);
@@ -182,7 +189,7 @@ final class FrameRules {
         return heldReply;
     }
 
-    /** Sets the action for matching requests, in place of any earlier one. It is independent of the active fault. */
+    /** Sets the action for matching requests, in place of any earlier action. The action is independent of the active fault. */
     synchronized void setCallback(RequestKind kind, String pathPrefix, Runnable action) {
         callback = Optional.of(new Callback(new RequestFilter(kind, pathPrefix), action));
     }
@@ -273,7 +280,7 @@ final class FrameRules {
         }
     }
 
-    /** Wakes the waiting frames, so that those of a closed connection stop waiting. */
+    /** Wakes the threads in {@link #awaitRelease}, so that a thread whose connection is closed stops waiting. */
     synchronized void wake() {
         notifyAll();
     }

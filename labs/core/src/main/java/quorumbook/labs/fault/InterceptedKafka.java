@@ -15,7 +15,7 @@ import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import quorumbook.labs.fault.Interceptor.Reply;
 
-/** Passes the requests of a Kafka connection that change something to an {@link Interceptor}. {@link KafkaDecoder} selects them. */
+/** Passes a Kafka connection's state-changing requests, as {@link KafkaDecoder} selects them, to an {@link Interceptor}. */
 final class InterceptedKafka implements Conversation {
     private static final int LENGTH_PREFIX_BYTES = 4;
     private static final int SHORTEST_REQUEST = 12;
@@ -24,7 +24,7 @@ final class InterceptedKafka implements Conversation {
     private final Interception interception;
     private volatile Optional<Set<Committed>> lastCommit = Optional.empty();
 
-    /** A request has the topic's name or its id, depending on its version. */
+    /** One offset in a commit request. Depending on its version, the request has either the topic's name or the topic's id. */
     private record Committed(String group, String topic, Uuid topicId, int partition, long offset) {}
 
     InterceptedKafka(Conversation delegate, Interceptor interceptor) {
@@ -55,8 +55,8 @@ final class InterceptedKafka implements Conversation {
     }
 
     /**
-     * Repeated commits are not intercepted. A consumer may commit the same offsets after every poll, as often as the machine's speed
-     * allows.
+     * Remembers a commit request, and returns whether it equals the previous commit. Repeated commits are not intercepted, because a
+     * consumer may commit the same offsets after every poll, as often as the machine's speed allows.
      */
     private boolean repeatsLastCommit(AbstractRequest request) {
         if (!(request instanceof OffsetCommitRequest commit)) {

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import quorumbook.labs.fault.Interceptor.Reply;
 import quorumbook.labs.fault.Interceptor.ReplyHandler;
 
-/** Matches one connection's replies to its requests, and passes both to an {@link Interceptor}. */
+/** Matches one connection's replies to its requests, and passes the requests and replies to an {@link Interceptor}. */
 final class Interception {
     /** Limits the wait for a reply, because a server that closes the connection sends none. */
     private static final long MAX_HOLD_SECONDS = 30;

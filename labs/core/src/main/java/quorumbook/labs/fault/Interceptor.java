@@ -7,7 +7,7 @@ import java.util.Optional;
  * methods run on the proxy's threads, and the frame waits until they return.
  */
 public interface Interceptor {
-    /** For a request whose number is not known. */
+    /** The request id that is used if the real id is not known. */
     int NO_ID = -1;
 
     /** Called before the server gets the request. Return empty to drop the request and close the connection. */
@@ -18,7 +18,10 @@ public interface Interceptor {
         return request(request);
     }
 
-    /** Called instead for a write with {@code acks=0}, which a broker never answers. Return false to drop it and close the connection. */
+    /**
+     * Called instead of {@code request} for a write with {@code acks=0}, which a broker never answers. Return false to drop the write and
+     * close the connection.
+     */
     default boolean requestWithoutReply(ClientRequest request) {
         return request(request).isPresent();
     }

@@ -22,7 +22,10 @@ import org.apache.kafka.common.requests.ShareFetchRequest;
 import org.apache.kafka.common.requests.ShareFetchResponse;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 
-/** Describes writes, commits, ends of transactions, deletions of records and acknowledgements, by their names in the client's API. */
+/**
+ * Describes Kafka requests under their names in the client's API: writes, commits, ends of transactions, deletions of records and
+ * acknowledgements.
+ */
 final class KafkaDecoder {
     private static final int MAX_SHOWN = 12;
 
@@ -61,7 +64,10 @@ final class KafkaDecoder {
         return acknowledged.isEmpty() ? Optional.empty() : of("acknowledge", acknowledged, kinds);
     }
 
-    /** A share fetch has a field of its own for the result of its acknowledgements, which its {@code errorCounts} leaves out. */
+    /**
+     * The first error in a reply. A share fetch reports errors of its acknowledgements in a separate field, which {@code errorCounts}
+     * omits.
+     */
     static Optional<Errors> error(AbstractResponse response) {
         Stream<Errors> ofAcknowledgements = response instanceof ShareFetchResponse fetch
                 ? fetch.data().responses().stream()
@@ -99,7 +105,7 @@ final class KafkaDecoder {
                         .flatMap(batch -> range(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
     }
 
-    /** A range has one type for all of its offsets, or one for each. */
+    /** Describes the acknowledgements of a range of offsets. {@code types} has one entry for the whole range, or one entry per offset. */
     private static Stream<String> range(long first, long last, List<Byte> types) {
         return types.size() == 1 && first < last
                 ? Stream.of(first + "-" + last + "=" + typeName(types.get(0)))

@@ -12,14 +12,14 @@ import quorumbook.labs.observe.RecoveryPoints;
 import quorumbook.labs.text.Texts;
 
 /**
- * Simulates a power loss: the brokers are killed, and partition 0 of each topic loses everything after its recovery point. The caller must
- * first wait for a checkpoint that was written after the last record, or flushed records would be cut too. Only the first segment is cut,
- * so the topics must not have rolled.
+ * Simulates a power loss: the brokers are killed, and partition 0 of each topic loses everything after its recovery point, the offset up to
+ * which the log was flushed. The caller must first wait until the brokers have written their recovery point checkpoint after the last
+ * record, or flushed records would be lost too. Only the first log segment is truncated, so each topic must still have only one segment.
  *
- * <p>Set {@code log.flush.offset.checkpoint.interval.ms} low, so that a checkpoint comes soon.
+ * <p>Set {@code log.flush.offset.checkpoint.interval.ms} low, so that the checkpoint is written soon.
  */
 public record PowerLoss(List<NodeId> brokers, List<String> topics) implements Fault {
-    /** A batch begins with its base offset and the length of the rest. */
+    /** The size of the first two fields of a record batch: its base offset, and the length of the rest of the batch. */
     private static final int BATCH_PREFIX = Long.BYTES + Integer.BYTES;
 
     public PowerLoss {
@@ -57,7 +57,7 @@ public record PowerLoss(List<NodeId> brokers, List<String> topics) implements Fa
         return proofs;
     }
 
-    /** The number of bytes in the whole batches that begin before that offset. */
+    /** The total size in bytes of the complete record batches that begin before {@code offset}. */
     static int lengthBefore(byte[] segment, long offset) {
         ByteBuffer log = ByteBuffer.wrap(segment);
         int end = 0;

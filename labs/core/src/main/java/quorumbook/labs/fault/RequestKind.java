@@ -13,7 +13,7 @@ public enum RequestKind {
     /** A single getData, or a multi-read. */
     GET_DATA(4, 22),
     SET_DATA(5),
-    /** With or without the znode's {@code Stat}. */
+    /** A getChildren request, with or without the znode's {@code Stat} in its reply. */
     GET_CHILDREN(8, 12),
     MULTI(14),
     /** Any request that reads a znode: exists, get data, get children. */
@@ -25,12 +25,15 @@ public enum RequestKind {
     OFFSET_COMMIT(8),
     END_TRANSACTION(26),
     TRANSACTION_OFFSET_COMMIT(28),
-    /** A share consumer sends its acknowledgements with a fetch, or alone. Outside a fault search, this matches any share fetch. */
+    /**
+     * Matches a share consumer's acknowledgements, sent with a share fetch or in a request of their own. Outside a fault search, it also
+     * matches a share fetch without acknowledgements.
+     */
     SHARE_ACKNOWLEDGE(78, 79),
     DELETE_RECORDS(21),
     /** Only the classic group protocol has this request. A fault search does not intercept it. */
     JOIN_GROUP(11),
-    /** Follows {@link #JOIN_GROUP}, and its reply ends the rebalance for that member. A fault search does not intercept it either. */
+    /** The request after {@link #JOIN_GROUP}. Its reply ends the rebalance for that member. A fault search does not intercept it either. */
     SYNC_GROUP(14);
 
     private final Set<Integer> codes;

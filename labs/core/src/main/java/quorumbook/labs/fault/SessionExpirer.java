@@ -47,7 +47,8 @@ public final class SessionExpirer {
             throw new ClusterException(Texts.of(
                     "Session {0} could not be ended: the ensemble answered Expired. Had it expired already?", id));
         }
-        // The owner may have taken the session back before it was closed.
+        // Check again, because the session's own client may have reconnected to it between the takeover and the close
+        // request.
         if (!Eventually.holds(TIMEOUT, () -> !closeOnAny(addresses, session, password))) {
             throw new ClusterException(Texts.of("Session {0} was closed, but the ensemble still accepts it.", id));
         }
@@ -60,7 +61,7 @@ public final class SessionExpirer {
                         "a third one was answered Expired"));
     }
 
-    /** For a session that no client uses any more, and that may therefore have timed out already. */
+    /** Closes a session that no client uses any more. Does nothing if the session has already timed out. */
     public static void endIfAlive(Cluster cluster, Handshake session) throws InterruptedException {
         closeOnAny(servers(cluster).stream().map(cluster::client).toList(), session.granted(), session.password());
     }
@@ -86,7 +87,7 @@ public final class SessionExpirer {
                         TIMEOUT.toSeconds())));
     }
 
-    /** Returns whether the session was alive. */
+    /** Takes the session over on this server and closes it. Returns false if the session had already ended. */
     static boolean close(Endpoint server, long session, byte[] password) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.host(), server.port()), SOCKET_TIMEOUT_MILLIS);

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Cluster;
 
-/** Makes ZooKeeper unreachable for the clients behind some links, while the servers keep running for all other clients. */
+/** Makes ZooKeeper unreachable for the clients that connect through the given proxies. The servers keep running for all other clients. */
 public final class StagedOutage {
     private final List<ClientLink> links;
     private volatile boolean active;
 
-    /** @param links one to each server of the ensemble */
+    /** @param links one proxy for each server of the ensemble */
     public StagedOutage(List<ClientLink> links) {
         this.links = List.copyOf(links);
     }

@@ -127,7 +127,10 @@ final class ZooKeeperConversation implements Conversation {
         return grantedSession;
     }
 
-    /** An asynchronous client sends its next request at once. That request must not reach the server before the targeted reply is held. */
+    /**
+     * Delays a request until the reply that a fault will hold has arrived, for at most {@link #REPLY_TIMEOUT}. An asynchronous client sends
+     * its next request at once, and that request must not reach the server before the reply is held.
+     */
     private void awaitHeldReply() throws IOException {
         long end = System.nanoTime() + REPLY_TIMEOUT.toNanos();
         try {

@@ -72,7 +72,10 @@ final class ZooKeeperDecoder {
 
     private ZooKeeperDecoder() {}
 
-    /** Empty for housekeeping, such as pings and Curator's read of the ensemble's configuration, and for a malformed request. */
+    /**
+     * Decodes a request. Empty for a malformed request, and for one that the client library sends by itself, such as a ping or Curator's
+     * read of the ensemble's configuration.
+     */
     static Optional<ClientRequest> request(byte[] frame) {
         int type = frame.length < REQUEST_BODY
                 ? OpCode.error
@@ -114,7 +117,7 @@ final class ZooKeeperDecoder {
     /** Describes a create request. It omits the sequential flag, because the name in the reply shows that. */
     private static String created(byte[] frame) throws IOException {
         if (frame.length > BinaryInputArchive.maxBuffer) {
-            // Reading data of this size would throw, and the request would then be missing from the recorded steps.
+            // Deserializing data of this size would throw, and the request would then not be recorded at all.
             return Texts.of("({0} bytes)", frame.length);
         }
         return created(read(new CreateRequest(), frame, REQUEST_BODY));
@@ -135,7 +138,9 @@ final class ZooKeeperDecoder {
         return frame.length >= REQUEST_BODY && ByteBuffer.wrap(frame).getInt(TYPE) == OpCode.closeSession;
     }
 
-    /** If all paths begin with the same top-level znode, it is omitted, because it is then the root of the search case. */
+    /**
+     * Describes a transaction. A top-level znode that all paths share is omitted, because it is the root znode of a fault search's case.
+     */
     private static String describe(MultiOperationRecord multi) {
         List<Op> parts = StreamSupport.stream(multi.spliterator(), false).toList();
         List<String> roots = parts.stream()
@@ -211,8 +216,8 @@ final class ZooKeeperDecoder {
     }
 
     /**
-     * The header of a failed transaction has no error, so this searches the results for one. A successful transaction is shown with the
-     * versions that it wrote, or the data that it read.
+     * Describes the reply to a transaction. The header has no error even if the transaction failed, so this searches the results for an
+     * error. A successful transaction is shown with the versions that it wrote, or the data that it read.
      */
     private static Reply ofMulti(byte[] frame) throws IOException {
         StringBuilder text = new StringBuilder(Reply.OK.text());
