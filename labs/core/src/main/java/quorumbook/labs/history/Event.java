@@ -56,7 +56,10 @@ public sealed interface Event {
 
     /** An action, such as a kill or a pause, took effect on a node. */
     record Done(Instant at, Proof proof) implements Event {
-        /** Uses the wall clock, like the votes and role changes that follow. The attempt's clock stops while the machine sleeps. */
+        /**
+         * The proof's wall-clock time, because the votes and role changes that follow an action have wall-clock times too. The attempt's
+         * clock can differ, because it stops while the machine sleeps.
+         */
         @Override
         public Instant shownAt() {
             return proof.at();
@@ -66,7 +69,7 @@ public sealed interface Event {
     /**
      * A named fact that the exercise set up or found. {@link Note} gives typed access to it.
      *
-     * @param inVain the wait for the learner's program, if the fact is recorded because that wait timed out
+     * @param inVain the details of a wait for the learner's program; present if the fact is recorded because that wait timed out
      */
     record Noted(Instant at, String name, String value, Optional<Waited> inVain) implements Event {
         public Noted(Instant at, String name, String value) {
@@ -206,8 +209,8 @@ public sealed interface Event {
     record OffsetSeen(Instant at, String whose, String partition, long offset) implements Event {}
 
     /**
-     * A partition with its replicas. The observer must query the in-sync replicas (ISR) first and the log ends afterwards. Logs only grow,
-     * so a log end is then never older than the ISR.
+     * A partition with its replicas. The code that records this event must query the in-sync replicas (ISR) first and the log end offsets
+     * afterwards. Logs only grow, so a log end offset is then never older than the ISR.
      */
     record PartitionSeen(
             Instant at, String topic, int partition, OptionalInt leader, int leaderEpoch, List<Replica> replicas)
@@ -275,7 +278,7 @@ public sealed interface Event {
     /** How a case of a search ended. */
     enum CaseOutcome {
         PASSED,
-        /** It passed, but the program did not send the request that was to be disturbed. */
+        /** The case passed, but the program did not send the request that was to be disturbed. */
         NOT_REACHED,
         /** The case failed while it ran in parallel with other cases, but passed when it ran alone. */
         NOT_REPRODUCED,
@@ -287,7 +290,7 @@ public sealed interface Event {
      *
      * @param reply the error or a short form of the result; empty if the request was lost
      * @param source the line of the program that sent the request; present only in the failed case, and only if the line is certain
-     * @param caller present under the same conditions as {@code source}
+     * @param caller the facts that only the client knows, such as the calling thread; present under the same conditions as {@code source}
      */
     record Requested(
             Instant at,
@@ -357,8 +360,8 @@ public sealed interface Event {
      * Every change of the znodes, records and committed offsets of a search's failing case, from its set-up to its failure.
      *
      * @param roots the case's own znodes
-     * @param writes oldest first, or empty if they are not known. Each write had happened by its own time, but not yet at the time of any
-     *     earlier event.
+     * @param writes oldest first, or empty if they are not known. A write's time is an upper bound: the write had happened by then, and had
+     *     not yet happened at the time of any earlier event.
      */
     record WritesSeen(Instant at, List<String> roots, List<Write> writes) implements Event {
         public WritesSeen {

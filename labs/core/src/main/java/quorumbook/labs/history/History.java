@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /** The given values and the events of one attempt, in order. A check may use nothing else. */
 public record History(Given given, List<Event> events) {
-    /** The name of the note that marks the start of a new trial. What was sent and read before it is irrelevant to the new trial. */
+    /** The name of the {@link Event.Noted} that marks the start of a new trial. Earlier requests and reads are irrelevant to that trial. */
     public static final String TRIAL = "trial";
 
     public History {
@@ -53,13 +53,13 @@ public record History(Given given, List<Event> events) {
                 .reduce((earlier, later) -> later);
     }
 
-    /** The history from the last note with this name on, including that note. Empty if there is no such note. */
+    /** The history from the last {@link Event.Noted} with this name on, including that event. Empty if there is no such event. */
     public Optional<History> sinceLast(String name) {
         OptionalInt from = lastNoted(name);
         return from.isPresent() ? Optional.of(part(from.getAsInt(), events.size())) : Optional.empty();
     }
 
-    /** The history before the last note with this name, or the whole history if there is no such note. */
+    /** The history before the last {@link Event.Noted} with this name, or the whole history if there is no such event. */
     public History untilLast(String name) {
         return part(0, lastNoted(name).orElse(events.size()));
     }

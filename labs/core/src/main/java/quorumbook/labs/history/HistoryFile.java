@@ -18,20 +18,19 @@ import tools.jackson.core.JacksonException;
  * Reads and writes a history as JSON lines: a header line, then one line per event. A file stays readable after a crash in the middle of a
  * line, and every later version can read it.
  *
- * <p>These notes divide a history into parts, so their names must not change:
- * <ul>
- * <li>{@code trial revision} is the version of the trial that wrote the history, and selects the checks for a replay. The default is 1.
- * <li>{@code extended check begun} ends the evidence of the ordinary checks.
- * <li>{@code scoring run begun} follows a grader's failed trial. After it, each {@code checks tried for points} begins the events that
- * decide those checks, and a second trial follows {@code trial repeated for points}.
- * </ul>
+ * <p>The {@link Event.Noted} events with the following names divide a history into sections, so the names must not change:
+ * <ul> <li>{@code trial revision} is the version of the trial that wrote the history, and selects the checks for a replay. The default is
+ * 1. <li>{@code extended check begun} ends the events that the ordinary checks judge. <li>{@code scoring run begun} starts the extra run
+ * that the grader makes after a failed trial to award points per check. In that run, each {@code checks tried for points} lists some checks
+ * and is followed by the events that decide them, and {@code trial repeated for points} is followed by a second trial. </ul>
  *
- * <p>A {@code predicted} event after its deadline is ignored, unless its situation has {@code corrects an earlier answer}. The events that
- * only explain a failure come last, whatever their time.
+ * <p>A prediction that was made too late is ignored, unless its {@link Event.Predicted#situation} has the key {@code corrects an earlier
+ * answer}. {@link Event.Diagnostic} events, which only explain a failure, come last, whatever their time.
  */
 public final class HistoryFile {
     /**
-     * The version of the file format. It stays the same when event kinds or optional fields are added, but not if their meaning changes.
+     * The version of the file format. It stays the same when event kinds or optional fields are added, and changes when the meaning of an
+     * existing kind or field changes.
      */
     public static final int VERSION = 1;
 

@@ -139,7 +139,7 @@ final class HistoryJson {
         return node.toString();
     }
 
-    /** Parses a line. An unreadable line becomes an {@link Event.Unread} with the line's own time, or with {@code last} if it has none. */
+    /** Parses a line. An unreadable line becomes an {@link Event.Unread} with the line's own time, or else with {@code last}. */
     static ParsedLine event(String line, Instant last) {
         try {
             if (!(MAPPER.readTree(line) instanceof ObjectNode node)) {

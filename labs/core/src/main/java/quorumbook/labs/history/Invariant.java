@@ -5,8 +5,9 @@ import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 
 /**
- * A property that must hold in every history. Each invariant also needs a minimum of relevant activity, and returns
- * {@link Judgement.CannotTell} if there was less. An operation with an unknown outcome may or may not have taken effect: both are accepted.
+ * A property that must hold in every history. Each invariant also needs a minimum of relevant activity in the history, and returns
+ * {@link Judgement.CannotTell} if there was too little. An operation with an unknown outcome may or may not have taken effect, and an
+ * invariant accepts both possibilities.
  */
 @FunctionalInterface
 public interface Invariant {

@@ -11,10 +11,10 @@ import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.text.Texts;
 
 /**
- * A typed fact that a trial records and a check reads. It is stored as an {@link Event.Noted}, or in the situation of a
- * prediction.
+ * A typed fact that a trial records and a check reads. It is stored as an {@link Event.Noted}, or in {@link Event.Predicted#situation}, the
+ * map of facts that are recorded with a prediction.
  *
- * @param name its id in stored histories; never change it
+ * @param name the fact's id in stored histories; never change it
  */
 public record Note<T>(String name, Function<String, T> parser, Function<T, String> printer) {
 
@@ -60,7 +60,7 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
                 isTranslatable ? Texts.of(name + "{0}", String.valueOf(subject)) : name + subject, parser, printer);
     }
 
-    /** The subject, if the event was made by a note from {@link #of}. */
+    /** The subject that {@link #of} appended to this note's name in the event. Empty if the event's name does not begin with this name. */
     public Optional<String> subjectOf(Event.Noted event) {
         return event.name().startsWith(name) ? Optional.of(event.name().substring(name.length())) : Optional.empty();
     }
@@ -72,7 +72,7 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
     /**
      * Creates the event that records this value.
      *
-     * @param timeout the wait, if the fact is recorded because that wait timed out
+     * @param timeout the details of a wait for the learner's program; present if the fact is recorded because that wait timed out
      */
     public Event.Noted event(Instant at, T value, Optional<Waited> timeout) {
         return new Event.Noted(at, name, printer.apply(value), timeout);

@@ -2,7 +2,10 @@ package quorumbook.labs.history;
 
 import java.util.Optional;
 
-/** The result of an operation. A check must not assume that an unknown one happened or did not: it may even take effect later. */
+/**
+ * The result of an operation. If the result is unknown, a check must assume neither success nor failure: the operation may even take effect
+ * later.
+ */
 public sealed interface Outcome {
     /**
      * The operation was acknowledged.
