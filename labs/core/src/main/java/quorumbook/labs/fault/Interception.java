@@ -28,7 +28,10 @@ final class Interception {
         this.interceptor = interceptor;
     }
 
-    /** Waits for a reply that later requests must not overtake. Returns false if that reply was dropped, which closes the connection. */
+    /**
+     * Waits until the reply is handled for which a handler has asked to hold later requests. Returns false if that wait timed out or a
+     * reply was dropped. The caller then closes the connection.
+     */
     boolean awaitTurn() throws InterruptedIOException {
         try {
             return hold.await(MAX_HOLD_SECONDS, TimeUnit.SECONDS) && !lost;
