@@ -4,12 +4,12 @@ package quorumbook.labs.history;
 public final class Room {
     public static final int MEGABYTES = 4;
 
-    /** The overhead in bytes that is charged for each record or znode, in addition to its content. */
+    /** The overhead in bytes that is counted for each record or znode, in addition to its content. */
     private static final int OVERHEAD_BYTES = 100;
 
     private long remainingBytes = (long) MEGABYTES << 20;
 
-    /** Charges one more record or znode of {@code length} bytes to the budget, and returns whether it still fits. */
+    /** Subtracts one more record or znode of {@code length} bytes from the budget, and returns whether it fits. */
     public boolean holds(long length) {
         remainingBytes -= OVERHEAD_BYTES + length;
         return remainingBytes >= 0;

@@ -13,8 +13,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes and reads the optional JSON field {@code templates} of an event or a message. The field maps the JSON pointer of each composed
- * text to its template and arguments, for translation. The English text stays in its own field, and only that text is judged.
+ * Writes and reads the optional JSON field {@code templates} of an event or a message. For each text that was built from a template, the
+ * field maps the text's JSON pointer to the template and its arguments, so that the text can be translated later. The English text stays in
+ * its own field, and checks judge only that text.
  */
 public final class StoredTemplates {
     private static final String FIELD = "templates";
@@ -25,8 +26,8 @@ public final class StoredTemplates {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /**
-     * Limits the size of expanded text. A template may come from another machine, and nested templates that repeat an argument grow
-     * exponentially.
+     * How many times longer than the stored text a template may expand. A template may come from another machine, and nested templates that
+     * repeat an argument grow exponentially.
      */
     private static final long MAX_EXPANSION = 16;
 
@@ -42,7 +43,11 @@ public final class StoredTemplates {
         }
     }
 
-    /** @param at is computed only for a text with a template, because Jackson parses the whole pointer again for each append */
+    /**
+     * Adds the templates of all texts in {@code node} to {@code templates}.
+     *
+     * @param at the node's JSON pointer, computed lazily because Jackson parses the whole pointer again for each append
+     */
     private static void collect(JsonNode node, Supplier<JsonPointer> at, boolean isArgument, ObjectNode templates) {
         if (node.isString() && write(node.stringValue(), isArgument) instanceof ObjectNode source) {
             templates.set(at.get().toString(), source);
@@ -77,7 +82,7 @@ public final class StoredTemplates {
         return node;
     }
 
-    /** Removes the field, and attaches the templates to their texts again. A template that expands to a different text is ignored. */
+    /** Removes the field {@code templates}, and attaches each template to its text again, unless it expands to a different text. */
     public static void restore(ObjectNode event) {
         JsonNode templates = event.path(FIELD);
         event.remove(FIELD);

@@ -18,7 +18,7 @@ public record Waited(long millis, long sparedMillis, long ownMillis, int process
     /** Timeouts are generous: a program that runs at an eighth of its normal speed still finishes in time. */
     private static final int MAX_SLOWDOWN = 8;
 
-    /** Programs that used half of the machine's CPU time themselves were not starved by other processes. */
+    /** If the learner's programs used half of the machine's CPU time themselves, they do not count as starved by other processes. */
     private static final int OWN_SHARE_DIVISOR = 2;
 
     /** The wait of a call or an expectation that timed out, or empty for any other event. */
@@ -38,8 +38,8 @@ public record Waited(long millis, long sparedMillis, long ownMillis, int process
     }
 
     /**
-     * Like {@link #doubt()}, for a wait that was extended beyond {@code limit} because the machine was busy. The program counts as not
-     * starved once it was offered as much CPU time as would have been enough within the limit.
+     * Like {@link #doubt()}, for a wait that was extended beyond {@code limit} because the machine was busy. The CPU time that the program
+     * must have been offered is computed from {@code limit}, not from the longer wait.
      */
     public Optional<String> doubt(Duration limit) {
         boolean starved = sparedMillis < Math.min(millis, limit.toMillis()) / MAX_SLOWDOWN;
