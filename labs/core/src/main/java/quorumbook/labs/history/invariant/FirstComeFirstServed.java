@@ -14,7 +14,7 @@ import quorumbook.labs.text.Texts;
  * Clients acquire the resource in the order of their places in the queue, except for clients that are {@link Event.Gone}. If a skipped
  * client is reported as gone only later, it may have been gone already, so the result is {@link Judgement.CannotTell}.
  *
- * @param least how often a client must have acquired the resource while another was waiting
+ * @param least the minimum number of times that a client must have acquired the resource while another client was waiting
  */
 public record FirstComeFirstServed(String resource, int least) implements Invariant {
     public FirstComeFirstServed {

@@ -11,9 +11,10 @@ import quorumbook.labs.history.Operations;
 import quorumbook.labs.text.Texts;
 
 /**
- * In every observation of a partition, each in-sync replica has every record that was acknowledged with {@code acks=all} before.
+ * In every observation of a partition, each in-sync replica has every record that was acknowledged with {@code acks=all} before that
+ * observation.
  *
- * @param least how many log ends of in-sync replicas must have been compared with an acknowledged offset
+ * @param least how many log end offsets of in-sync replicas must have been compared with an acknowledged offset
  * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
 @Deprecated

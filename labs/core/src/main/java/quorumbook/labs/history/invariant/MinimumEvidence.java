@@ -25,7 +25,7 @@ record MinimumEvidence(int least, String what) {
                         Texts.of("only {0} {1} of the {2} that are needed to tell", seen, what, least)));
     }
 
-    /** Joins the first three texts, and adds the number of the others. */
+    /** Joins the first three texts, and appends how many texts were left out. */
     static String summarize(List<String> all) {
         int shown = Math.min(all.size(), 3);
         String words = Texts.join(", ", all.subList(0, shown));

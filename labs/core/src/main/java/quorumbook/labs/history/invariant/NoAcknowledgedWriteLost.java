@@ -15,8 +15,9 @@ import quorumbook.labs.history.Request;
 import quorumbook.labs.text.Texts;
 
 /**
- * No acknowledged write at or below {@code root} is lost. In the last read of the tree, each persistent znode must be in the state left by
- * a write that no acknowledged write followed. This is valid only if all writes there are recorded in the history.
+ * No acknowledged write at or below {@code root} is lost. In the last read of the tree, each persistent znode must have the data of a write
+ * that could be its last write, which means that no acknowledged write began after that write had ended. This is valid only if the history
+ * records all writes to these znodes.
  *
  * @param least how many writes must have been acknowledged before that read
  * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit

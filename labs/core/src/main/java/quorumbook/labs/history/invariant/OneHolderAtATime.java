@@ -43,13 +43,16 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
                         Texts.of("{0} clients held {1}, one at a time", tracker.everHeld.size(), resource)));
     }
 
-    /** Tracks which clients hold the resource, including those that may not know yet that they have lost it. */
+    /** Tracks which clients hold the resource, including clients that may not know yet that they have lost the resource. */
     private static final class HolderTracker {
         private final String resource;
         private final Set<String> everHeld = new HashSet<>();
         /** For each holder, the index of its {@link Event.Acquired}. */
         private final Map<String, Integer> holders = new HashMap<>();
-        /** For each holder, the index of the event in which another client acquired too. The holder is gone, or two clients held it. */
+        /**
+         * For each holder, the index of the event in which another client acquired the resource too. Either the holder was already gone, or
+         * mutual exclusion was violated.
+         */
         private final Map<String, Integer> overtaken = new HashMap<>();
 
         HolderTracker(String resource) {
@@ -99,7 +102,7 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
                     : Optional.empty();
         }
 
-        /** Reports a violation if another client acquired the resource from a holder that was never reported as gone. */
+        /** Reports a violation if a client acquired the resource while it had a holder that was never reported as gone. */
         Optional<Judgement> doubleHolding() {
             return overtaken.entrySet().stream()
                     .findFirst()

@@ -16,8 +16,8 @@ import quorumbook.labs.history.invariant.SentRecords.Content;
 import quorumbook.labs.text.Texts;
 
 /**
- * Within a partition, the records of one producer are in the order in which it sent them. Records with equal content are ignored, because
- * they cannot be distinguished.
+ * Within a partition, the records of one producer are in the order in which the producer sent them. Records with equal content are ignored,
+ * because they cannot be distinguished.
  *
  * @param least how many acknowledged records must have been found after another record of the same producer in the same partition
  * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit

@@ -12,10 +12,10 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.text.Texts;
 
 /**
- * Applies another invariant only to what began after the last note with a given name. A repeated trial is then not judged by the failures
- * of an earlier one.
+ * Applies another invariant only to the events and operations that began after the last {@link Event.Noted} with a given name. A repeated
+ * trial is then not judged by the failures of an earlier trial.
  *
- * @param noted the name of an {@link Event.Noted}
+ * @param noted the name of that event
  * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
 @Deprecated

@@ -11,10 +11,10 @@ import quorumbook.labs.history.Position;
 import quorumbook.labs.text.Texts;
 
 /**
- * A write that began after another write was acknowledged has a greater zxid, and no client receives a reply from an older state than it
+ * A write that began after another write was acknowledged has a greater zxid, and no client receives a reply with a smaller zxid than it
  * has already seen.
  *
- * @param least how many zxids must have been compared with an earlier one
+ * @param least how many zxids must have been compared with an earlier zxid
  * @deprecated no exercise uses it; write the check as a {@code Judge} of the kit
  */
 @Deprecated
