@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Replaces a file so that readers see the old content or the new, never a part. Creates missing folders, and returns the file. */
+/**
+ * Replaces files atomically, so that readers see either the whole old content or the whole new content. The write methods create missing
+ * folders, and return the file.
+ */
 public final class AtomicFiles {
     private AtomicFiles() {}
 
@@ -22,7 +25,7 @@ public final class AtomicFiles {
         return write(file, utf8(text));
     }
 
-    /** The file gets the default permissions, because other software of the course may read it as a different user. */
+    /** Writes the file with the default permissions, because other software that the course uses may read it as a different user. */
     public static Path write(Path file, byte[] bytes) throws IOException {
         return replace(file, draft(file), bytes, StandardOpenOption.CREATE_NEW);
     }
@@ -36,7 +39,7 @@ public final class AtomicFiles {
         return replace(file, draft(file), bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
     }
 
-    /** On POSIX systems the file gets mode 0600, like all temporary files of the JDK. */
+    /** Writes the file so that only its owner can read it: on POSIX systems it gets mode 0600, like all temporary files of the JDK. */
     public static Path writeOwnerOnly(Path file, byte[] bytes, OpenOption... options) throws IOException {
         return replace(file, Files.createTempFile(createParent(file), ".", ".tmp"), bytes, options);
     }
@@ -70,7 +73,7 @@ public final class AtomicFiles {
         return Files.isDirectory(folder) ? folder : Files.createDirectories(folder);
     }
 
-    /** Unlike {@code getBytes}, refuses text that is not valid Unicode. */
+    /** Encodes the text. Unlike {@code getBytes}, this throws if the text is not valid Unicode. */
     private static byte[] utf8(String text) throws IOException {
         // The encoder is several times faster on an array than on a String.
         ByteBuffer buffer = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text.toCharArray()));

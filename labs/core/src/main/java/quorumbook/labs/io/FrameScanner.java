@@ -1,8 +1,8 @@
 package quorumbook.labs.io;
 
 /**
- * Finds the frames in a stream whose bytes arrive in pieces of any size. A frame is four bytes of length and a payload,
- * as ZooKeeper and Kafka write it. The scanner stores no payload, so a length may be untrusted.
+ * Finds the frames in a stream whose bytes arrive in pieces of any size. A frame is a four-byte length and a payload, as ZooKeeper and
+ * Kafka write it. The scanner stores no payload, so even a huge length from an untrusted sender allocates no memory.
  */
 public final class FrameScanner {
     private int length;
@@ -21,7 +21,7 @@ public final class FrameScanner {
         return payloadRemaining > 0;
     }
 
-    /** The length of the current payload, once it has been read. A negative one counts as 0 bytes. */
+    /** The length of the current payload, once all four bytes of it have been read. A negative length is scanned as an empty payload. */
     public int length() {
         return length;
     }

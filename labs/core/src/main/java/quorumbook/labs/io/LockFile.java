@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An exclusive lock on an empty file, which the system releases however the process ends. On a file system without locks, such as NFS
- * without lockd, it excludes only the threads of this process. It logs nothing, because the log uses it.
+ * An exclusive lock on an empty file. The operating system releases the lock when the process exits, even after a crash. On a file system
+ * without locks, such as NFS without lockd, it excludes only other threads of this process. This class logs nothing, because the logging
+ * code itself uses this class.
  */
 public final class LockFile implements AutoCloseable {
     /** The files locked in this JVM. They must not be opened again: on POSIX systems, closing a second channel releases the lock. */
@@ -56,7 +57,7 @@ public final class LockFile implements AutoCloseable {
         }
     }
 
-    /** Waits for the lock of the whole file, which closing the channel releases. Returns false if the file system has no locks. */
+    /** Blocks until the whole file is locked. Closing the channel releases the lock. Returns false if the file system has no locks. */
     public static boolean lockIfSupported(FileChannel channel) {
         try {
             channel.lock();

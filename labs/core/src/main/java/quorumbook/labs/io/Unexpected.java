@@ -33,7 +33,10 @@ public final class Unexpected {
         return Texts.of("That went wrong on our side: {0}. {1}", failure, logged(failure));
     }
 
-    /** Logs the failure, and returns a sentence that asks for a bug report, or that names the exhausted resource that caused it. */
+    /**
+     * Logs the failure, and returns a sentence for the user. The sentence names the exhausted resource if one caused the failure, and
+     * otherwise asks for a bug report.
+     */
     public static String logged(Throwable failure) {
         log("An unexpected exception was caught.", failure);
         return Resources.withoutDisk()
@@ -42,15 +45,15 @@ public final class Unexpected {
                 .orElseGet(() -> Texts.of("Please report it, and attach the log {0}.", logFile()));
     }
 
-    /** Like {@link #logged}, for a verdict or a result. See {@link #logNameFor}. */
+    /** Logs the failure, and returns a request for a bug report that can be stored in a verdict, because it has no path of this machine. */
     public static String loggedForResult(Throwable failure) {
         log("An unexpected exception was caught.", failure);
         return Texts.of("Please report it, and attach the log {0}.", logNameFor(failure));
     }
 
     /**
-     * The log's file name, for a verdict or a result. Those are stored and given to other people, who must not see this machine's
-     * paths. The path goes to the console, once for each stack trace.
+     * Returns the log's file name without its folder, for use in a verdict or a result. Verdicts and results are stored and given to other
+     * people, who must not see this machine's paths. The full path is printed on the console, once for each distinct stack trace.
      */
     public static String logNameFor(Throwable failure) {
         if (SEEN_IN_RESULTS.add(List.of(failure.getStackTrace()))) {
@@ -69,8 +72,8 @@ public final class Unexpected {
     }
 
     /**
-     * Logs an exception whose message is shown to the user unchanged. If Quorumbook threw it to reject an input, it is logged only at debug
-     * level. If it has a cause, or comes from the JDK or a library, it may hide a bug and is logged as an error.
+     * Logs an exception whose message is shown to the user unchanged. An exception that Quorumbook threw to reject an input is logged only
+     * at debug level. An exception that has a cause, or comes from the JDK or a library, may hide a bug and is logged as an error.
      */
     public static void logUnlessRefusal(Throwable failure) {
         StackTraceElement[] frames = failure.getStackTrace();
@@ -84,8 +87,8 @@ public final class Unexpected {
     }
 
     /**
-     * Logs the failure of a repeated query, which fails whenever the servers are down. Only the JDK's unchecked exceptions are unexpected
-     * there. Each of those is logged as an error once per stack trace, so that it does not fill the log.
+     * Logs the failure of a polling query, usually at debug level, because such a query fails whenever the servers are down. An unchecked
+     * exception of the JDK is unexpected, and is logged as an error, but only once per stack trace so that it does not fill the log.
      */
     public static void logFailedPoll(String what, Exception failure) {
         if (failure instanceof RuntimeException
