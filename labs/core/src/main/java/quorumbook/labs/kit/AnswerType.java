@@ -17,7 +17,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Given;
 
 /**
- * Defines how the answer to a question is parsed.
+ * Defines how a learner's answer to a prediction question is parsed.
  *
  * @param form describes a valid answer, for messages: {@code "yes or no"}
  * @param example a valid answer that does not reveal the correct one; {@code $name} stands for a given value
@@ -46,7 +46,9 @@ public record AnswerType<T>(
         this(form, example, parser, List.of(), "");
     }
 
-    /** Restricts the answers that the site accepts. The expression must work in Java and JavaScript, and may contain given values. */
+    /**
+     * Sets the {@link #pattern} with which web pages validate answers. It must work in Java and JavaScript, and may contain {@code $name}.
+     */
     public AnswerType<T> matching(String regex) {
         return new AnswerType<>(form, example, parser, choices, regex);
     }
@@ -73,8 +75,8 @@ public record AnswerType<T>(
     }
 
     /**
-     * A type of your own. A classroom shows the parsed values, so give them a {@code toString} that a teacher can read. Add
-     * {@link #matching}, so that the site refuses other answers too.
+     * Creates a custom answer type. The teacher's classroom page shows the parsed values, so give them a readable {@code toString}. Also
+     * call {@link #matching}, so that web pages, which cannot call the parser, refuse invalid answers.
      *
      * @param parser gets the answer in lower case
      */
@@ -93,7 +95,8 @@ public record AnswerType<T>(
      * @param words each accepted word in lower case, with its value
      */
     public static <T> AnswerType<T> oneOf(String form, String example, Map<String, T> words) {
-        // The map has no order and may have synonyms, so a meaning is offered under the word that the form uses for it.
+        // Several words may stand for one value. Offer each value under the word that appears in form, or else its
+        // first word alphabetically.
         Map<T, String> spellings = new LinkedHashMap<>();
         for (String word : Stream.concat(
                         words(form).stream(), words.keySet().stream().sorted())
@@ -114,7 +117,7 @@ public record AnswerType<T>(
                 .among(List.of(words));
     }
 
-    /** A whole number from 0; "none" is 0. */
+    /** A non-negative whole number. "none" is parsed as 0. */
     public static AnswerType<Long> number() {
         return of(
                         "a number",
@@ -163,7 +166,7 @@ public record AnswerType<T>(
         return IntStream.rangeClosed(1, 9).mapToObj(number -> kind + number);
     }
 
-    /** The words of an answer. Commas and brackets separate words too, so that the text of a Java collection is readable. */
+    /** Splits an answer into words. Commas and brackets separate words too, so that the text of a Java collection can be parsed. */
     public static List<String> words(String answer) {
         return Stream.of(answer.split("[\\s,;|{}\\[\\]]+"))
                 .filter(word -> !word.isEmpty())

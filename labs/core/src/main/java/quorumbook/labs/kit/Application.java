@@ -17,15 +17,16 @@ import quorumbook.labs.io.DaemonThreads;
 
 /**
  * A simulated application that the exercise runs, and that the learner knows as {@code app} in {@code /logs}, {@code /stop} and
- * {@code /start}. It works in rounds. Starting, stopping and checking each wait for a round, so a submission without pauses has the same
- * effect as slow typing.
+ * {@code /start}. It works in rounds: each round does all the work that is possible at that time. Starting, stopping and checking each wait
+ * for a round, so a submission that runs its commands without pauses has the same effect as a learner who types slowly.
  *
- * <p>A round runs every 7 s, and at {@code /start app} and {@code /stop app}. A repair must not depend on the number of rounds.
+ * <p>A round runs every 7 s, and at {@code /start app} and {@code /stop app}. The success of a learner's repair of the cluster must not
+ * depend on the number of rounds.
  */
 public final class Application implements AutoCloseable {
     public static final String NAME = "app";
 
-    /** Longer than the 5 s of silence after which a submission's console consumer ends. */
+    /** The time between rounds. It must exceed 5 s, because a submission's console consumer exits only after 5 s without a record. */
     private static final Duration INTERVAL = Duration.ofSeconds(7);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
@@ -41,7 +42,7 @@ public final class Application implements AutoCloseable {
     @FunctionalInterface
     public interface Client {
         /**
-         * Does all the work that is possible now. Logs what the servers refuse, and returns.
+         * Does all the work that is possible now. If the servers refuse a request, logs the error and returns normally.
          *
          * @throws Exception within a few seconds if the servers do not answer
          */
@@ -107,7 +108,7 @@ public final class Application implements AutoCloseable {
         }
     }
 
-    /** Adds a round without waiting for it. */
+    /** Schedules an extra round, and returns without waiting for it. */
     public void requestRound() {
         thread.execute(this::round);
     }
@@ -144,8 +145,8 @@ public final class Application implements AutoCloseable {
         for (Runnable waiting : thread.shutdownNow()) {
             ((Future<?>) waiting).cancel(false);
         }
-        // When a preparation is cancelled, this method runs on an interrupted thread. Clear the flag so that the wait
-        // works.
+        // If the exercise's set-up is cancelled, this method runs on an interrupted thread. Clear the flag so that
+        // awaitTermination waits.
         boolean interrupted = Thread.interrupted();
         try {
             if (thread.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 
-/** The latest lines that an {@link Application} has logged, in the format of the servers' logs. Like those, it is not translated. */
+/** The latest lines that an {@link Application} has logged, in the format of the servers' logs. The lines are not translated. */
 public final class ApplicationLog {
     private static final int MAX_LINES = 5_000;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSSX", Locale.ROOT);

@@ -10,9 +10,9 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.probe.GroupStatus;
 
 /**
- * A scenario in which a consumer group member loses partitions to a second member, and gets them back when the second is killed. The
- * exercise cannot choose when a client acts on a rebalance. So it makes one part of the first member's loop slow, and keeps writing
- * records, until the partitions have moved. These cases mostly wait, so use {@link Search#startedEarly}.
+ * A scenario in which a consumer group member loses partitions to a second member, and gets them back when the second member is killed. The
+ * exercise cannot choose when a client acts on a rebalance. So the exercise slows down the first member's processing or commits, and keeps
+ * writing records, until the partitions have moved. These cases spend most of their time waiting, so use {@link Search#startedEarly}.
  */
 public final class BusyMember {
     static final String ALL_SHARED = "the running members share all partitions";
@@ -22,7 +22,10 @@ public final class BusyMember {
     /** A gap without delays, in which the asynchronous commits that queued up behind a slow commit can pass. */
     private static final Duration BETWEEN_SLOW_COMMITS = Duration.ofMillis(100);
 
-    /** Covers two heartbeats of the classic protocol. The limit lets a rebalance that waits for the member's work finish sooner. */
+    /**
+     * How long the first member is slowed down at most. This covers two heartbeats of the classic group protocol. Without a limit, a
+     * rebalance that waits for the member's work would take longer.
+     */
     private static final Duration MAX_SLOW_TIME = Duration.ofSeconds(7);
 
     /** The time for a member's first fetch from new partitions. The coordinator reports the assignment before that fetch. */
@@ -31,13 +34,13 @@ public final class BusyMember {
     private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
-    /** New records are written before each probe, so the member receives several batches in this time. */
+    /** A time in which the member receives several batches, because new records are written before each probe of the group's state. */
     private static final Duration SEVERAL_BATCHES = PROBE_INTERVAL.multipliedBy(5);
 
-    /** Enough to make a program with a bounded queue pause its partitions. */
+    /** The number of records in the first backlog: enough to make a program with a bounded queue pause its partitions. */
     private static final int FIRST_BACKLOG = 24;
 
-    /** The part of the loop that is slow while partitions move. */
+    /** The part of the first member's poll loop that is slow while partitions move. */
     public enum Slow {
         /** Processing a batch is slow. A program that processes records on another thread has paused its partitions meanwhile. */
         RECORDS,
@@ -91,7 +94,7 @@ public final class BusyMember {
             delayCommits();
         }
 
-        // Giving up partitions takes several polls, so each record must take less time here.
+        // Giving up partitions takes several polls, so each record gets only a quarter of the allowed time here.
         slowDown(slow, longestRecord.dividedBy(4));
         records.fillBacklog(FIRST_BACKLOG / records.partitions());
         run.faultStep("{0} starts", () -> second.start(records.call(second, "b")), second.name());
@@ -112,8 +115,8 @@ public final class BusyMember {
 
     /**
      * A scenario for a cooperative assignor of the classic protocol. A second member joins. The rebalance rejects some commits of the first
-     * member, and ends in the middle of a batch, whose commit then succeeds. Only the commits are judged: the member may repeat records, or
-     * throw.
+     * member, and ends while that member processes a batch. The commit of that batch then succeeds. Only the commits are judged: the member
+     * may repeat records, or throw.
      */
     public void finishRebalanceDuringABatch() throws Exception {
         records.judgeOnlyCommits();
@@ -205,7 +208,10 @@ public final class BusyMember {
                 "the members own {0}");
     }
 
-    /** Writes one more record to each partition and waits for it. By then the owner is past every record that it will repeat or skip. */
+    /**
+     * Ends the slowdown, writes one more record to each partition, and waits until these records are processed. Any repeated or skipped
+     * record has then become visible.
+     */
     private void catchUp() throws Exception {
         records.enforceRules();
         slowUntil = System.nanoTime();
@@ -213,7 +219,7 @@ public final class BusyMember {
         records.awaitDone(() -> false);
     }
 
-    /** Processes two rounds of records, so that member 1 commits again after member 2 has committed the first round. */
+    /** Writes and awaits new records twice, so that member 1 commits again after member 2 has committed the first of these records. */
     private void expectNoOutdatedCommit() throws Exception {
         if (repeats == Repeats.IN_MOVED_PARTITIONS) {
             records.forbidRepeatsOfLaterRecords();

@@ -14,14 +14,14 @@ public record Call(String method, String java) {
     /** A call that only starts the worker's JVM and opens its clients. */
     public static final Call NOTHING = new Call(Invocation.NOTHING.method(), Invocation.NOTHING.java());
 
-    /** A call of the learner's method. Arguments may be strings, numbers, booleans, maps of those, and other calls. */
+    /** A call of the learner's method. Arguments may be strings, numbers, booleans, maps of such values, and other calls. */
     public static Call of(String method, Object... arguments) {
         return new Call(method, method + literals(Stream.of(arguments)));
     }
 
     /**
-     * The same call, with its result wrapped in Java: {@code as("new java.util.TreeSet<>({0})")}. Results are compared as text,
-     * so use it to give a collection an order.
+     * This call wrapped in a Java expression, in which {@code {0}} stands for the call: {@code as("new java.util.TreeSet<>({0})")}. Results
+     * are compared as text, so use this to give a collection a fixed order.
      */
     public Call as(String template) {
         return new Call(method, Message.of(template, java));

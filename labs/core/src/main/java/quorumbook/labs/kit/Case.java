@@ -67,7 +67,10 @@ public final class Case extends Trial {
         return runtime;
     }
 
-    /** Sets the disturbances that may happen to the worker from now on, replacing earlier ones. The search chooses which and where. */
+    /**
+     * Sets the disturbances (faults or concurrent changes) that may happen to the worker from now on, replacing earlier disturbances. The
+     * search chooses which of them happens in this case, and at which request.
+     */
     public void disturb(Worker worker, Disturbance... disturbances) {
         runtime.injector()
                 .open(
@@ -77,7 +80,7 @@ public final class Case extends Trial {
 
     /**
      * Like {@link #disturb}, but the disturbance happens at every matching request of this case. Use it for an action that only reads, or
-     * for an outage that {@link Disturbance#where} ends.
+     * for an outage that lasts as long as the condition in {@link Disturbance#where} is true.
      */
     public void disturbAlways(Worker worker, Disturbance disturbance) {
         runtime.injector().open(worker.name(), List.of(disturbance.rule), true);
@@ -105,7 +108,7 @@ public final class Case extends Trial {
 
     /**
      * Waits until the last {@code report(what, …)} has the expected value and the workers are idle. Disturbances may change the expected
-     * value meanwhile. The case fails if the value is never reported, or does not stay.
+     * value meanwhile. The case fails if the value is never reported, or is then replaced by a wrong value.
      */
     public void converge(Worker worker, String what, Callable<?> expected) throws Exception {
         new Convergence(runtime).ofReport(worker.driver(), what, expected);
@@ -117,30 +120,32 @@ public final class Case extends Trial {
     }
 
     /**
-     * Starts both calls, and returns when the first has ended; get the results with {@code awaitReturn}. The search pauses the first worker
-     * at each of its requests, while the second runs to its end or to each of its own requests.
+     * Starts both calls, and returns when the first call has ended; get the results with {@code awaitReturn}. The search tries different
+     * orders of the two calls' requests: it pauses the first worker at one of its requests, and meanwhile lets the second worker run to its
+     * end or up to one of its own requests.
      *
      * <p>The search skips an order that it has already run, or that differs from another only in the order of two reads. If there are more
-     * orders than the budget allows, it combines only the first and the last of each worker's similar requests. Two calls that write, with
-     * n requests each, need a budget of n + (n - 1)².
+     * orders than the search's budget of cases allows, it combines only the first and the last of each worker's similar requests. Two calls
+     * that write, with n requests each, need a budget of n + (n - 1)² cases.
      */
     public void interleave(Worker first, Call firstCall, Worker second, Call secondCall) throws Exception {
         new Interleaving(runtime, first.driver(), second.driver(), secondCall.invocation()).run(firstCall.invocation());
     }
 
-    /** Runs an action as a step of the scenario. The description is a template for the arguments, and appears in the failing example. */
+    /** Runs an action as a step of the scenario. The description, a template for the arguments, is shown if the case fails. */
     public void step(String description, Action action, Object... arguments) throws Exception {
         context.intervene(Event.Intervention.SCENARIO, Sentence.of(description, arguments), action::run);
     }
 
-    /** Like {@link #step}, but marked as a disturbance, so that a shortened example keeps the steps around it. */
+    /** Like {@link #step}, but marked as a disturbance, so that the shortened report of a failed case keeps the steps around it. */
     public void faultStep(String description, Action action, Object... arguments) throws Exception {
         context.intervene(Event.Intervention.DISTURBANCE, Sentence.of(description, arguments), action::run);
     }
 
     /**
-     * Fails the case unless the condition holds. Both templates take the same arguments. Name the wrong records or entries in
-     * the arguments: the rules that mark the cause and shorten the example compare them with the case's values.
+     * Fails the case unless the condition holds. Both templates take the same arguments. Name the wrong records or entries in the
+     * arguments: the report of the failure compares the arguments with the values in the case's steps, to mark the cause and to omit
+     * unrelated steps.
      */
     public void expect(boolean holds, String expected, String actual, Object... arguments) {
         context.expect(holds, expected, actual, arguments);
@@ -190,7 +195,10 @@ public final class Case extends Trial {
         charge(claim.id(), action);
     }
 
-    /** Like {@link #charge(Claim, Trial.Action)}, for a step that the scenario can do without. It is left out once the claim {@link #hasFailed}. */
+    /**
+     * Like {@link #charge(Claim, Trial.Action)}, for an optional step of the scenario. The step is skipped once the claim
+     * {@link #hasFailed}.
+     */
     public void detail(Claim claim, Action action) throws Exception {
         if (!hasFailed(claim)) {
             charge(claim, action);
@@ -203,7 +211,9 @@ public final class Case extends Trial {
         context.attributeTo(check, action::run);
     }
 
-    /** Records a result for a claim's judge. What {@link #note} records is dropped when the case passes. */
+    /**
+     * Records a value in the enclosing trial's history, for a claim's judge. A value from {@link #note} is dropped when the case passes.
+     */
     public <T> void noteInTrial(Note<T> note, T value) {
         runtime.noteInTrial(at -> note.event(at, value));
     }
@@ -221,8 +231,8 @@ public final class Case extends Trial {
     }
 
     /**
-     * Creates an instance of the program, in a JVM that other cases use too. The workers of one case share a JVM only in a walk or with a
-     * {@link CommonJvm}.
+     * Creates an instance of the program, in a JVM that other cases use too. The workers of one case share a JVM only in a random
+     * {@link Walk} or with a {@link CommonJvm}.
      */
     @Override
     public Worker worker(String name) {
@@ -259,7 +269,7 @@ public final class Case extends Trial {
     @Override
     void startJvmsAhead(int count) {}
 
-    /** With the broker's timestamps, each record can be placed between the steps of a failing case. */
+    /** Makes the broker timestamp the records, so that each record can be shown at its place among the steps of a failing case. */
     @Override
     Map<String, String> topicDefaults() {
         return Map.of("message.timestamp.type", "LogAppendTime");

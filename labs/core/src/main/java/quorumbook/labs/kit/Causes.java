@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import quorumbook.labs.Bench;
 
-/** The possible causes of a {@link Drill}'s symptom. The seed selects one; it is in neither the given values nor the history. */
+/**
+ * The possible causes of the symptom in a troubleshooting exercise ({@link Drill}). The attempt's seed selects one cause, which appears in
+ * neither the given values nor the history.
+ */
 public final class Causes {
     private final Map<String, Exercise.Step<Bench>> stagings;
 
@@ -15,9 +18,9 @@ public final class Causes {
     }
 
     /**
-     * Creates a list with one cause. Add others with {@link #or}.
+     * Creates a list with one cause. Add more causes with {@link #or}.
      *
-     * @param staging breaks the healthy service, and must record nothing
+     * @param staging the step that breaks the healthy service in this way; it must record no events
      */
     public static Causes of(String id, Exercise.Step<Bench> staging) {
         return new Causes(Map.of()).or(id, staging);
@@ -55,7 +58,7 @@ public final class Causes {
         return seedFor(drawnBy(previous + 1), near);
     }
 
-    /** Stages this attempt's cause. Call it in {@code setUp}. */
+    /** Breaks the service with the cause that this attempt's seed selects. Call it in {@code setUp}. */
     public void stage(Bench bench) throws Exception {
         Objects.requireNonNull(stagings.get(drawnBy(bench.given().seed()))).run(bench);
     }

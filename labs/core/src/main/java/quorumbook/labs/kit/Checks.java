@@ -14,7 +14,10 @@ import quorumbook.labs.history.Note;
 public final class Checks {
     static final String CALLABLE = "the lab can call {0}";
 
-    /** The last two are the names that the exercises compare-and-set, lock and acks used in history format 1. */
+    /**
+     * The notes that say that a method could not be called. The last two have the names that the exercises compare-and-set, lock and acks
+     * used in version 1 of the history format.
+     */
     private static final List<Note<String>> NOT_CALLABLE =
             List.of(TrialNotes.NOT_CALLABLE, Note.text("not runnable"), Note.text("increment cannot be called"));
 
@@ -43,7 +46,7 @@ public final class Checks {
     }
 
     /**
-     * For an exercise's first check: fails if the trial could not call one of these methods, and otherwise asks {@code then}.
+     * For an exercise's first check: fails if the trial could not call a method in {@code signatures}, and otherwise applies {@code then}.
      *
      * @deprecated use {@link Claim#calling}
      */
@@ -55,7 +58,7 @@ public final class Checks {
         };
     }
 
-    /** Passes if every call returned and every wait was met in these phases. */
+    /** Passes if, in these phases of the trial, every call of the learner's program returned and every awaited value arrived. */
     public static Judge completes(String... phases) {
         return evidence -> {
             long cases = 0;
@@ -76,7 +79,8 @@ public final class Checks {
     }
 
     /**
-     * For a check that fails only through {@link Case#charge}: passes if these phases completed, and is skipped if one did not.
+     * For a check that fails only if {@link Case#charge} attributes a failure to it: passes if these phases completed, and is skipped if a
+     * phase did not complete.
      *
      * @deprecated use {@link Search#alsoTests}
      */

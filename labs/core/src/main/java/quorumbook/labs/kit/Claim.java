@@ -17,7 +17,7 @@ import quorumbook.labs.ExtendedCheck;
  * }</pre>
  */
 public final class Claim {
-    /** What the searches of {@link Exercise.Builder#extended} prove. Do not list it in {@code program(…)}. */
+    /** The claim of the optional searches in {@link Exercise.Builder#extended}. Do not list it in {@code program(…)}. */
     public static final Claim EXTENDED =
             of(ExtendedCheck.ID, ExtendedCheck.CLAIM).onFailure("Your program failed a case of the extended check.");
 
@@ -53,7 +53,10 @@ public final class Claim {
         return new Claim(id, text, null, null, null, null);
     }
 
-    /** A claim about what a script has recorded, such as a prediction. Searches that name it must pass too. */
+    /**
+     * A claim that {@code judge} decides from what the exercise's script has recorded, such as a prediction. Searches that name the claim
+     * must pass too.
+     */
     public static Claim of(String id, String text, Judge judge) {
         return new Claim(id, text, judge, null, null, null);
     }
@@ -63,31 +66,31 @@ public final class Claim {
         return new Claim(id, text, judge, methods, prerequisite, headline);
     }
 
-    /** The same claim, skipped unless the other one holds. */
+    /** The same claim, but skipped unless the claim {@code other} holds. */
     public Claim after(Claim other) {
         return new Claim(id, text, judge, signatures, other, headline);
     }
 
     /**
-     * The same claim, with the sentence that the learner reads when it fails: "Your code sold a ticket twice." It must be true for
-     * every expectation of its searches that has no sentence from {@link Exercise.Builder#onFailure}.
+     * The same claim, with the headline that the learner reads when it fails: "Your code sold a ticket twice." The headline must be true
+     * for every way in which the claim's searches can fail, except those with a headline from {@link Exercise.Builder#onFailure}.
      */
     public Claim onFailure(String sentence) {
         return new Claim(id, text, judge, signatures, prerequisite, sentence);
     }
 
     /**
-     * A search that proves this claim. A case that fails counts against the claim, unless {@link Case#charge(Claim, Trial.Action)}
-     * names another.
+     * A search that proves this claim. A case that fails counts against this claim, unless {@link Case#charge(Claim, Trial.Action)}
+     * attributes the failure to another claim.
      *
-     * @param phase completes "when …" in messages
+     * @param phase the search's name, which completes "when …" in messages
      */
     @SuppressWarnings("deprecation") // This method is the replacement for the deprecated Search.when.
     public Search holdsWhen(String phase, Search.Scenario... scenarios) {
         return Search.when(phase, scenarios).proving(this);
     }
 
-    /** A search whose cases are random {@link Walk}s. They are the same for every attempt. List it after the systematic searches. */
+    /** A search whose cases are random {@link Walk}s, the same in every attempt. List it after the searches from {@link #holdsWhen}. */
     public Search holdsInWalks(String phase, Walk.Scenario scenario) {
         return Search.ofWalks(phase, scenario).proving(this);
     }

@@ -32,7 +32,11 @@ final class CommitRules {
         return "record-p" + partition + "-" + offset;
     }
 
-    /** @param firstUnprocessed an offset for each partition, read after the requests */
+    /**
+     * Finds a commit that is past a record that was not processed.
+     *
+     * @param firstUnprocessed for each partition, the offset of the first unprocessed record, read after the requests were recorded
+     */
     static Optional<Violation> pastUnprocessed(List<Event.Requested> requests, List<Integer> firstUnprocessed) {
         return commits(requests).stream()
                 .filter(commit -> commit.partition() < firstUnprocessed.size()
@@ -67,7 +71,11 @@ final class CommitRules {
         return Optional.empty();
     }
 
-    /** @param mayRepeat the values that another member may process again */
+    /**
+     * Finds a record that was reported as processed twice.
+     *
+     * @param mayRepeat selects the values that another member may process again
+     */
     static Optional<Violation> repeated(List<Event.Reported> reports, Predicate<String> mayRepeat) {
         Set<List<String>> seen = new HashSet<>();
         for (Event.Reported report : reports) {

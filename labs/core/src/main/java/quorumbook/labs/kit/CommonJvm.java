@@ -5,8 +5,8 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.program.NotRunnableException;
 
 /**
- * Puts all later workers of a case into one JVM, in which the exercise can run its own Java while their calls continue. With many cases,
- * keep {@link Search#parallelism} near 4, because the sandbox limits the threads of a JVM.
+ * Puts all workers that a case creates from now on into one JVM. The exercise can then run its own Java in that JVM while the workers'
+ * calls continue. With many cases, keep {@link Search#parallelism} near 4, because the sandbox limits the threads of a JVM.
  */
 public final class CommonJvm {
     static final String KEEPS_RUNNING = "the JVM keeps running";

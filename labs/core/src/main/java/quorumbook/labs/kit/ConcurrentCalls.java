@@ -54,13 +54,16 @@ public final class ConcurrentCalls<I> {
     private final SequentialModel<?, I, String> model;
     private final Function<I, Call> toCall;
 
-    /** Also the lock for {@link #clock} and for the fields of each {@link Started}. */
+    /** All calls so far. This list is also the lock for {@link #clock} and for the fields of each {@link Started}. */
     private final List<Started> calls = new ArrayList<>();
 
     /** A logical clock that counts starts and ends, since only their order matters. */
     private long clock;
 
-    /** @param model returns what {@link Worker#call} would: the result as text, which is empty for null or a void method */
+    /**
+     * @param model the expected sequential behaviour. Its results have the form that {@link Worker#call} returns: text, which is empty for
+     *     null or a void method.
+     */
     public ConcurrentCalls(Trial trial, SequentialModel<?, I, String> model, Function<I, Call> toCall) {
         this.trial = trial;
         this.model = model;
@@ -72,7 +75,7 @@ public final class ConcurrentCalls<I> {
         return start(worker, input).awaitReturn();
     }
 
-    /** Like {@link Worker#start}. Unless the call returns, it may take effect at any later time, or never. */
+    /** Like {@link Worker#start}. A call that does not return may take effect at any later time, or never. */
     public Started start(Worker worker, I input) throws NotRunnableException, InterruptedException {
         Started call = add(worker, input, new ArrayList<>());
         trial.describe("{0} is called on {1}", input, worker.name());
@@ -133,7 +136,10 @@ public final class ConcurrentCalls<I> {
         trial.continueIf(false);
     }
 
-    /** Ends may be timestamped late and starts early. That is safe, because longer calls only allow more orders. */
+    /**
+     * Timestamps the calls that have returned. An end may thus be timestamped late, as a start may be early. That cannot fail a correct
+     * program, because longer calls only allow more orders.
+     */
     private void collectResults() {
         calls.forEach(Started::collectResult);
     }
@@ -151,7 +157,7 @@ public final class ConcurrentCalls<I> {
         /** True once {@link #awaitReturn} was called. The worker then records the end of the call, and this class does not. */
         private boolean isAwaited;
 
-        /** Shared by a call and those that {@link #alsoOn} has made from it. */
+        /** This call and its further attempts from {@link #alsoOn}. All of these share one list. */
         private final List<Started> attempts;
 
         private Started(Worker worker, I input, long start, List<Started> attempts) {
@@ -167,7 +173,7 @@ public final class ConcurrentCalls<I> {
             return input;
         }
 
-        /** The worker on which it was last started. */
+        /** The worker on which this call was last started. */
         public Worker worker() {
             synchronized (calls) {
                 return workers.get(workers.size() - 1);
@@ -185,7 +191,8 @@ public final class ConcurrentCalls<I> {
 
         /**
          * Starts the same call again, like a client that received no reply. The call must take effect once, between its first start and the
-         * return of this repetition. An earlier result counts as lost. Read the object in between to detect a second effect.
+         * return of this repetition. An earlier result is discarded. To detect a call that takes effect twice, read the object before you
+         * repeat the call.
          */
         public Started repeatOn(Worker worker) throws NotRunnableException, InterruptedException {
             synchronized (calls) {
@@ -201,8 +208,8 @@ public final class ConcurrentCalls<I> {
         }
 
         /**
-         * Starts another attempt of this call, which has a result of its own. The call must take effect once, before any attempt
-         * returns. Only the result of {@link #firstReturned} is checked, so compare the others with it.
+         * Starts another attempt of this call, which has a result of its own. The call must take effect once, before any attempt returns.
+         * Only the result of {@link #firstReturned} is checked, so compare the other attempts' results with that result yourself.
          */
         public Started alsoOn(Worker worker) throws NotRunnableException, InterruptedException {
             Started attempt = add(worker, input, attempts);
@@ -217,7 +224,10 @@ public final class ConcurrentCalls<I> {
             }
         }
 
-        /** Ignores any result that arrives from now on. Use it before a kill, whose interrupt may make the call return. */
+        /**
+         * Ignores any result that arrives from now on. Use it before you kill the worker, because the kill's interrupt may make the call
+         * return.
+         */
         public void abandon() {
             synchronized (calls) {
                 collectResult();
@@ -241,8 +251,8 @@ public final class ConcurrentCalls<I> {
         }
 
         /**
-         * The result; empty if the call threw, was killed or still runs after the timeout. None of these is a failure. Such a
-         * call may take effect at any later time, or never.
+         * Waits for the result. Returns empty if the call threw, was killed or still runs after the timeout, and does not fail the case for
+         * that. Such a call may take effect at any later time, or never.
          */
         public Optional<String> awaitEnd(Duration timeout) throws InterruptedException {
             trial.bench().patience().holds(timeout, this::hasEnded);

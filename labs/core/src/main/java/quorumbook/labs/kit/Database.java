@@ -23,7 +23,7 @@ public final class Database {
     private static final String AGENT = "quorumbook.agent.GivenDatabase.";
     private static final Pattern STEP = Pattern.compile("sql (begins|returns|throws) (\\d+)");
 
-    /** A statement that runs this long counts as blocked. One that waits for no lock takes a few milliseconds. */
+    /** A statement that runs this long counts as blocked. A statement that waits for no lock takes a few milliseconds. */
     private static final Duration BLOCKED = Duration.ofMillis(400);
 
     private final Case run;
@@ -44,25 +44,28 @@ public final class Database {
     }
 
     /**
-     * A {@code DataSource} as an argument for that worker's call. Its statements, JDBC batches, commits and rollbacks are
-     * requests, at which {@link Disturbance#change} applies. The worker's own reports are ignored from now on.
+     * A {@code DataSource} as an argument for that worker's call. Its statements, JDBC batches, commits and rollbacks count as requests, at
+     * which {@link Disturbance#change} applies. The worker's own {@code report} calls are ignored from now on.
      */
     public Call dataSourceFor(Worker worker) {
         worker.onReport(report -> receive(worker, report));
         return Call.of(AGENT + "dataSource", name);
     }
 
-    /** Selects the database's requests. For {@link Disturbance#where}, on a Kafka cluster. */
+    /** Whether the request is a database statement rather than a Kafka request. Use it with {@link Disturbance#where}. */
     public static boolean isStatement(ClientRequest request) {
         return request.kinds().isEmpty();
     }
 
-    /** The first column of the committed rows, with commas between them, or the database's error. */
+    /** Runs a query on the committed data. Returns the first column of the rows, joined with commas, or the database's error. */
     public String query(String sql) throws NotRunnableException, InterruptedException {
         return jvm.evaluate(Call.of(AGENT + "query", name, sql));
     }
 
-    /** Pauses the worker before its next statement, which may be the one that is being disturbed. The worker keeps its locks. */
+    /**
+     * Pauses the worker before its next statement. In a disturbance's action, that may be the disturbed statement. The worker keeps its
+     * locks.
+     */
     public void pause(Worker worker) {
         paused.put(worker, new Halt());
     }
@@ -96,7 +99,7 @@ public final class Database {
         }
     }
 
-    /** The first word is the operation, so that a search tries each kind of statement. */
+    /** Converts a statement to a request. Its first word becomes the operation, so that a search tries each kind of statement. */
     private static ClientRequest asRequest(String sql) {
         String verb = sql.split(" ", 2)[0];
         return new ClientRequest(

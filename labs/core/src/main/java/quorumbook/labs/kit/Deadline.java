@@ -8,7 +8,8 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 
 /**
- * The moment by which a question needs an answer. The learner may {@linkplain quorumbook.labs.Corrections correct} that answer later.
+ * The point in an attempt by which the learner must have answered a prediction question. The learner may
+ * {@linkplain quorumbook.labs.Corrections correct} that answer later.
  *
  * @param description completes "locked in before …"
  */
@@ -16,8 +17,9 @@ public record Deadline(String description, Predicate<Event.Predicted> inTime) {
     static final String IN_TIME = "an answer to {0}, locked in before {1}";
 
     /**
-     * A deadline that accepts only the answers that are part of {@code earlier}. Pass it to {@link Question#answer(Evidence, Deadline)},
-     * and add a check with {@link #metBy}. Override {@link Exercise#isInTime} with the same deadline, so that the prompt warns the learner.
+     * A deadline that accepts only the answers that are among the events of {@code earlier}. Pass it to {@link Question#answer(Evidence,
+     * Deadline)}, and add a check with {@link #metBy}. Override {@link Exercise#isInTime} with the same deadline, so that the prompt warns
+     * the learner of a late answer.
      *
      * <pre>{@code
      * Deadline.within(evidence.before(kill), "the server is killed")

@@ -17,10 +17,11 @@ import quorumbook.labs.search.inject.DisturbanceRule.Timing;
  *
  * <p>For Kafka, it applies to writes, commits of new offsets, offsets sent to a transaction, ends of transactions, deletions of records,
  * and a share consumer's acknowledgements. A write with {@code acks=0} has no reply, so only disturbances before the request apply to it.
- * Disturbances do not apply to joining a group. To delay that reply until an action ends, call
+ * Disturbances do not apply to the requests that join a group. To delay the reply to such a request until an action ends, call
  * {@link quorumbook.labs.fault.ClientLink#meanwhile} with {@link RequestKind#JOIN_GROUP} or {@link RequestKind#SYNC_GROUP}.
  *
- * <p>Actions run on the proxy's threads, so the state that they share with the scenario must be thread-safe, as a {@link Model} is.
+ * <p>A disturbance's action runs on the proxy's threads, so any state that it shares with the scenario must be thread-safe, such as a
+ * {@link Model}.
  */
 public final class Disturbance {
     /** An action that depends on the request at which it happens. */
@@ -58,28 +59,29 @@ public final class Disturbance {
                 .repeated(1);
     }
 
-    /** Like {@link #lostReply}, and the action runs before the worker reconnects. The watch events that it causes are lost too. */
+    /** Like {@link #lostReply}, and the action runs before the worker reconnects. The watch events that the action causes are lost too. */
     public static Disturbance disconnection(String description, Trial.Action action, Object... arguments) {
         return new Disturbance(Effect.Kind.DISCONNECTION, Sentence.of(description, arguments), request -> action.run());
     }
 
     /**
-     * The action runs after the server has handled a request, and before the program gets the reply. It may call another
-     * worker, and should end within 5 s.
+     * The action runs after the server has handled a request, and before the program gets the reply. The action may call another worker,
+     * and should end within 5 s.
      */
     public static Disturbance change(String description, Trial.Action action, Object... arguments) {
         return changeAt(description, request -> action.run(), arguments);
     }
 
-    /** Like {@link #change}, for an action such as "delete the znode that was read". */
+    /** Like {@link #change}, for an action that needs the request, such as "delete the znode that was read". */
     public static Disturbance changeAt(String description, RequestAction action, Object... arguments) {
         return new Disturbance(Effect.Kind.CHANGE, Sentence.of(description, arguments), action::run);
     }
 
     /**
-     * Like {@link #change}, and a synchronous ZooKeeper call returns only after the client's event thread has handled the
-     * resulting events. It returns earlier if a watcher blocks, and after 3 s at the latest. Call {@link Worker#prepare} first.
-     * It does not wait for a thread to which the watcher passes the event.
+     * Like {@link #change}, but makes the program's watcher run before the disturbed call returns: a synchronous ZooKeeper call returns
+     * only after the client's event thread has handled the events that the action caused. The call returns earlier if a watcher blocks, and
+     * after 3 s at the latest. The call does not wait for a thread to which the watcher passes the event. Call {@link Worker#prepare}
+     * first.
      */
     public static Disturbance earlyWatcher(
             Worker worker, String description, Trial.Action action, Object... arguments) {
@@ -121,14 +123,17 @@ public final class Disturbance {
 
     /**
      * Lets the disturbance happen again while the program recovers from it, so that some cases have {@code times} disturbances in a row. By
-     * default, a loss happens at most twice in a case, and a change once. The repetition ends when the program pauses for 1.5 s, or after 8
-     * s.
+     * default, a lost request or reply happens at most twice in a case, and a {@link #change} once. The repetition ends when the program
+     * pauses for 1.5 s, or after 8 s.
      */
     public Disturbance repeated(int times) {
         return new Disturbance(rule.repeated(times));
     }
 
-    /** Prevents this from being the first disturbance of a case, for example because an earlier search has tried that. */
+    /**
+     * Lets this disturbance happen only after another disturbance of the same case, for example because an earlier search has already tried
+     * it as the first disturbance.
+     */
     public Disturbance onlyInRecovery() {
         return new Disturbance(rule.onlyInRecovery());
     }

@@ -4,7 +4,7 @@ package quorumbook.labs.kit;
 public abstract class Drill extends Exercise {
     private final Causes causes;
 
-    /** @param definition one of its {@code setUp} steps calls {@link Causes#stage} */
+    /** @param definition the exercise's definition; one of its {@code setUp} steps must call {@link Causes#stage} */
     protected Drill(Builder definition, Causes causes) {
         super(definition);
         this.causes = causes;
@@ -17,13 +17,16 @@ public abstract class Drill extends Exercise {
     /** A few sentences of Markdown on what happened and how to prevent it. The learner sees them after passing. */
     public abstract String debrief(String cause);
 
-    /** Always true, because a repair fits only the cause that the learner's attempt had. */
+    /** Always true, because a submission repairs only the cause that was drawn for the learner's own attempt, and so fits no other seed. */
     @Override
     public final boolean isForOneDraw() {
         return true;
     }
 
-    /** The name of the answer for one cause: {@code stem} for the first cause, and {@code stem-CAUSE} for the others. */
+    /**
+     * The name of the answer in the {@code answers} module for one cause: {@code stem} for the first cause, and {@code stem-CAUSE}
+     * otherwise.
+     */
     public final String answerName(String stem, String cause) {
         return causes.ids().indexOf(cause) == 0 ? stem : stem + "-" + cause;
     }

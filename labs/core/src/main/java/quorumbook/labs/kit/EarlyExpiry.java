@@ -11,14 +11,14 @@ import quorumbook.labs.history.Znode;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * A fault in which a client receives {@code Expired} while the server still has its session and its ephemeral znodes. A real client gives
- * up like this after 4/3 of its session timeout without a server. Here the client is told so when it reconnects, so a server is available
- * for its recovery. In {@link ZooKeeperFaults}, the server stays unreachable.
+ * A fault in which a client receives {@code Expired} while the server still has its session and its ephemeral znodes. A real client expires
+ * its own session like this after it has reached no server for 4/3 of its session timeout. Here the client receives {@code Expired} when it
+ * reconnects, so a server is available for its recovery. In {@link ZooKeeperFaults}, the server stays unreachable.
  */
 public final class EarlyExpiry {
     private static final String END = "the server ends the old session, and deletes its znode";
 
-    /** How long to wait for a new request. A program need not open a new session, or may do that only after a pause. */
+    /** How long to wait for a request after the expiry. A program need not open a new session, or may open it only after a pause. */
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(3);
 
     private final Case run;
@@ -35,8 +35,9 @@ public final class EarlyExpiry {
     }
 
     /**
-     * Injects this fault into the worker's sessions that own a znode below the folder, and returns when the server has ended them too. The
-     * server ends them once the program is idle, and the search also tries it at each request of the recovery. All other disturbances end.
+     * Injects this fault into the worker's sessions that own a znode below the folder, and returns when the server has ended these sessions
+     * too. The server ends them once the program is idle. The search also tries ending them at each request of the program's recovery. All
+     * other disturbances stop.
      */
     public static void inflict(Case run, Worker worker, String folder) throws Exception {
         new EarlyExpiry(run, worker, owners(run, worker, folder)).inject();

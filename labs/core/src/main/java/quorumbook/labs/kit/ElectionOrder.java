@@ -13,8 +13,9 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.observe.ElectionLog;
 
 /**
- * Determines whether a server had become a leader or a follower before one of the learner's actions. The timestamps in its log cannot show
- * that, because the server's clock may differ. So before each action, the history records which log lines exist.
+ * Determines whether a server had become a leader or a follower before one of the learner's actions. The timestamps in the server's log
+ * cannot show that, because the server's clock may differ from Quorumbook's clock. So before each action, the history records which log
+ * lines about completed elections exist.
  */
 public final class ElectionOrder {
     private static final Note<List<String>> LOGGED = Note.words("elections completed so far", " ");
@@ -31,7 +32,11 @@ public final class ElectionOrder {
         bench.journal().note(at -> LOGGED.event(at, ids));
     }
 
-    /** @param logged an event from that server's log, in which it began to lead or joined a leader */
+    /**
+     * Whether the server had logged the event {@code logged} before the learner's action.
+     *
+     * @param logged an event from that server's log, in which the server began to lead or joined a leader
+     */
     public static boolean wasBefore(Evidence evidence, NodeId server, Event logged, Event action) {
         return evidence.whole()
                 .before(action)

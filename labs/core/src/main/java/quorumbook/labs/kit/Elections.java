@@ -21,7 +21,7 @@ public record Elections(Evidence evidence) {
     /** The advice for the learner when an election cannot be judged. */
     public static final String RESET = "/reset starts again with empty servers";
 
-    /** The server's first vote since it was started. In it, the server proposes itself, with the epoch and zxid from its disk. */
+    /** The server's first vote since it was started. In that vote, the server proposes itself, with the epoch and zxid from its disk. */
     public Optional<Event.Voted> firstVote(NodeId server) {
         return evidence.all(Event.Voted.class).stream()
                 .filter(vote -> vote.server().equals(server))
@@ -48,7 +48,7 @@ public record Elections(Evidence evidence) {
                         .collect(Texts.joining(", then "));
     }
 
-    /** The state of the servers at the time of the check, or empty if they had not settled. */
+    /** The state of the servers at the time of the check, or empty if their roles had not become stable. */
     public Optional<Observation> settled() {
         return evidence.history()
                 .last(Event.Observed.class)

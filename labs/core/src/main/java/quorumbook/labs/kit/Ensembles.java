@@ -43,7 +43,7 @@ public final class Ensembles {
         });
     }
 
-    /** Waits until the servers have settled, and returns their leader. */
+    /** Waits until the servers' roles are stable, and returns their leader. */
     public static NodeId awaitLeader(Cluster cluster) throws InterruptedException {
         Eventually.Sight<Observation> settling = Settling.await(cluster, TIMEOUT);
         return settling.last()
@@ -61,9 +61,9 @@ public final class Ensembles {
     }
 
     /**
-     * Starts these servers, and waits until all running servers have settled with that leader.
+     * Starts these servers, and waits until the roles of all running servers are stable.
      *
-     * @throws Trouble if they do not
+     * @throws Trouble if the roles do not become stable, or if {@code leader} is not the leader
      */
     public static void start(Cluster cluster, NodeId leader, NodeId... servers) throws InterruptedException {
         Stream.of(servers).forEach(cluster::start);
@@ -74,7 +74,11 @@ public final class Ensembles {
         }
     }
 
-    /** @param closeAtEnd receives the action that closes the client, even if the client does not connect */
+    /**
+     * Connects a ZooKeeper client, and waits until it is connected.
+     *
+     * @param closeAtEnd receives the action that closes the client, even if the client does not connect
+     */
     static ZooKeeper connect(String connectString, Consumer<AutoCloseable> closeAtEnd)
             throws IOException, InterruptedException {
         ZooKeeper client = new ZooKeeper(connectString, (int) CLIENT_TIMEOUT.toMillis(), event -> {});

@@ -15,8 +15,8 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Note;
 
 /**
- * A history, or a part of it, as a check reads it. A method that does not return an {@code Optional} ends the check as unknown
- * if its evidence is missing.
+ * A history, or a range of its events, as a check reads it. A note is a named fact that the trial has recorded. If the requested event or
+ * note is missing, a method that does not return an {@code Optional} ends the check with the verdict unknown.
  */
 public final class Evidence {
     private final History whole;
@@ -56,7 +56,7 @@ public final class Evidence {
         return new Evidence(whole, from + begin, from + end);
     }
 
-    /** What the last {@code /check} recorded. Without this, the evidence includes the attempt's earlier trials. */
+    /** The events that the last {@code /check} recorded. The whole evidence also includes the attempt's earlier trials. */
     public Evidence lastTrial() {
         return since(TrialNotes.NUMBER);
     }
@@ -84,7 +84,7 @@ public final class Evidence {
         return indexOf(event) >= 0;
     }
 
-    /** Compares by identity, because two equal events can happen within one tick of the clock. */
+    /** The index of the event, or -1. Compares by identity, because two equal events can happen within one tick of the clock. */
     @SuppressWarnings("ReferenceEquality")
     private int indexOf(Event event) {
         return IntStream.range(0, part.events().size())
@@ -171,7 +171,7 @@ public final class Evidence {
                 .toList();
     }
 
-    /** Begins a failed verdict. */
+    /** Begins building a failed verdict, with a description of the expected state. */
     public Failure expected(String template, Object... arguments) {
         return new Failure(this, Message.of(template, arguments));
     }
@@ -186,7 +186,7 @@ public final class Evidence {
         return satisfies(history -> new Judgement.Holds(Message.of(evidence, arguments)));
     }
 
-    /** The verdict, or unknown if the wait recorded with that note ran on a machine that was starved of CPU. */
+    /** Returns {@code verdict}, or unknown if the note {@code wait} records a wait that timed out on a machine that was starved of CPU. */
     public Verdict unlessStarved(Note<?> wait, Verdict verdict) {
         return verdict.unlessInVain(part, wait.name());
     }

@@ -44,7 +44,7 @@ public abstract class Exercise implements Lab {
         this.extendedCheck = definition.program.extendedCheck();
     }
 
-    /** A program's checks are derived from its claims. A state or an experiment overrides this. */
+    /** The checks that are derived from a program exercise's claims. A state exercise or an experiment overrides this. */
     @Override
     public List<Check> checks() {
         if (derivedChecks.isEmpty()) {
@@ -59,7 +59,9 @@ public abstract class Exercise implements Lab {
         return extendedCheck;
     }
 
-    /** Override this to have a grader try the other checks after a failure, and to weight them. */
+    /**
+     * Override this to give partial points: the grader then also tests the remaining checks after one has failed, and weights the checks.
+     */
     protected Optional<PartialCredit> partialCredit() {
         return Optional.empty();
     }
@@ -89,16 +91,16 @@ public abstract class Exercise implements Lab {
 
     /**
      * Creates a safety check, which passes before the learner has done anything. It earns no points, and caps the exercise's points if it
-     * fails. With {@link PartialCredit#harmless(int, String)}, it has shares of the points instead, and a failure costs only those.
+     * fails. If it is declared with {@link PartialCredit#harmless(int, String)}, it earns a share of the points instead, and a failure
+     * costs only that share.
      */
     protected static Check safety(String id, String claim, Judge judge) {
         return Check.safety(id, claim, TrialChecks.judge(id, judge));
     }
 
     /**
-     * Override this if the current checks cannot judge the histories that an earlier trial has stored. It has one map for each
-     * earlier revision of the trial, oldest first, from check ids to the judges of that revision. A check that a map lacks keeps its
-     * current judge.
+     * Override this if the current checks cannot judge the histories that an earlier revision of the trial has stored. Return one map for
+     * each earlier revision, oldest first, from check ids to the judges of that revision. A check that a map lacks keeps its current judge.
      */
     protected List<Map<String, Judge>> earlierJudges() {
         return List.of();
@@ -165,15 +167,15 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * Raise this when the checks can no longer judge the histories that the exercise has written so far. All of its recordings
-         * are then stale. The default is 1.
+         * Sets the exercise's revision. Increase it when the checks can no longer judge the histories that the exercise has written so far.
+         * All stored histories of its answers are then outdated. The default is 1.
          */
         public Builder revision(int number) {
             revision = number;
             return this;
         }
 
-        /** Makes this program a stage of the project, which must list its id. */
+        /** Makes this program exercise one stage of a multi-stage project. The project must list this exercise's id. */
         public Builder stageOf(Project whole) {
             whole.headlinesAt(id).forEach(program.headlines::putIfAbsent);
             program.project = Optional.of(whole);
@@ -208,13 +210,19 @@ public abstract class Exercise implements Lab {
             return setUp(bench -> Znodes.setUp(bench, path, data, czxid));
         }
 
-        /** Makes this a state exercise: {@code /check} reads the cluster and changes nothing. The next check does not see these events. */
+        /**
+         * Makes this a state exercise: {@code /check} reads the cluster and changes nothing. A later {@code /check} does not see the events
+         * that this inspection returned.
+         */
         public Builder inspect(Inspection inspection) {
             procedure = (lab, bench) -> bench.historyWith(inspection.inspect(bench));
             return this;
         }
 
-        /** Like {@link #inspect}; for a submission, whose callbacks may still run, it waits until the tree stops changing. */
+        /**
+         * Like {@link #inspect}, for ZooKeeper's tree. For a submission, whose callbacks may still be running, an inspection that does not
+         * pass is repeated while the tree keeps changing.
+         */
         public Builder inspectTree(Inspection inspection) {
             procedure = (lab, bench) -> Idle.inspect(bench, lab, () -> bench.historyWith(inspection.inspect(bench)));
             return this;
@@ -252,10 +260,11 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * Sets the sentence that the learner reads when a program does not meet this expectation, whichever claim then fails.
+         * Sets the headline that the learner reads when a program does not meet this expectation, whichever claim then fails.
          *
-         * @param expectation the template of the expected state, with its placeholders, or the subject of a wait. It may also be the
-         *     template of the actual state or of the note on the cause; those are more specific and take precedence.
+         * @param expectation the message template of the expected state, with its placeholders, or the subject of a wait. It may also be
+         *     the template of the actual state, or of the text that explains the failure's cause. These two are more specific and take
+         *     precedence.
          * @param headline may use the same placeholders
          */
         public Builder onFailure(String expectation, String headline) {
@@ -285,8 +294,8 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * Adds searches of {@link Claim#EXTENDED}. They run only on request, after a pass, and cannot change another check's
-         * verdict. The hints for their failures are in the lesson's block {@code check extended}.
+         * Adds searches of {@link Claim#EXTENDED}. They run only if the learner requests them after passing, and cannot change another
+         * check's verdict. The hints for their failures are in the lesson's block {@code check extended}.
          */
         public Builder extended(Search... more) {
             program.extended.addAll(List.of(more));

@@ -14,7 +14,10 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.io.Unexpected;
 
-/** The scoring run of an exercise that declares {@link PartialCredit}. */
+/**
+ * Implements the scoring run of an exercise that declares {@link PartialCredit}. The grader makes this extra run after a failed trial, to
+ * find out which of the remaining checks pass and so earn points.
+ */
 record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) implements ScoringRun {
     ExerciseScoring {
         credit.requireKnown(lab.checks());

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.text.Texts;
 
-/** The result of the experiment behind a question that was answered correctly. It is stored in the evidence text of the passed check. */
+/** The outcome of an experiment that the learner has predicted correctly. It is stored in the evidence text of the passed check. */
 public record ExperimentResult(String question, String text) {
     private static final String TEMPLATE = "your answer to {0} is right: {1}";
 
@@ -26,7 +26,7 @@ public record ExperimentResult(String question, String text) {
         return Verdicts.pass(TEMPLATE, question, text);
     }
 
-    /** Returns the later verdict. If both pass and the earlier has experiment results, its evidence is included. */
+    /** Returns the later verdict. If both verdicts pass and the earlier verdict has experiment results, joins the evidence of both. */
     static Verdict carriedOver(Verdict earlier, Verdict later) {
         return earlier instanceof Verdict.Pass first
                         && later instanceof Verdict.Pass second

@@ -31,8 +31,8 @@ public final class Failure {
     }
 
     /**
-     * The events that show the problem. If one is a timeout on a machine that was starved of CPU, the verdict is unknown. They
-     * link the failure to its moment in {@code /timeline}, and to the program's exceptions and output.
+     * Adds the events that show the problem. They link the failure to its place in {@code /timeline}, and to the program's exceptions and
+     * output. If one of the events is a timeout on a machine that was starved of CPU, the verdict is unknown.
      */
     public Failure at(Event... shown) {
         events.addAll(List.of(shown));
@@ -62,7 +62,7 @@ public final class Failure {
         return needsResetIf(true);
     }
 
-    /** Like {@link #needsReset()} if {@code isTooLate} is true. Use it for a mistake that can be undone until some step of the task. */
+    /** Like {@link #needsReset()} if {@code isTooLate} is true. Use it for a mistake that the learner can undo only early in the task. */
     public Failure needsResetIf(boolean isTooLate) {
         needsReset = isTooLate;
         return this;

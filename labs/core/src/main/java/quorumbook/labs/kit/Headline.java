@@ -19,24 +19,18 @@ import quorumbook.labs.search.inject.Convergence;
 import quorumbook.labs.text.Texts;
 
 /**
- * The sentence that a learner reads first about a failed check. It says what happened, whereas the claim says the opposite. Results
- * do not store it.
+ * The sentence that a learner reads first about a failed check. It says what went wrong, whereas the claim says what should be true. Stored
+ * results do not contain it.
  *
  * <p>The first of these that applies gives the sentence:
+ * <ol> <li>The kit's sentence for a prediction that is missing, late, unreadable or wrong, or for a call that is undefined, throws, hangs
+ * or ends its JVM. <li>A sentence for one way to fail, from {@link Check#onFailure(String, String)}, {@link Exercise.Builder#onFailure} or
+ * {@link Project#promise}. It is looked up by message template: first the template that explains the failure's cause, then the template of
+ * the actual state, and then the template of the expected state. <li>The kit's sentence for one of its own expectations, such as those
+ * about polling, linearizability, processed values and committed offsets. <li>The sentence for every other way to fail, from
+ * {@link Check#onFailure(String)} or {@link Claim#onFailure}. <li>The {@link #neutral} sentence. </ol>
  *
- * <ol>
- *   <li>The kit's sentence for a prediction that is missing, late, unreadable or wrong, or for a call that is undefined,
- *       throws, hangs or ends its JVM.
- *   <li>A sentence for one way to fail, from {@link Check#onFailure(String, String)}, {@link Exercise.Builder#onFailure} or
- *       {@link Project#promise}. The template of the note on the cause is looked up first, then that of what was found, and
- *       then that of what was expected.
- *   <li>The kit's sentence for one of its own expectations, such as those about polling, linearizability, processed values and
- *       committed offsets.
- *   <li>The sentence for every other way to fail, from {@link Check#onFailure(String)} or {@link Claim#onFailure}.
- *   <li>The {@link #neutral} sentence.
- * </ol>
- *
- * @param showsExpected false for a wrong prediction, whose verdict has the learner's own answer as what was expected
+ * @param showsExpected whether to show the verdict's expected state; false for a wrong prediction, where that is the learner's own answer
  */
 public record Headline(String text, boolean showsExpected) {
     private static final Pattern STARTER = Pattern.compile("UnsupportedOperationException: (\\w+) is not written yet");
@@ -89,8 +83,8 @@ public record Headline(String text, boolean showsExpected) {
     }
 
     /**
-     * The check to which a failure of the extended check was charged. The extended check reuses scenarios, and the claim that a scenario
-     * charges has the more specific headline.
+     * The ordinary check to which a failure of the optional extended check was attributed. The extended check reuses the scenarios of
+     * ordinary checks, and the ordinary check has the more specific headline.
      */
     private static Optional<Check> chargedByExtended(Report report, Report.Judged judged) {
         return report.extended()
@@ -145,7 +139,7 @@ public record Headline(String text, boolean showsExpected) {
                 .findFirst();
     }
 
-    /** The texts for which a headline may be declared, the most exact first: the cause, what was found, and what was expected. */
+    /** The texts for which a headline may be declared, the most specific first: the cause, the actual state, and the expected state. */
     private static List<Texts.Source> keys(Report report, Verdict.Fail fail, Optional<Event> last) {
         List<Texts.Source> keys = new ArrayList<>();
         Counterexample.at(report.history(), fail.events())
@@ -161,7 +155,8 @@ public record Headline(String text, boolean showsExpected) {
             keys.add(unwrapped(fail.actual()));
         }
         keys.add(sourceOf(fail.expected()));
-        // An empty actual text must not select the most general headline.
+        // The key of the most general headline is the empty text. Keep that key last, even if the actual text is empty
+        // too.
         keys.removeIf(key -> key.template().equals(Check.ANY_EXPECTATION));
         keys.add(sourceOf(Check.ANY_EXPECTATION));
         return keys;

@@ -22,7 +22,7 @@ public interface Judge {
         return verdict(evidence) instanceof Verdict.Pass;
     }
 
-    /** Passes if both pass. The other judge is asked only if this one passes. */
+    /** Passes if both judges pass. The judge {@code other} runs only if this judge passes. */
     default Judge and(Judge other) {
         return evidence -> Verdicts.firstFailure(() -> judge(evidence), () -> other.judge(evidence));
     }

@@ -12,7 +12,7 @@ import quorumbook.labs.Bench;
 public final class KafkaConfigs {
     private KafkaConfigs() {}
 
-    /** Returns when the controller has stored the value. A broker applies it a moment later. */
+    /** Sets one configuration value, and returns when the controller has stored it. A broker applies the value slightly later. */
     public static void set(Bench bench, ConfigResource resource, String key, Object value)
             throws ExecutionException, InterruptedException {
         AlterConfigOp change = new AlterConfigOp(new ConfigEntry(key, value.toString()), AlterConfigOp.OpType.SET);
