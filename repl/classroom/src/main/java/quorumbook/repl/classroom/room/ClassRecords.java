@@ -40,9 +40,7 @@ public final class ClassRecords {
         this.keys = keys;
     }
 
-    /**
-     * Returns the class's folder, if the path is its submissions folder or a learner's folder in there. Uploads cannot imitate this layout.
-     */
+    /** Returns the class's folder, if the path is its submissions folder or a learner's folder in there. No upload can imitate it. */
     public static Optional<Path> rootOf(Path given) throws IOException {
         return Stream.iterate(given.toRealPath(), Objects::nonNull, Path::getParent)
                 .limit(2)
@@ -100,9 +98,7 @@ public final class ClassRecords {
         return new FeedbackFiles(root);
     }
 
-    /**
-     * Drops the submissions of removed learners. To those of the class's other learners, adds the name and the versions with their times.
-     */
+    /** Drops removed learners' submissions. To those of the class's other learners, adds the name and the versions with their times. */
     public List<Intake> complete(List<Intake> intakes) throws IOException {
         Map<String, Intake> byKey = new LinkedHashMap<>();
         intakes.forEach(each -> byKey.put(each.learner(), each));

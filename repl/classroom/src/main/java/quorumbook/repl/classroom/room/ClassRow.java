@@ -67,8 +67,8 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
     /** Combines the progress of all workbooks. The open lesson is that of the workbook in use. */
     Room.Presence presence(Function<Learner, Instant> lastContact) {
         Learner.Identity first = workbooks.get(0).identity();
-        // Each connected workbook sends a request every few seconds, so among connected workbooks the one with the
-        // latest progress is in use.
+        // Each connected workbook sends a request every few seconds, so among them the workbook with the latest
+        // progress is in use.
         Instant latestContact = workbooks.stream()
                 .map(lastContact)
                 .max(Comparator.naturalOrder())

@@ -53,10 +53,7 @@ public record Learner(
             return Integer.toHexString(hashCode());
         }
 
-        /**
-         * Appends this unanswered question to the next question. For an hour after raising the hand, the learner keeps their queue
-         * position.
-         */
+        /** Appends this unanswered question to the next question. For an hour after raising the hand, the learner keeps their place. */
         Hand followedBy(HelpRequest next, Instant now) {
             String earlier = request.question();
             String both = earlier.isEmpty() ? next.question() : next.question() + " · " + earlier;

@@ -61,9 +61,7 @@ public final class TermFiles {
         return Texts.of("Your last change is not applied. {0}", mistake.getMessage());
     }
 
-    /**
-     * Applies the files. The teacher's page calls this several times a second, so names are rematched only if rows or files have changed.
-     */
+    /** Applies the files. The page calls this several times a second, so names are matched again only if rows or files have changed. */
     public synchronized Applied applyTo(List<ClassRow> rows) {
         List<String> problems = new ArrayList<>();
         Optional<Roster> students = roster.map(file -> file.content(problems::add));
