@@ -108,9 +108,7 @@ public final class ClassroomServer implements Closeable {
         }
     }
 
-    /**
-     * Binds the learners' port. Only a new class falls back to a free port, because learners who have joined would not find the new port.
-     */
+    /** Binds the learners' port. Only a new class falls back to a free port: learners who have joined would not find the new port. */
     private static ServerSocketChannel bind(ListenOptions listen, Optional<Invitation> previous) throws IOException {
         Optional<Integer> port = listen.port().or(() -> previous.map(Invitation::port));
         try {
