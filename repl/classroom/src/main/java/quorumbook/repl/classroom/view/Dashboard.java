@@ -93,9 +93,7 @@ public record Dashboard(
                 options.projector() ? enrolment.withoutNames() : enrolment);
     }
 
-    /**
-     * The exercise that most learners have open. Disconnected learners count only if no learner is connected. Syllabus order breaks ties.
-     */
+    /** The exercise that most learners have open. Absent learners count only if no learner is connected. Syllabus order breaks ties. */
     private static Optional<Curriculum.Exercise> mostOpen(Curriculum curriculum, List<LearnerStatus> members) {
         List<LearnerStatus> connected = where(members, LearnerStatus::isConnected);
         List<LearnerStatus> counted = connected.isEmpty() ? members : connected;
