@@ -42,9 +42,7 @@ final class BuildCheck {
         return CURRENT;
     }
 
-    /**
-     * Whether anything at the path has changed since the build. Folders count too, because deleting a file changes only its folder's time.
-     */
+    /** Whether anything at the path has changed since the build. Folders count too, as deleting a file changes only its folder's time. */
     private static boolean hasNewer(Path part, FileTime built) throws IOException {
         if (!Files.exists(part)) {
             return false;

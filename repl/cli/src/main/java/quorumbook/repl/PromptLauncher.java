@@ -88,10 +88,7 @@ final class PromptLauncher {
         }
     }
 
-    /**
-     * Selects the language. A language that was not explicitly requested applies only in interactive use, so that scripts keep their
-     * output.
-     */
+    /** Selects the language. Unless explicitly requested, it applies only in interactive use, so that scripts keep their output. */
     private static void selectLanguage(
             Languages languages, Prompt.Start start, LanguageSetting setting, BooleanSupplier isInteractive) {
         Optional<String> requested = LanguageSetting.requested(start.language(), System.getenv());
@@ -235,9 +232,7 @@ final class PromptLauncher {
         DaemonThreads.start("quorumbook-warming", work);
     }
 
-    /**
-     * Removes what killed runs left, and reports it above the input line. The warm-up or the first exercise, whichever is first, calls it.
-     */
+    /** Removes what killed runs left, and reports it above the input line. Called by the warm-up or the first exercise to open. */
     private static void removeLeftovers(AppContext app, Screen screen) {
         List<String> removed = app.removeLeftovers();
         if (!removed.isEmpty()) {
