@@ -220,9 +220,7 @@ final class CheckCli implements Callable<Integer> {
         }
     }
 
-    /**
-     * Whether this command was started by a test in a learner's IDE project. The projects of all releases call the command in the same way.
-     */
+    /** Whether a test in a learner's IDE project started this command. The projects of all releases call it in the same way. */
     private boolean isTestOfIde() {
         return results.isPresent() && file.flatMap(IdeProject::containing).isPresent();
     }

@@ -73,9 +73,7 @@ final class FishCompletion {
                         .collect(Collectors.joining(" ", " -a '", "'"));
     }
 
-    /**
-     * Returns fish's flag for a description. The text is cut at the first sentence end, colon or parenthesis, to fit beside the candidate.
-     */
+    /** Returns fish's flag for a description, cut at the first sentence end, colon or parenthesis to fit beside the candidate. */
     private static String descriptionFlag(String[] description) {
         String first = description.length == 0 ? "" : description[0].replaceFirst("( \\(|[.:]( |$)).*", "");
         return first.isEmpty() ? "" : " -d '" + first.replace("'", "\\'") + "'";
