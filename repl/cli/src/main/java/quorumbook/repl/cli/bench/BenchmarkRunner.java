@@ -18,9 +18,7 @@ final class BenchmarkRunner {
     private final MeasuredValues baselineValues = new MeasuredValues();
     private Optional<String> failure = Optional.empty();
 
-    /**
-     * {@code wanted} has names of figures (measurements), or prefixes that end before a hyphen. If it is empty, all figures are measured.
-     */
+    /** {@code wanted} has names of figures (measurements), or prefixes that end before a hyphen. An empty set selects all figures. */
     BenchmarkRunner(SpeedBenchmark benchmark, Set<String> wanted) {
         this.benchmark = benchmark;
         this.figures = benchmark.figures().stream()

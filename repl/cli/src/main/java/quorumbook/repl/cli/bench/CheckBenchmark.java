@@ -14,9 +14,7 @@ import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
-/**
- * Measures the time from {@code /check} to its verdict. Runs the model answer first, if installed, or else checks the unsolved exercise.
- */
+/** Measures the time from {@code /check} to its verdict: after the model answer if that is installed, or else with nothing solved. */
 final class CheckBenchmark implements SpeedBenchmark {
     private static final double GOAL_SECONDS = 0.3;
     private static final int WARM_UPS = 2;

@@ -32,9 +32,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     private final CourseContent content;
     private final LessonId lesson;
     private final Figure usual;
-    /**
-     * Has the same value as {@link #usual}, because both use the same number of jobs. It exists because {@code --only} accepts its name.
-     */
+    /** Has the same value as {@link #usual}, since both use the same number of jobs. It exists because {@code --only} accepts its name. */
     private final Figure busy;
 
     private long seed;

@@ -17,9 +17,7 @@ import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.runtime.AppContext;
 
-/**
- * Measures how long {@code /check} of a program takes: for each exercise's model answer, and for a wrong answer of every third exercise.
- */
+/** Measures how long {@code /check} of a program takes: for each exercise's model answer, and a wrong answer of every third exercise. */
 final class ProgramCheckBenchmark implements SpeedBenchmark {
     private static final Figure AGAIN = seconds("loop-again", "the same failure after an edit, median", 3);
     private static final Figure AGAIN_ZOOKEEPER = seconds("loop-again-zookeeper", "the same for ZooKeeper", 2);

@@ -20,9 +20,7 @@ import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.runtime.AppContext;
 
-/**
- * Measures the grading queue's overhead and scaling. Jobs only sleep, since one machine cannot judge sixteen jobs at once at full speed.
- */
+/** Measures the grading queue's overhead and scaling. Jobs only sleep, since one machine cannot judge 16 jobs at once at full speed. */
 final class QueueBenchmark implements SpeedBenchmark {
     private static final Figure OVERHEAD =
             new Figure("queue-overhead", "the queue's time per job", Unit.MILLISECONDS, new Goal.Below(100));

@@ -41,9 +41,7 @@ final class TimedPrompt implements AutoCloseable {
                 : new StartUpBenchmark(app, "").skipReason();
     }
 
-    /**
-     * Opens the answer's exercise with the answer's seed. The learner's data is stored in {@code app}'s run folder, and deleted with it.
-     */
+    /** Opens the answer's exercise with the answer's seed. The learner's data is in {@code app}'s run folder, and is deleted with it. */
     static TimedPrompt start(AppContext app, Path home, Answer answer) throws IOException {
         Path data = Files.createTempDirectory(Files.createDirectories(app.run().folder()), "learner");
         Journal.at(data.resolve(app.places().journal().getFileName()))
