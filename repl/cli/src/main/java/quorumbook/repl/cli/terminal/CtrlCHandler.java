@@ -28,9 +28,7 @@ final class CtrlCHandler {
         new Thread(interrupt, "interrupt").start();
     }
 
-    /**
-     * Runs the Ctrl-C action, unless an editor or a question reads the keyboard: an editor would lose its text. Returns whether it runs.
-     */
+    /** Runs the Ctrl-C action, or returns false while an editor or a question reads the keyboard: an editor would lose its text. */
     boolean interruptUnlessSuspended() {
         if (isSuspended) {
             return false;

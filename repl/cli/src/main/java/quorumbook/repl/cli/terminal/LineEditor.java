@@ -196,9 +196,7 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
         }
     }
 
-    /**
-     * Leaves the redraw after a resize to {@code onResize}, because JLine would redraw at once, even during an update of the status line.
-     */
+    /** Leaves the redraw after a resize to {@code onResize}. JLine would redraw at once, even during an update of the status line. */
     @Override
     protected synchronized void handleSignal(Signal signal) {
         if (signal == Signal.WINCH) {

@@ -100,9 +100,7 @@ final class Pager {
         return last + countFittingRows(texts(rows), last, columns, 1);
     }
 
-    /**
-     * The start index of the screen that ends at {@code end}. The screen has at least one row, and does not start inside a diagram's step.
-     */
+    /** The start index of the screen that ends at {@code end}. The screen has at least one row, and starts with a whole diagram step. */
     static int startOfScreen(List<Row> rows, int end, int columns, int room) {
         int start = startOfRow(rows, end);
         while (start > 0) {

@@ -53,9 +53,7 @@ final class Terminals {
         }
     }
 
-    /**
-     * Returns the type to use. A type without a terminfo entry becomes xterm, because it is usually new, and new terminals emulate xterm.
-     */
+    /** Returns the type to use. A type without a terminfo entry becomes xterm: it is usually new, and new terminals emulate xterm. */
     static String knownType(String type) {
         // Try the built-in entries first. Otherwise JLine runs infocmp, which takes a fifth of the startup time.
         String capabilities = InfoCmp.getDefaultInfoCmp(SAME_CAPABILITIES.getOrDefault(type, type));
