@@ -29,7 +29,10 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.probe.TopicProbe;
 
-/** The key chooses the partition, and order exists only within a partition. Adding partitions moves some keys. */
+/**
+ * The exercise that shows that the key chooses the partition, that order exists only within a partition, and that adding partitions moves
+ * some keys.
+ */
 public final class TopicsAndOrder extends Exercise {
     static final int REPLICAS = 3;
 
@@ -43,7 +46,7 @@ public final class TopicsAndOrder extends Exercise {
 
     private static final AnswerType<Set<String>> SOME_KEYS = new AnswerType<>(
                     "some of the keys, or none",
-                    // This example reveals nothing, because all three keys are never the right answer.
+                    // This example reveals nothing, because the right answer never lists all three keys.
                     "$ana $ben $cleo",
                     (given, answer) -> Optional.<Set<String>>of(
                                     new TreeSet<>(answer.equals("none") ? List.of() : AnswerType.words(answer)))
@@ -125,7 +128,10 @@ public final class TopicsAndOrder extends Exercise {
                 .collect(Collectors.toSet());
     }
 
-    /** Draws until one key moves, one stays and two are in different partitions, so that no simple guess is right. */
+    /**
+     * Draws values until some keys move when partitions are added, some stay, and not all start in one partition. So no simple guess is
+     * right.
+     */
     private static Given.Drawing draw(Given.Drawing draw) {
         draw.word("topic", "orders-").number("partitions", 3, 5);
         while (true) {
@@ -199,7 +205,7 @@ public final class TopicsAndOrder extends Exercise {
         return TopicProbe.log(bench.admin(), bench.cluster().bootstrapServers(), topic, bench.clock());
     }
 
-    /** A cheap test by end offsets, which cannot tell the keys apart. */
+    /** A cheap first test of whether the records have arrived. It uses only end offsets, so it cannot distinguish the keys. */
     static boolean mayHaveArrived(List<String> keys, IntToLongFunction before, Map<TopicPartition, Long> ends) {
         return ends.entrySet().stream().allMatch(end -> {
             int number = end.getKey().partition();
