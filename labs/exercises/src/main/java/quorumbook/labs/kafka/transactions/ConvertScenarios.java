@@ -29,7 +29,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.TopicProbe;
 
-/** The scenarios for one instance of the learner's service and its replacement, on topics and a group of their own. */
+/** The scenarios for one instance of the learner's {@code convert} service and its replacement, each with new topics and a new group. */
 final class ConvertScenarios implements KafkaFaults.Service {
     private static final int PARTITIONS = 2;
     private static final int BATCH = 4;
@@ -38,19 +38,19 @@ final class ConvertScenarios implements KafkaFaults.Service {
     private static final String ABORT = "abortTransaction";
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
 
-    /** More than a first attempt and ten retries. */
+    /** How many refused attempts the trial waits for. It is more than a first attempt and ten retries. */
     private static final int REFUSED_ATTEMPTS = 12;
 
-    /** A program that backs off exponentially may be right, so the refusals end after a pause of this length. */
+    /** The trial stops waiting for retries after a pause of this length, because a program with exponential back-off may be correct. */
     private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(4);
 
     /** The time that a program gets to notice an error and to act on it. */
     private static final Duration REACTION = Duration.ofSeconds(2);
 
-    /** Twice the lesson's five seconds. */
+    /** Twice the five seconds that the lesson allows for a commit. */
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Shorter than the usual timeouts of a poll. */
+    /** The time between two input records. It is shorter than the usual poll timeouts, so that polls are rarely empty. */
     private static final Duration RECORD_INTERVAL = Duration.ofMillis(300);
 
     private final Case run;
@@ -107,8 +107,8 @@ final class ConvertScenarios implements KafkaFaults.Service {
             producer.send(new ProducerRecord<>(input, 0, "k", "aborted")).get();
             producer.abortTransaction();
         }
-        // Wait for the abort marker. It must not be the last entry, since programs differ in whether they commit past
-        // it.
+        // Wait for the abort marker, so that records follow it. Programs differ in whether they commit past a marker at
+        // the log's end.
         if (!Eventually.holds(Worker.CALL_TIMEOUT, () -> !TopicProbe.hasOpenTransaction(run.bench(), input))) {
             throw new ClusterException("The broker did not abort the lab's transaction. Is the machine busy?");
         }
@@ -116,7 +116,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
     }
 
     ConvertScenarios refuseAResult() throws Exception {
-        // Random, so that it is too large with compression too.
+        // The value is random, so that it exceeds max.message.bytes even with compression.
         byte[] large = new byte[2 * MAX_BATCH_BYTES];
         run.random().nextBytes(large);
         append(1, List.of("sale0", HexFormat.of().formatHex(large)));
@@ -128,9 +128,10 @@ final class ConvertScenarios implements KafkaFaults.Service {
                 sent -> sent,
                 "convert tries to write the result",
                 "it has sent no record");
-        // No record may follow the large one yet: the producer would split their batch endlessly, and report no error.
+        // No record may follow the large record yet: the producer would split the batch with both records endlessly,
+        // and report no error.
         awaitRetries();
-        // A program that has given up may commit past the record only with its next transaction.
+        // A program that has given up on the large record may commit past it only with its next transaction.
         run.step("more records arrive", this::append);
         run.bench().patience().quiet(REACTION, this::hasEndedOrMovedOn);
         long committed = group.committed(input, PARTITIONS).get(0);
@@ -152,7 +153,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
         return replace();
     }
 
-    /** Counts attempts instead of time, so that a limit on retries is also reached on a slow machine. */
+    /** Waits while the program retries. Counts attempts instead of time, so that its retry limit is also reached on a slow machine. */
     private void awaitRetries() throws Exception {
         boolean retries = true;
         while (retries) {
@@ -186,7 +187,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
         return interrupted ? replace() : this;
     }
 
-    /** A worker in a shared JVM cannot be paused. Holding all its traffic looks the same to the broker. */
+    /** Simulates a pause by delaying all of the worker's traffic, because a worker in a shared JVM cannot be paused. */
     ConvertScenarios pauseAnywhere() throws Exception {
         Fault pause = new Fault.ClientsDelayed(first.link(NodeId.kafka(1)), Duration.ofHours(1));
         run.disturb(
@@ -281,7 +282,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
                 .toList();
     }
 
-    /** Omits the key if the first claim has already failed, so that a wrong key is not penalized twice. */
+    /** Formats a result. Omits the key if the claim CONVERTED has already failed, so that a wrong key is not penalized twice. */
     private String describe(String key, String value) {
         String shown = value.length() > MAX_BATCH_BYTES ? value.substring(0, 8) + "…" : value;
         return run.hasFailed(Transactions.CONVERTED) ? shown : key + "=" + shown;
@@ -314,13 +315,16 @@ final class ConvertScenarios implements KafkaFaults.Service {
         }
     }
 
-    /** The evicted instance's open transaction hides the successor's results, so the results are judged only after it has resumed. */
+    /** Waits only for the offsets: the evicted instance's open transaction hides its successor's results until that instance resumes. */
     @Override
     public void awaitTakeOver() throws Exception {
         awaitCommitted();
     }
 
-    /** Applies only before the first offsets are sent. Once they are in an open transaction, Kafka makes a new owner wait for its end. */
+    /**
+     * Applies the fault only before the first offset commit. Once offsets are in an open transaction, Kafka makes the partition's new owner
+     * wait until that transaction ends.
+     */
     @Override
     public Disturbance whileProcessing(Disturbance fault) {
         return fault.beforeRequest()

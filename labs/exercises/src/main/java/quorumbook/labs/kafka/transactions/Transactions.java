@@ -10,7 +10,10 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** A service that reads one topic and writes another produces each result exactly once, across crashes and despite a zombie. */
+/**
+ * The exercise in which a service must convert each record exactly once, despite crashes and a zombie (a replaced instance that still
+ * runs).
+ */
 public final class Transactions extends Exercise {
     static final Claim CONVERTED = Claim.of(
                     "records-are-converted", "while nothing fails, convert writes the results and commits the offsets")
