@@ -35,8 +35,8 @@ final class OfflineTopics {
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
     private static final NodeId LEADER = NodeId.kafka(1);
 
-    // kafka2 comes first in the assignment and has the shorter log, which shows that the election does not compare
-    // logs.
+    // kafka2 precedes kafka3 in the replica list and has fewer records, so its victory shows that the election does not
+    // compare logs.
     static final int ON_KAFKA2 = 4;
     private static final int ON_KAFKA3 = 8;
 
@@ -80,7 +80,7 @@ final class OfflineTopics {
         bench.journal().note(at -> OFFLINE_EPOCH.event(at, epoch));
     }
 
-    /** Waits for the ISR first: a follower that was paused a moment ago still has a fetch open, and would get the records. */
+    /** Waits for the ISR to shrink before it writes: a follower that was just paused still has a fetch open, and would get the records. */
     private void write(KafkaSender producer, int from, int to) throws InterruptedException {
         for (PartitionProbe partition : both) {
             partition.awaitLogEnd(from);
@@ -88,7 +88,7 @@ final class OfflineTopics {
         }
     }
 
-    /** The controller elects among the brokers that are not fenced, and needs some seconds to notice a change. */
+    /** Whether the unfenced brokers, among which the controller elects, are exactly the running brokers. That lags by some seconds. */
     private boolean areRunningBrokersElectable() throws ExecutionException, InterruptedException {
         Set<NodeId> unfenced = bench.admin().describeCluster().nodes().get().stream()
                 .map(node -> NodeId.kafka(node.id()))
@@ -98,7 +98,7 @@ final class OfflineTopics {
                 .allMatch(node -> unfenced.contains(node) == (bench.cluster().condition(node) == Condition.RUNNING));
     }
 
-    /** Every election raises the leader epoch, even if its winner has died since. */
+    /** Whether the clicks topic still has its leader epoch from the setup. Every election raises it, even if the winner has died since. */
     boolean isBeforeElection() throws InterruptedException {
         return clicks.current().map(seen -> (long) seen.leaderEpoch()).equals(OFFLINE_EPOCH.in(bench.history()));
     }

@@ -30,7 +30,10 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 
-/** The last in-sync replica of two topics is dead. The learner accepts data loss to bring one topic online, and lets the other wait. */
+/**
+ * The exercise in which the last in-sync replica of two topics is dead. The learner accepts data loss to bring the clicks topic online, and
+ * leaves the payments topic offline until that replica returns.
+ */
 public final class UncleanElection extends Exercise {
     private static final Question<Long> LOST = new Question<>(
             "lost",
@@ -120,7 +123,7 @@ public final class UncleanElection extends Exercise {
                         .actual("not running: {0}", down);
     }
 
-    /** Counted from the end of the log, since an election removes nothing from its beginning. */
+    /** The number of lost records, counted from the end of the log, since an election removes nothing from its beginning. */
     private static long lostClicks(Evidence evidence) {
         List<Long> offsets = Replication.survivingOffsets(evidence, evidence.given("clicks"));
         return ACKNOWLEDGED
