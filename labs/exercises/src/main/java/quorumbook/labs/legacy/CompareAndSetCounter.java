@@ -5,11 +5,11 @@ import java.util.Optional;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.Note;
 
-/** The counters that a trial of revision 1 of {@code zookeeper/compare-and-set} used. */
+/** The counter znodes that a trial of revision 1 of the exercise {@code zookeeper/compare-and-set} used. */
 enum CompareAndSetCounter {
     /** Several workers increment it at once. */
     RACE,
-    /** The same workers increment it without versions. Its lost updates prove that they did collide. */
+    /** The workers of {@link #RACE} increment this counter without version checks. Its lost updates prove that the workers did collide. */
     CONTROL,
     /** One worker increments it under faults. */
     LOSS;

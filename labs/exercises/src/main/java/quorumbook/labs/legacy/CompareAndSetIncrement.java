@@ -12,18 +12,19 @@ import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Znode;
 
 /**
- * One call of {@code increment} under faults. Each call is judged alone, because a duplicate and a lost update cancel out in the sum.
+ * One call of the learner's {@code increment} under faults, while a competing client of the trial may also update the counter. Each call is
+ * judged alone, because a duplicate and a lost update cancel out in the sum.
  *
  * @param added how much the call added to the counter, without the competing client's updates
- * @param competingUpdates the number of the competing client's updates
  * @param writes how often the program set the counter
+ * @param after the counter's znode as it was read after the call
  */
 record CompareAndSetIncrement(
         int number, Outcome outcome, long added, int competingUpdates, int writes, Event.TreeSeen after) {
     /** The counter's value after each of the competing client's updates. */
     private static final Note<Long> UPDATED = Note.number("somebody else has counted");
 
-    /** The amount that each later update of the competing client adds. */
+    /** The amount that the competing client adds in each update after this note. */
     private static final Note<Long> STEP = Note.number("somebody else adds each time");
 
     /** The calls in order, up to the first call after which the counter could not be read as a number. */

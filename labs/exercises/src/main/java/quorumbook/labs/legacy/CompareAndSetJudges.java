@@ -28,13 +28,16 @@ import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 
-/** Judges revision 1 of {@code zookeeper/compare-and-set}. */
+/**
+ * Judges stored histories of revision 1 of the exercise {@code zookeeper/compare-and-set}, in which the learner writes a counter's
+ * {@code increment}. {@link CompareAndSetCounter} describes the three counters: RACE, CONTROL and LOSS.
+ */
 record CompareAndSetJudges(Evidence trial) {
     private static final int RACERS = 4;
     private static final int ROUNDS = 25;
     private static final int CALLS_UNDER_FAULTS = 6;
 
-    // How a worker ended before it had made all its calls; empty if none did.
+    // These two notes say how a worker ended before it had made all its calls. They are empty if no worker ended early.
     private static final Note<String> RACE_END = Note.text("how a copy in the race ended");
     private static final Note<String> LOSS_END = Note.text("how the copy whose connection was lost ended");
 
@@ -138,7 +141,7 @@ record CompareAndSetJudges(Evidence trial) {
                 : pass("each of {0} writes added 1; a counter without versions lost {1} updates", values.size(), lost);
     }
 
-    /** The final value is not enough, since a program may correct it in the end. */
+    /** Requires every write to add exactly 1. Checking the final value is not enough, since a program may correct it in the end. */
     private void requireStepsOfOne(List<String> values) {
         Failure failure = expected(CompareAndSetCounter.RACE, "in {0} increments, each write adds 1", RACED)
                 .at(WRITTEN);

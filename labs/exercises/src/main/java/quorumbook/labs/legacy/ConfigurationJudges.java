@@ -14,7 +14,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** Judges revision 1 of {@code zookeeper/configuration}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/configuration}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class ConfigurationJudges {
     private static final String OVERLAP = "reads and writes overlap";

@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** Judges revision 1 of {@code kafka/consumer-groups}. */
+/** Judges stored histories of revision 1 of the exercise {@code kafka/consumer-groups}. */
 final class ConsumerGroupsJudges {
     private static final int PARTITIONS = 6;
 

@@ -4,7 +4,7 @@ import java.util.Map;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** Judges revision 1 of {@code zookeeper/discovery}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/discovery}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class DiscoveryJudges {
     private DiscoveryJudges() {}

@@ -14,7 +14,7 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
-/** Judges revision 1 of {@code kafka/first-client}. */
+/** Judges stored histories of revision 1 of the exercise {@code kafka/first-client}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class FirstClientJudges {
     private static final int COUNT = 600;
@@ -81,7 +81,7 @@ final class FirstClientJudges {
                         values.size(), values.stream().limit(3).toList());
     }
 
-    /** In sorted order. */
+    /** Returns {@code count} numbered values, in sorted order. */
     private static List<String> values(String prefix, int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(
