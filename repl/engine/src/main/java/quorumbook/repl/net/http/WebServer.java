@@ -35,7 +35,7 @@ public final class WebServer implements AutoCloseable {
         }));
     }
 
-    /** The client may be on another computer, so it is told neither the exception nor a path. */
+    /** Responds with status 500. The client may be on another computer, so the response reveals neither the exception nor a path. */
     private static void failed(Exception failure, Context request) {
         Unexpected.log("An HTTP request failed.", failure);
         request.status(HttpStatus.INTERNAL_SERVER_ERROR)
@@ -48,7 +48,7 @@ public final class WebServer implements AutoCloseable {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS);
         threads.setName("http");
         threads.setDaemon(true);
-        // An open event stream must not delay /exit.
+        // Stop quickly, so that an open event stream does not delay the command /exit.
         threads.setStopTimeout(200);
         return threads;
     }
