@@ -5,8 +5,8 @@ import java.security.cert.CertificateEncodingException;
 import quorumbook.repl.file.Sha256;
 
 /**
- * The first bytes of a certificate's SHA-256 hash. A shortened hash is safe, because an attacker needs a second preimage, and a collision
- * between two certificates that the attacker has made is useless.
+ * The first bytes of a certificate's SHA-256 hash. A shortened hash is safe, because an attacker must find a second certificate with this
+ * given hash (a second preimage). A collision between two of the attacker's own certificates is useless.
  *
  * @param hex from {@link #MIN_BYTES} to 32 bytes, in lower case
  */

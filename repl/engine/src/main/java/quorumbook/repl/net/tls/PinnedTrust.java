@@ -10,8 +10,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * A trust manager that accepts one server certificate. The pin replaces the checks of issuer, host name and dates. It is an
- * extended trust manager, because the JDK would wrap a plain one and check the host name after all.
+ * A trust manager that accepts only the server certificate whose hash matches a {@link Pin}, and does not check issuer, host name or dates.
+ * It is an extended trust manager, because the JDK would wrap a plain trust manager and check the host name anyway.
  */
 public final class PinnedTrust extends X509ExtendedTrustManager {
     private final Pin pin;

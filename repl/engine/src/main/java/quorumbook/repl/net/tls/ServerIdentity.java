@@ -61,7 +61,7 @@ public final class ServerIdentity {
         }
     }
 
-    /** The JDK has no public API that signs a certificate, but every JDK has keytool. */
+    /** Generates the key store with keytool, because the JDK has no public API that signs a certificate. */
     private static void generate(Path file, String password) throws IOException, InterruptedException {
         Path draft = file.resolveSibling("." + UUID.randomUUID() + ".p12");
         List<String> command = new ArrayList<>();
@@ -107,7 +107,7 @@ public final class ServerIdentity {
         }
     }
 
-    /** @param bytes from {@link Pin#MIN_BYTES} to 32 */
+    /** The first {@code bytes} bytes of the certificate's hash, from {@link Pin#MIN_BYTES} to 32. */
     public Pin pin(int bytes) {
         try {
             return Pin.of(certificate, bytes);
