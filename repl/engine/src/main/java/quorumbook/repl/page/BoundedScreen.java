@@ -6,8 +6,8 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
 
 /**
- * A screen for programs that no user watches. It stores the beginning and the end of the output and drops the middle. It calls a callback
- * once if the output exceeds a limit. Thread-safe.
+ * A screen for programs that no user watches. It stores only the beginning and the end of the output, and calls a callback once if the
+ * output exceeds a limit. Thread-safe.
  */
 public final class BoundedScreen implements Screen {
     private final int keptCharacters;
@@ -98,7 +98,6 @@ public final class BoundedScreen implements Screen {
     @Override
     public void idle() {}
 
-    /** Always empty, because no user can answer. */
     @Override
     public Optional<String> ask(String prompt) {
         return Optional.empty();

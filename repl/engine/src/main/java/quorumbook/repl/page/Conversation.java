@@ -3,7 +3,7 @@ package quorumbook.repl.page;
 import java.util.List;
 import java.util.Optional;
 
-/** The workbook as a terminal sees it: it runs input, and supplies the prompt, completions and the status line. */
+/** The workbook's interface for a terminal: it runs input, and supplies the prompt, completions and the status line. */
 public interface Conversation extends InputRunner {
     /** The prompt to the left of the cursor, such as {@code "tree> "}. */
     String prompt();
@@ -11,7 +11,7 @@ public interface Conversation extends InputRunner {
     /** Text to put into the edit line, such as a lesson's next {@code run} block, which the learner may run or change. Usually empty. */
     Optional<String> offered();
 
-    /** Whether an offer is only the beginning of a line, which the learner completes. */
+    /** Whether the suggested text is only the beginning of a line, which the learner completes. */
     static boolean needsMore(String offered) {
         return offered.endsWith(" ");
     }
@@ -31,7 +31,7 @@ public interface Conversation extends InputRunner {
     /** The current content of the status line. Never blocks. */
     Status status();
 
-    /** Present while commands may come from elsewhere than the keyboard; the prompt then polls it between keys. */
+    /** Present while commands may arrive from another source, such as the live page. The prompt then polls for them between keys. */
     default Optional<RemoteCommands> remoteCommands() {
         return Optional.empty();
     }

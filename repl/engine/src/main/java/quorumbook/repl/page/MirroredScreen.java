@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Stream;
 
-/** Passes everything on to another screen, and a copy to a listener, such as the live page. */
+/** Forwards all output to another screen, and sends a copy to a listener, such as the live page in a browser. */
 public final class MirroredScreen implements Screen {
     private static final int MAX_MISSED = 5;
 
@@ -21,7 +21,7 @@ public final class MirroredScreen implements Screen {
     public interface Listener {
         void shown(Page page);
 
-        /** A notice from before the listener was set. */
+        /** Receives a notice that was shown before the listener was set. */
         void missed(Page page);
 
         void happened(Page page);
@@ -35,13 +35,13 @@ public final class MirroredScreen implements Screen {
 
         void answered(String prompt, String answer);
 
-        /** Whether the running input came from the listener, which then opens files in place of the screen. */
+        /** Whether the running input came from the listener. If so, the listener opens files for editing, and the screen does not. */
         boolean hasSentInput();
 
-        /** Returns at once, and may save the file at any later time. */
+        /** Opens the file in the listener's editor and returns at once. The editor may save the file at any later time. */
         void edit(Path file, int line);
 
-        /** @param phase empty when the work is over */
+        /** Receives the current phase of a long operation, or an empty string when the operation has finished. */
         void busy(String phase);
     }
 
@@ -55,7 +55,7 @@ public final class MirroredScreen implements Screen {
         missed.clear();
     }
 
-    /** Keeps a notice for a listener that comes a moment later, as the page of {@code --web} does. */
+    /** Stores a notice for a listener that is set shortly afterwards, such as the browser page that {@code --web} opens. */
     public void keepForListener(Page page) {
         if (listener.isEmpty()) {
             missed.add(page);
@@ -65,7 +65,7 @@ public final class MirroredScreen implements Screen {
         }
     }
 
-    /** The learner has typed in the terminal, so they have seen what it showed. */
+    /** Discards the stored notices. Call it when the learner types in the terminal, and so has already seen them there. */
     public void forgetNotices() {
         missed.clear();
     }

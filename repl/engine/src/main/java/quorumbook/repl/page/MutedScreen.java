@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Forwards everything to another screen, except while it is muted. It then counts as unattended, so that no tool waits for Ctrl-C. */
+/** Forwards output to another screen unless muted. While muted it reports that no user is present, so no tool waits for Ctrl-C. */
 public final class MutedScreen implements Screen {
     private final Screen screen;
     private volatile boolean muted;
@@ -18,7 +18,7 @@ public final class MutedScreen implements Screen {
         this.screen = screen;
     }
 
-    /** Shows nothing but that phase until {@link #unmute}. */
+    /** Shows {@code phase} as the busy indicator, and suppresses output until {@link #unmute}. */
     public void mute(String phase) {
         busy(phase);
         muted = true;
@@ -28,7 +28,7 @@ public final class MutedScreen implements Screen {
         muted = false;
     }
 
-    /** The reader gets the English text of whatever is shown from now on, on the thread that shows it. */
+    /** Sets a listener that receives the English text of later output, on the thread that shows the output. */
     public void setReader(Optional<Consumer<String>> next) {
         reader = next;
     }

@@ -50,7 +50,6 @@ public record Page(List<Part> parts) {
         return new PlainText(Translator.current()).of(this);
     }
 
-    /** Builds a page part by part. */
     public static final class Builder {
         private final List<Part> parts = new ArrayList<>();
 

@@ -33,19 +33,19 @@ public sealed interface Part {
         }
     }
 
-    /** The indexes of the chosen and the right option, which the live page marks. A terminal shows an empty line. */
+    /** An answered question, with the indexes of the chosen and the correct option for the live page. A terminal shows an empty line. */
     record Choice(Options options, int chosen, int right) implements Part {}
 
     /** Text whose line breaks and spaces are preserved, such as a program's output or a diagram of a cluster. */
     record Verbatim(Tone tone, String text) implements Part {}
 
     /**
-     * A line of code with marks below a part of it. A line that is wider than the window is cut around that part.
+     * A line of code whose range {@code from} to {@code to} is underlined. A line wider than the window is cut around that range.
      *
      * @param margin the prefix of both the code row and the row of marks
      */
     record Excerpt(String margin, String line, int from, int to) implements Part {
-        /** As {@code jshell} draws them: {@code ^} for one column, else {@code ^--^}. */
+        /** The underline, as {@code jshell} draws it: {@code ^} for one column, else {@code ^--^}. */
         public static String marks(int columns) {
             return columns <= 1 ? "^" : "^" + "-".repeat(columns - 2) + "^";
         }

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import quorumbook.labs.await.Eventually;
 
 /**
- * Hands a command from another thread to an idle prompt. Nothing is queued, because a command that waited for a check or a {@code /next} to
- * end would act on a different cluster state than its sender saw.
+ * Passes a command from another thread, such as the live page's, to an idle prompt. Nothing is queued, because a command that waited for a
+ * check or a {@code /next} to end would act on a different cluster state than its sender saw.
  */
 public final class RemoteCommands {
     /** How often an idle prompt calls {@link #take}. */
@@ -31,7 +31,7 @@ public final class RemoteCommands {
 
     private record Request(String command, CompletableFuture<Boolean> taken) {}
 
-    /** Returns whether the prompt took the command. If not, it will never run. */
+    /** Offers a command to the prompt, and returns whether the prompt accepted it. A command that was not accepted never runs. */
     public boolean send(String command, Duration timeout) {
         try {
             if (closePager()) {
@@ -58,7 +58,7 @@ public final class RemoteCommands {
         return quit.isPresent();
     }
 
-    /** @param quit must not block; empty once the pager has ended */
+    /** Registers the action that closes the open pager, which must not block. Pass empty once the pager has closed. */
     public synchronized void setPager(Optional<Runnable> quit) {
         quitPager = quit;
     }
@@ -67,12 +67,12 @@ public final class RemoteCommands {
         return quitPager.isPresent();
     }
 
-    /** Returns whether the running input took the line as the answer to its {@link #question}. */
+    /** Offers the line as the answer to the running input's {@link #question}, and returns whether the input accepted it. */
     public boolean answer(String line, Duration timeout) {
         return handOver(line, timeout, () -> question.isPresent());
     }
 
-    /** Answers one question with each line, for as long as the running input keeps asking. Returns how many it has read. */
+    /** Answers one question with each line, for as long as the running input keeps asking. Returns the number of lines accepted. */
     public int answer(List<String> lines, Duration timeout) throws InterruptedException {
         int read = 0;
         while (read < lines.size()
@@ -108,7 +108,7 @@ public final class RemoteCommands {
         return answer(CANCEL, timeout);
     }
 
-    /** @param ctrlC must not block */
+    /** Registers the action that acts as Ctrl-C for {@link #stop}. The action must not block. */
     public synchronized void onStop(BooleanSupplier ctrlC) {
         this.ctrlC = ctrlC;
     }
@@ -117,13 +117,14 @@ public final class RemoteCommands {
     public synchronized Optional<String> take() {
         Optional<String> line =
                 waiting.filter(request -> request.taken().complete(true)).map(Request::command);
-        // A learner who answers in the page is looking at it, even if the input was typed in the terminal.
+        // A learner who answers in the live page is looking at that page, even if the running input was typed in the
+        // terminal.
         isRemote |= line.isPresent();
         question = question.filter(open -> line.isEmpty());
         return line;
     }
 
-    /** Whether the running input was sent and not typed, in which case the learner may not be looking at the terminal. */
+    /** Whether the running input, or an answer to it, was sent remotely. The learner may then not be looking at the terminal. */
     public synchronized boolean isRemote() {
         return isRemote;
     }
@@ -153,7 +154,7 @@ public final class RemoteCommands {
         running = Optional.empty();
     }
 
-    /** The input that keeps the prompt busy. */
+    /** The input that the prompt is running, if any. */
     public synchronized Optional<String> running() {
         return running;
     }

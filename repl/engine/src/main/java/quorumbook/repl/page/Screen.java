@@ -52,7 +52,7 @@ public interface Screen {
         return false;
     }
 
-    /** For a command that waits: whether Enter was pressed since the last call. Discards the other keys. */
+    /** Whether Enter was pressed since the last call, for a command that is waiting. Other keys are discarded. */
     default boolean takeEnter() {
         return false;
     }
@@ -77,7 +77,6 @@ public interface Screen {
     /** An error or a warning about a line of the edited file. */
     record LineNote(int line, String text) {}
 
-    /** The result of {@link #edit}. */
     enum EditResult {
         /** The editor saved the file and exited. */
         SAVED,

@@ -11,10 +11,10 @@ public enum Tone {
     WARNING,
     /** Text that the user can type or that a program printed, such as a command, a name or a path. */
     CODE,
-    /** A command that we suggest typing. It looks like code, and the live page copies it into its input at a click. */
+    /** A command that the user is advised to type. It looks like code, and a click on the live page copies it into the input field. */
     COMMAND;
 
-    /** A single word in such a span is a name or a value, and is not translated. */
+    /** Whether this is a tone for code. A single word in a code span is a name or a value, and is not translated. */
     public boolean isCode() {
         return this == CODE || this == COMMAND;
     }
