@@ -29,7 +29,7 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
                 rows);
     }
 
-    /** The lanes of programs are close together, which leaves room for the labels of their requests. */
+    /** The lane's horizontal position. The lanes of programs are close together, which leaves room for the labels of their requests. */
     public int position(Lane lane) {
         return switch (lane.role()) {
             case PROGRAM -> Math.min(FIRST_PROGRAM, width(lane) / 2 + 1) + lanes.indexOf(lane) * width(lane);
@@ -50,7 +50,7 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
                 : LAB - SERVER;
     }
 
-    /** The lanes that have a line in that row: a program's ends when it is killed. */
+    /** The lanes that have a vertical line in the given row. A program's line ends when the program exits or is killed. */
     public List<Lane> lifelines(int row) {
         List<Lane> alive = new ArrayList<>(lanes);
         for (Row earlier : rows.subList(0, row)) {

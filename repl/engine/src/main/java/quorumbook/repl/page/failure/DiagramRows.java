@@ -22,7 +22,7 @@ import quorumbook.repl.page.timeline.FailureDetails;
 
 /** Builds a diagram's rows from the steps of a {@link Counterexample}, and adds the events and writes between those steps. */
 final class DiagramRows {
-    /** The most marks in one row. Further writes of the same step appear only in the state panel. */
+    /** The maximum number of arrows and notes in one row. Further writes of the same step appear only in the state panel. */
     private static final int MAX_MARKS = 5;
 
     private final Episode episode;
@@ -70,8 +70,8 @@ final class DiagramRows {
     }
 
     private void add(Event event) {
-        // Steps are merged in by time, because they have their own order, and a step for a Kafka client's call has no
-        // event in the episode.
+        // Merge in the steps by time, because steps have their own order, and the step for a Kafka client's call has no
+        // event in the list.
         while (!steps.isEmpty() && !steps.element().at().isAfter(event.at())) {
             addStep(steps.remove());
         }
@@ -215,7 +215,7 @@ final class DiagramRows {
         return Optional.of(Mark.note(shape, Lane.LAB, text));
     }
 
-    /** Skips the program's own writes, which already appear as requests, and the writes before the first step, which set up the case. */
+    /** Draws a write, unless it is the program's own, which already appears as a request, or is set-up before the first step. */
     private void addWrite(Write write) {
         if (rows.isEmpty()) {
             return;

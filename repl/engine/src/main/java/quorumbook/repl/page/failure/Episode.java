@@ -22,12 +22,11 @@ import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Steps;
 
 /**
- * The part of a history that leads to a failure. It is the failing case of a fault search, or the phases of a scripted trial from the first
- * event that the check names to the last.
+ * The part of a history that leads to a failure: the failing case of a fault search, or the phases of a scripted trial from the first to
+ * the last event that the failed verdict refers to.
  *
- * @param named the events that the check names
- * @param isSearchCase whether this is a case of a fault search
- * @param writes empty unless this is a case of a fault search
+ * @param named the events that the failed verdict refers to
+ * @param writes the changes to the servers' data; empty unless this is a case of a fault search
  */
 record Episode(
         List<Event> events,
@@ -70,8 +69,8 @@ record Episode(
     }
 
     /**
-     * Keeps only the operations of workers and of clients that the check names. The other operations are the exercise's own experiments,
-     * which the picture of the cluster shows better.
+     * Keeps only the operations of workers and of the clients that the verdict refers to. The other operations are the exercise's own
+     * experiments, which the separate cluster diagram shows better.
      */
     private static List<Event> withOperationsThatMatter(List<Event> events, List<Event> named, History history) {
         Set<Long> namedOperations = named.stream()
@@ -97,7 +96,7 @@ record Episode(
         return event instanceof Event.Called || event instanceof Event.Reported || event instanceof Event.Invoked;
     }
 
-    /** The step at which the page of a search's case opens. Empty for a scripted trial. */
+    /** The step that the failure page shows first for a case of a fault search. Empty for a scripted trial. */
     Optional<Step> opening() {
         return new Counterexample(steps).opening().filter(any -> isSearchCase);
     }
@@ -128,7 +127,10 @@ record Episode(
                 .toList();
     }
 
-    /** Limits the history to this episode's phase, because a scoring run records several failures whose workers have the same names. */
+    /**
+     * Limits the history to this episode's phase if it is of a {@link ScoringRun}, which records several failures with the same worker
+     * names.
+     */
     private History diagnosticsOfPhase(History history) {
         if (!ScoringRun.isIn(history)) {
             return history;

@@ -6,7 +6,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Headline;
 
 /**
- * The verdict that a page explains.
+ * A failed check's verdict, which a failure page explains.
  *
  * @param events the indices of the history's events at which the check failed
  */

@@ -30,12 +30,12 @@ import quorumbook.repl.page.timeline.Markup;
 import quorumbook.repl.page.timeline.ShortNames;
 
 /**
- * The page of one failed check. Its texts are translated when it is rendered.
+ * The HTML page on which a learner steps through one failed check. Its texts are translated when it is rendered.
  *
  * @param exercise the exercise's id
  * @param details exceptions and output of the program
- * @param bars present if the failure is that calls are not linearizable
- * @param firstShown the step at which the page opens: the cause, or else the fault, or else the failure
+ * @param bars a timeline of the calls; present if the failure is that calls are not linearizable
+ * @param firstShown the index of the step at which the page opens: the cause, or else the fault, or else the failure
  */
 public record FailurePage(
         String exercise,
@@ -46,14 +46,14 @@ public record FailurePage(
         List<FailureDetails.Row> details,
         Optional<CallBars> bars,
         int firstShown) {
-    /** The page of the first failed check that can have one. */
+    /** The page of the first failed check for which a page can be built. */
     public static Optional<FailurePage> of(Report report, List<SourceFile> source) {
         return FailedCheck.allOf(report).stream()
                 .flatMap(check -> of(report.lab().toString(), report.history(), check, source).stream())
                 .findFirst();
     }
 
-    /** Empty if no step of a program or another client leads to the failure, as with a wrong prediction. */
+    /** Builds a check's page. Empty if no step of a program or another client leads to the failure, as with a wrong prediction. */
     public static Optional<FailurePage> of(
             String exercise, History history, FailedCheck check, List<SourceFile> source) {
         String system = exercise.startsWith("kafka/") ? "Kafka" : "ZooKeeper";
@@ -96,8 +96,8 @@ public record FailurePage(
     }
 
     /**
-     * The lines of the learner's code that the steps refer to. The lines of the first step shown come first, then the others from last to
-     * first.
+     * The lines of the learner's code that the steps refer to: those of step {@code firstShown}, then those of the other steps in reverse
+     * order.
      */
     public List<SourceLine> lines() {
         List<Row> rows = new ArrayList<>(diagram.rows());

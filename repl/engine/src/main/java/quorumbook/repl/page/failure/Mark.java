@@ -6,7 +6,7 @@ import quorumbook.repl.page.timeline.ShortNames;
 
 /** An arrow between two lanes, or a note. A note has the same lane as {@code from} and {@code to}. */
 public record Mark(Shape shape, Lane from, Lane to, String text) {
-    /** About three lines of a narrow diagram. A list of hundreds of values would push the other steps out of view. */
+    /** The text's maximum width, about three lines of a narrow diagram. A list of hundreds of values would push other steps out of view. */
     private static final int MAX_COLUMNS = 160;
 
     public enum Shape {

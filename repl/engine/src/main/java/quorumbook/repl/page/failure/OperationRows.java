@@ -15,7 +15,10 @@ import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.failure.Mark.Shape;
 
-/** Draws the operations of a scripted trial. There may be thousands, so similar ones between two other steps share a row. */
+/**
+ * Builds the diagram rows for the client operations of a scripted trial. There may be thousands, so similar operations share a row if no
+ * other step is between them.
+ */
 final class OperationRows {
     private final Episode episode;
     private final History history;
@@ -46,7 +49,8 @@ final class OperationRows {
         if (end.outcome() instanceof Outcome.Failed failed) {
             return new Group(begin.client(), target, Shape.ERROR_REPLY, failed.error());
         }
-        // A send that the trial made itself has producer settings. A send without settings is only a program's report that it has sent.
+        // A send by the trial itself has producer settings. A send without settings is only a program's report that it
+        // sent a record.
         boolean isReport = begin.request().what() == Request.What.SEND
                 && begin.request().settings().isEmpty();
         if (isReport) {
@@ -90,7 +94,8 @@ final class OperationRows {
     }
 
     /**
-     * The source line that created the client. An operation has no line of its own, and the client's settings decide what its result means.
+     * The source line that created the client. It is shown because an operation has no source line, and the client's settings determine
+     * what the operation's result means.
      */
     private List<SourceLine> linesThatCreated(String client) {
         return history.all(Event.ClientCreated.class).stream()

@@ -10,10 +10,10 @@ import quorumbook.labs.output.SourceLine;
 /**
  * One step of a sequence diagram.
  *
- * @param at the state panel shows the writes up to this time
+ * @param at the state panel beside the diagram shows the servers' data at this time
  * @param event the event that the row shows; empty for a write that is only in a server's log
- * @param number the request's number, as the terminal counts requests; 0 for other steps
- * @param cause what is wrong with this step, if it made the state wrong; otherwise empty
+ * @param number the request's number in the terminal's listing of the same failure; 0 for other steps
+ * @param cause what is wrong with this step, if it caused the failure; otherwise empty
  */
 public record Row(
         Instant at, Optional<Event> event, int number, List<Mark> marks, List<SourceLine> source, String cause) {

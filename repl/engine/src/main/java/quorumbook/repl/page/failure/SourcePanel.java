@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
 import javax.lang.model.SourceVersion;
 import quorumbook.labs.output.SourceLine;
 
-/** The learner's source, and the lines in it that steps refer to. A line is marked only if its text is the recorded one. */
+/**
+ * The panel of a failure page that lists the learner's source, and highlights the lines that the diagram's steps refer to. A line is
+ * highlighted only if its text matches the text that the history recorded.
+ */
 public final class SourcePanel {
     /** Used only for syntax colouring, so it is enough to recognise a line of a block comment by its leading star. */
     private static final Pattern TOKEN = Pattern.compile(
@@ -21,10 +24,10 @@ public final class SourcePanel {
 
     private final List<Listing> listings;
 
-    /** @param id the beginning of the ids of its lines */
+    /** One source file in the panel. {@code id} is the prefix of the HTML ids of its lines. */
     public record Listing(String id, String name, List<String> lines) {}
 
-    /** @param style a CSS class, or empty */
+    /** A piece of a source line. {@code style} is a CSS class, or empty. */
     public record Token(String style, String text) {}
 
     private record Place(Listing listing, int line) {}

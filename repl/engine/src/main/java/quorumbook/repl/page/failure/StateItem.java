@@ -6,7 +6,7 @@ import java.util.List;
 public record StateItem(Kind kind, int depth, String name, String value, List<Tag> tags) {
     public enum Kind {
         ZNODE,
-        /** A path that is watched, and has no znode. */
+        /** A path that is watched, but has no znode. */
         ABSENT,
         PARTITION,
         RECORD,

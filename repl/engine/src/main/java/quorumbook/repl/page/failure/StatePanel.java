@@ -12,7 +12,9 @@ import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 
-/** The state after each step of a diagram. An item is listed once for all the steps that have it, which keeps the page small. */
+/**
+ * The znodes, records and offsets after each step of a diagram. Each item is listed once with its range of steps, to keep the page small.
+ */
 public final class StatePanel {
     private final ZnodeState znodes = new ZnodeState();
     private final TopicState topics = new TopicState();
@@ -22,9 +24,9 @@ public final class StatePanel {
     /**
      * An item and the range of steps in which it is shown.
      *
-     * @param from the first step that has the item; -1 if the case began with it
+     * @param from the first step that has the item; -1 if the item existed before the first step
      * @param until the first later step that does not have the item
-     * @param isRemoved whether no other item replaces it at {@code until}
+     * @param isRemoved whether no other item replaces this item at {@code until}
      */
     public record Shown(String key, StateItem item, int from, int until, boolean isRemoved) {
         public boolean isAt(int step) {

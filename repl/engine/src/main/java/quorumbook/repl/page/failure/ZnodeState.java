@@ -20,12 +20,14 @@ final class ZnodeState {
 
     private final Map<String, Znode> znodes = new HashMap<>();
     private final Set<Watch> watches = new LinkedHashSet<>();
-    /** The writes do not include every znode, so only a deletion or a reply shows that one is missing. */
+    /**
+     * The paths known to have no znode. The writes do not cover every znode, so only a deletion or a reply proves that a znode is absent.
+     */
     private final Set<String> missing = new HashSet<>();
 
     private int created;
 
-    /** @param order a sort key that puts a znode after its parent and its older siblings, which is the order of a queue */
+    /** @param order a sort key that puts a znode after its parent and its older siblings, so a queue's entries appear in order */
     private record Znode(String order, int depth, Write creation, Write last) {}
 
     private record Watch(String worker, String path, Scope scope) {}
