@@ -39,7 +39,7 @@ public record FigureLayout(Figure figure) {
         return rows().flatMap(row -> row.items().stream());
     }
 
-    /** The size of the horizontal axis: the number of columns of the longest log, or the latest time. */
+    /** The size of the horizontal axis: the number of columns of the longest log, or the latest time of a timeline. */
     public int extent() {
         return IntStream.concat(
                         items().mapToInt(Item::to),
@@ -63,7 +63,7 @@ public record FigureLayout(Figure figure) {
                 || now.groups().stream().anyMatch(Figure.Group::isNew);
     }
 
-    /** Each lane as it first appears. */
+    /** Each lane of a sequence diagram, in the state in which it is first shown. */
     public List<Row> laneHeads() {
         return IntStream.range(0, figure.start().rows().size())
                 .mapToObj(lane -> Stream.concat(Stream.of(figure.start()), figure.frames().stream())
@@ -74,7 +74,7 @@ public record FigureLayout(Figure figure) {
                 .toList();
     }
 
-    /** The events of a step. The first step also includes the events that the author wrote before it. */
+    /** The events of a step. The first step also includes the figure's initial events, which the author wrote before any step. */
     public List<Happening> happenings(int step) {
         Frame frame = figure.frames().get(step);
         Frame before = step == 0 ? figure.start() : figure.frames().get(step - 1);
@@ -123,7 +123,7 @@ public record FigureLayout(Figure figure) {
                         other.level == level && other.group.rows().stream().anyMatch(group.rows()::contains));
     }
 
-    /** One for each ancestor of the znode, the topmost first. */
+    /** The tree lines to the left of the znode: one segment for each ancestor, the topmost first. */
     public static List<Guide> guides(Frame frame, Row znode) {
         List<String> paths =
                 frame.rows().stream().filter(Row::isShown).map(Row::name).toList();
@@ -142,7 +142,7 @@ public record FigureLayout(Figure figure) {
         return guides;
     }
 
-    /** The last segment of the path, or all of it at the top of the tree. */
+    /** The last segment of the znode's path, or the whole path if the znode's parent is not shown. */
     public static String znodeName(Frame frame, Row znode) {
         return guides(frame, znode).isEmpty()
                 ? znode.name()

@@ -15,7 +15,7 @@ import quorumbook.repl.i18n.Translator;
  * @param captionsHtml already escaped
  */
 public record FigureView(Figure figure, List<String> captionsHtml) {
-    /** About as many characters as a time line has room for on a phone. */
+    /** The approximate number of characters that fit across a timeline on a phone. */
     private static final int TRACK_COLUMNS = 52;
 
     /** @param inlineHtml renders one line of Markdown safely */
@@ -38,7 +38,7 @@ public record FigureView(Figure figure, List<String> captionsHtml) {
         return figure.start().rows().size();
     }
 
-    /** The sizes of the grid that all steps share, so that nothing moves between steps. */
+    /** The CSS variables that size the grid. All steps share them, so that nothing moves between steps. */
     public String style() {
         int marks =
                 figure.frames().stream().mapToInt(frame -> frame.marks().size()).reduce(0, Math::max);
@@ -71,7 +71,7 @@ public record FigureView(Figure figure, List<String> captionsHtml) {
                 .place(row);
     }
 
-    /** The item's inline CSS. Bars and moments are at their exact times, and only the width of a label is an estimate. */
+    /** The inline CSS of a timeline item. Bars and points in time are at their exact times, and only a label's width is an estimate. */
     public String position(TimeScale.Placed placed) {
         double from = 100.0 * placed.item().from() / layout().extent();
         double to = 100.0 * placed.item().to() / layout().extent();
@@ -86,7 +86,7 @@ public record FigureView(Figure figure, List<String> captionsHtml) {
                 Locale.ROOT, "--level:%d;--left:%.2f%%;--width:%.2f%%", placed.level(), left, isBar ? to - from : room);
     }
 
-    /** The middle of a lane, in percent. */
+    /** The horizontal centre of a lane, as a percentage of the figure's width. */
     public int x(int lane) {
         return (200 * lane + 100) / (2 * rowCount());
     }

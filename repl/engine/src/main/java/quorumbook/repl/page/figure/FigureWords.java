@@ -37,7 +37,7 @@ public final class FigureWords {
         return translator.text(Texts.of("Figure: {0}", figure.title()));
     }
 
-    /** What the step changes; for the first step, all that it shows. Steps are counted from 0. */
+    /** Describes what the step changes, or for the first step everything that it shows. Steps are counted from 0. */
     public List<String> changes(int step) {
         Frame frame = figure.frames().get(step);
         boolean isFirst = step == 0;
@@ -57,7 +57,7 @@ public final class FigureWords {
         return changes.stream().map(translator::value).toList();
     }
 
-    /** A lane's change of status is left out here, because it is described with the events. */
+    /** Whether a row's change is described. A lane's change of status is not, because it is described with the events. */
     private boolean isDescribed(Change change) {
         return change != Change.NONE && !(figure.kind() == Kind.LANES && change == Change.STATUS);
     }

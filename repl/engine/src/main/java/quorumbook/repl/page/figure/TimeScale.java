@@ -7,27 +7,27 @@ import quorumbook.lessons.figure.Figure;
 import quorumbook.lessons.figure.Figure.Item;
 
 /**
- * Places the bars, moments and labels of a time line on a track of character columns, so that none covers another.
+ * Places the bars (intervals), moments (points in time) and labels of a timeline in character columns, so that they do not overlap.
  *
- * @param extent the time at the end of the track
- * @param width the columns that a label takes
- * @param widthInBar the columns that a bar must have to hold that label
+ * @param extent the time at the last column
+ * @param width the number of columns that a label takes
+ * @param widthInBar the number of columns that a bar must have to hold a label
  */
 public record TimeScale(int extent, int columns, ToIntFunction<String> width, ToIntFunction<String> widthInBar) {
     public enum Form {
         BAR,
-        /** A bar whose label is too long and is placed below it. */
+        /** A bar whose label is too long, and is therefore placed below the bar. */
         EMPTY_BAR,
         LABEL,
         MOMENT,
-        /** A moment near the end of the track, whose label is placed to the left of its symbol. */
+        /** A point in time near the right edge, whose label is placed to the left of its symbol. */
         LATE_MOMENT
     }
 
     /**
      * An item with its position.
      *
-     * @param level 0 is the line of the bars, and the others are below it
+     * @param level the line: 0 is the line of the bars, and higher levels are below it
      * @param end the first column after the item
      */
     public record Placed(Item item, Form form, int level, int start, int end) {}
@@ -74,7 +74,7 @@ public record TimeScale(int extent, int columns, ToIntFunction<String> width, To
         return new Placed(item, form, level, start, start + length);
     }
 
-    /** Labels keep one column apart, and may touch a bar. */
+    /** Whether the columns are occupied on this level. Labels stay one column apart from each other, but may touch a bar. */
     private static boolean isTaken(int level, int start, int end, List<Placed> others) {
         return others.stream().anyMatch(other -> {
             int gap = other.form == Form.BAR || other.form == Form.EMPTY_BAR ? 0 : 1;
