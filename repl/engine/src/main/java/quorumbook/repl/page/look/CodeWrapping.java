@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import quorumbook.repl.input.JavaScanner;
 
-/** Breaks long lines of Java and of Kafka's tools between words, so that they mean the same when they are copied from the screen. */
+/** Wraps long lines of Java and Kafka commands between words, so that they mean the same when copied from the screen. */
 public final class CodeWrapping {
     private static final String INDENT = "    ";
     private static final String QUOTES = "\"\"\"";
@@ -48,8 +48,8 @@ public final class CodeWrapping {
     private record Break(int index, boolean inComment, int cost) {}
 
     /**
-     * Finds a break within the width and outside quotes, if possible the one with the lowest cost in the right half. Its index is 0 if
-     * there is none.
+     * Finds a line break within the width and outside quotes, preferring the lowest cost in the right half of the width. The result's index
+     * is 0 if no break is possible.
      */
     private static Break bestBreak(String line, int width, boolean isTool, boolean inBlock) {
         Break best = new Break(0, false, 0);
@@ -95,7 +95,9 @@ public final class CodeWrapping {
         return separates ? depth : depth + 2;
     }
 
-    /** Whether a break here leaves an incomplete statement. Outside a block it must, or the prompt would run the first line alone. */
+    /**
+     * Whether a break here leaves an incomplete statement. Outside a block that is required, or the prompt would run the first line alone.
+     */
     private static boolean continuesJava(String line, int at) {
         char before = line.charAt(at - 1);
         return line.charAt(at) == ' ' ? ",=+>|&?:{".indexOf(before) >= 0 : before == '(' && line.charAt(at) != ')';

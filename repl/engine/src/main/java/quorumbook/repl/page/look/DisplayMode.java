@@ -12,7 +12,6 @@ public record DisplayMode(Colours colours, Symbols signs, Redrawing motion) {
     /** The width that is assumed for a pipe, a file, or a terminal that does not report its size. */
     public static final int UNKNOWN_COLUMNS = 80;
 
-    /** Whether text is coloured. */
     public enum Colours {
         ON,
         OFF
@@ -30,7 +29,6 @@ public record DisplayMode(Colours colours, Symbols signs, Redrawing motion) {
         APPEND_ONLY
     }
 
-    /** The destination of the output. */
     public enum Output {
         TERMINAL,
         PIPE

@@ -17,7 +17,7 @@ final class ExcerptRows {
         String rest =
                 shown(excerpt.line().substring(excerpt.from()), displayMode).stripTrailing();
         int room = width - Columns.of(excerpt.margin());
-        // A mark after the end of the line needs a column too.
+        // Reserve at least one column, because the underline may be after the end of the line.
         int reserved = Math.max(1, Math.min(Columns.of(rest), room / 2));
         String left = reversed(Columns.cut(reversed(before), room - reserved, CUT));
         String right = Columns.cut(rest, room - Columns.of(left), CUT);

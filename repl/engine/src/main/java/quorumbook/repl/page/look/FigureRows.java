@@ -155,7 +155,7 @@ final class FigureRows {
         leading.forEach(row -> rows.add(row.keptWithNext()));
     }
 
-    /** @param head shown again if the step begins a new screen */
+    /** Adds the rows of one step. The rows {@code head} are shown again if the step begins a new screen in the pager. */
     private void addStep(List<Row> step, List<Row> head) {
         for (int line = 0; line < step.size(); line++) {
             rows.add(new Row(step.get(line).runs(), line < step.size() - 1, head));

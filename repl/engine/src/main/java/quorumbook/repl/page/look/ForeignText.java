@@ -55,7 +55,7 @@ public final class ForeignText {
     }
 
     private static boolean isInvisible(int point) {
-        // Persian and Indic spelling needs the two joiners.
+        // Zero-width joiner and non-joiner are kept, because Persian and Indic spelling needs them.
         boolean isJoiner = point == 0x200c || point == 0x200d;
         return Character.getType(point) == Character.FORMAT && !isJoiner;
     }

@@ -44,7 +44,7 @@ final class LanesDrawing {
         return canvas.rows();
     }
 
-    /** @param height the minimum number of rows, to which the lifelines are extended */
+    /** Draws one step. The lanes' vertical lines are extended to at least {@code height} rows. */
     List<Row> step(int step, int height) {
         Canvas canvas = new Canvas(displayMode);
         for (FigureLayout.Happening happening : layout.happenings(step)) {
@@ -71,7 +71,7 @@ final class LanesDrawing {
         }
     }
 
-    /** The label is placed inside the arrow if there is room, and otherwise above it. */
+    /** Draws a message's arrow. The label is placed inside the arrow if there is room, and otherwise above the arrow. */
     private void message(Canvas canvas, Event event, int top) {
         boolean isLost = event.type() == Event.Type.LOST_MESSAGE;
         TextStyle style = isLost ? TextStyle.BAD : TextStyle.PLAIN;
@@ -102,7 +102,8 @@ final class LanesDrawing {
         for (Row line : text.text().isEmpty() ? List.<Row>of() : Wrapping.rows(List.of(text), room, 0)) {
             int start = Math.max(0, Math.min(x - line.columns() / 2, width - line.columns()));
             int end = canvas.put(start, y, text.style(), line.text());
-            // Put a space on both sides, because a lifeline that touches a word looks like one of its letters.
+            // Put a space on both sides, because a lane's vertical line that touches a word looks like a letter of the
+            // word.
             canvas.put(end, y, TextStyle.PLAIN, " ");
             canvas.put(Math.max(0, start - 1), y++, TextStyle.PLAIN, start > 0 ? " " : "");
         }

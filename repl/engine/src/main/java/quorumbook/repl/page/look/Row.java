@@ -58,7 +58,6 @@ public record Row(List<StyledText> runs, boolean keepsWithNext, List<Row> headin
         return new Row(kept);
     }
 
-    /** Returns a copy of this row with the margin in front. */
     Row withMargin(List<StyledText> margin) {
         List<StyledText> all = new ArrayList<>(margin);
         all.addAll(runs);

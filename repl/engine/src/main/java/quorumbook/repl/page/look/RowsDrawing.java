@@ -37,7 +37,7 @@ final class RowsDrawing {
     private final int cellWidth;
     private final TimeScale scale;
 
-    /** @param isNarrow whether contents and groups get lines of their own */
+    /** @param isNarrow whether a row's items, and the labels of groups of rows, go on separate lines to save width */
     RowsDrawing(Figure figure, DisplayMode displayMode, int width, boolean isNarrow) {
         this.layout = new FigureLayout(figure);
         this.kind = figure.kind();
@@ -197,12 +197,12 @@ final class RowsDrawing {
         }
     }
 
-    /** The column of a time, or of the gap before a cell. */
+    /** The terminal column of a time in a timeline, or of the gap before a cell in a log. */
     private int x(int at) {
         return kind == Kind.TIMELINE ? contentColumn + scale.column(at) : contentColumn - 1 + at * cellWidth;
     }
 
-    /** Draws the rightmost mark first, so that no label crosses the line of another mark. */
+    /** Draws the labelled vertical lines, the rightmost first, so that no label crosses another line. */
     private void marks(Canvas canvas, Frame frame) {
         List<Figure.Mark> marks = frame.marks().stream()
                 .sorted(Comparator.comparingInt(Figure.Mark::at).reversed())
@@ -250,7 +250,7 @@ final class RowsDrawing {
         }
     }
 
-    /** Explains the forms of cells that the figure uses. */
+    /** The legend that explains the symbols in the figure's cells. */
     List<Row> legend() {
         List<String> keys = new ArrayList<>();
         layout.items().map(Item::shape).distinct().sorted().forEach(shape -> {
