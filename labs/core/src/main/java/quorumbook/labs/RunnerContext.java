@@ -21,7 +21,6 @@ public final class RunnerContext {
         return bench.runner;
     }
 
-    /** Sets the launcher that starts workers of the learner's program. */
     public void setPrograms(Programs programs) {
         this.programs = programs;
     }
@@ -39,7 +38,6 @@ public final class RunnerContext {
         return shelf;
     }
 
-    /** Sets the listener that receives each phase of a trial. */
     public void setProgress(Progress progress) {
         this.progress = progress;
     }

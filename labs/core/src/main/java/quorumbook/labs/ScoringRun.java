@@ -36,7 +36,6 @@ public interface ScoringRun {
         return BEGUN.in(history).isPresent();
     }
 
-    /** The history without its scoring run. */
     static History before(History history) {
         return history.untilLast(BEGUN.name());
     }
