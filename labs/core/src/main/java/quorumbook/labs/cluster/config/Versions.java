@@ -11,7 +11,6 @@ import quorumbook.labs.cluster.Software;
 public record Versions(String zookeeper, String kafka, String kafkaOnZooKeeper) {
     private static final Versions BUILT = read();
 
-    /** The versions that this build was made with. */
     public static Versions built() {
         return BUILT;
     }
