@@ -59,7 +59,6 @@ final class ContainerStateCache {
         return fresh.states();
     }
 
-    /** Discards the cached states, after an action on a container. */
     void invalidate() {
         last.set(new CachedStates(Map.of(), nanoTime.getAsLong()));
     }

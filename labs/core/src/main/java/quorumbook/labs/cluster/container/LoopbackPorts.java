@@ -34,7 +34,6 @@ final class LoopbackPorts implements AutoCloseable {
         this.claims = List.copyOf(claims);
     }
 
-    /** Chooses and claims a port for each node. */
     static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts) {
         return choose(nodes, clientPorts, System.getProperty("os.version", ""));
     }
