@@ -18,8 +18,8 @@ import quorumbook.labs.io.LockFile;
 import quorumbook.labs.machine.Resources;
 
 /**
- * Creates CDS archives with a training run: a small cluster runs once at the lowest priority, and one of its servers writes the classes
- * that it has loaded. A lock prevents two training runs at a time, and a kind of server that has an archive is skipped.
+ * Creates class data sharing (CDS) archives. A small cluster runs once at the lowest priority, and one server writes the classes that it
+ * has loaded. A lock prevents two such training runs at a time, and a kind of server that has an archive is skipped.
  */
 final class ArchiveTraining {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
@@ -57,7 +57,8 @@ final class ArchiveTraining {
         try (Cluster cluster = backend.launch(trainingSpec(software), run, commands, Progress.silent())) {
             cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             if (software == Software.ZOOKEEPER) {
-                // Kill the leader, so that the training node loads the classes of both a follower and a leader.
+                // Kill the leader (zk3), so that zk2, which writes the archive, loads the classes of both a follower
+                // and a leader.
                 cluster.kill(NodeId.zk(3));
                 cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             }

@@ -12,7 +12,7 @@ import quorumbook.labs.machine.Platform;
 enum CtrlCProtection {
     /** Starts the server with {@code setsid}, in a POSIX session and process group of its own. */
     SETSID("each server has a session of its own (setsid)"),
-    /** For systems without {@code setsid}, such as macOS. A shell ignores the terminal's signals, and the server's JVM inherits that. */
+    /** For systems without {@code setsid}, such as macOS. A shell sets the terminal's signals to be ignored, which the JVM inherits. */
     SHELL_TRAP("each server ignores the terminal's signals (no setsid on the PATH)"),
     /** For systems without a POSIX shell. A system property makes the server's JVM ignore Ctrl-C when it starts. */
     JVM_PROPERTY("each server ignores Ctrl-C (Windows)");

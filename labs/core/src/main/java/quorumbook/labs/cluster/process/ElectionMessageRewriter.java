@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 
 /**
- * Rewrites the first message that a ZooKeeper server sends to another's election port: the protocol version, its sid, and the address at
- * which it can be reached. Of two servers, the one with the greater sid must open the connection. So it closes a connection from a lesser
- * sid, and connects to the address in that message. That would bypass the proxy, so the address is replaced with the proxy port that leads
- * back to the sender.
+ * Rewrites the first message that a ZooKeeper server sends to a peer's election port: the protocol version, the sender's server id, and its
+ * address. Of two servers, the server with the greater id must open the connection. So that server closes a connection from a smaller id,
+ * and connects to the address in the message. That would bypass the proxy, so the address is replaced with the proxy port that leads back
+ * to the sender.
  */
 record ElectionMessageRewriter(int returnPort) implements FirstMessageRewriter {
     private static final int ADDRESS_OFFSET = Long.BYTES + Long.BYTES + Integer.BYTES;
@@ -21,7 +21,7 @@ record ElectionMessageRewriter(int returnPort) implements FirstMessageRewriter {
             return false;
         }
         if (received.getLong(0) >= 0) {
-            // Before ZooKeeper 3.5 the message was only the sid, with no address to replace.
+            // Before ZooKeeper 3.5 the message was only the server id, with no address to replace.
             return true;
         }
         if (end < ADDRESS_OFFSET) {

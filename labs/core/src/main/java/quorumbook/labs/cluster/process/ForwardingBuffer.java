@@ -34,7 +34,6 @@ final class ForwardingBuffer {
         return buffer.hasRemaining();
     }
 
-    /** Whether the input has ended. */
     boolean hasEnded() {
         return ended;
     }
@@ -46,8 +45,8 @@ final class ForwardingBuffer {
     /**
      * Reads into the buffer, and returns the number of bytes read.
      *
-     * @param delay how long the bytes must wait. It is evaluated after the read, or bytes that were sent just after the link was slowed
-     *     down could miss their delay.
+     * @param delay how long the bytes must wait. It is evaluated after the read, because otherwise bytes that were sent just after the link
+     *     was slowed down could get no delay.
      */
     int readFrom(SocketChannel from, Supplier<Duration> delay) throws IOException {
         int read = hasRoom() && !ended ? from.read(buffer) : 0;
@@ -59,7 +58,6 @@ final class ForwardingBuffer {
         return Math.max(read, 0);
     }
 
-    /** Whether some bytes may be written now. */
     boolean isDue() {
         return due() > 0;
     }
@@ -81,7 +79,6 @@ final class ForwardingBuffer {
                 : OptionalLong.of(Math.max(0, delayed.element().due() - System.nanoTime()));
     }
 
-    /** Releases all delayed batches at once. */
     void releaseAll() {
         delayed.clear();
     }

@@ -13,8 +13,8 @@ import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.io.AtomicFiles;
 
 /**
- * Creates the jar that puts {@link Guard} on the servers' class path. It is created here and not by the build, and is named by its content,
- * so that its timestamp never changes. A CDS archive becomes invalid when a jar's timestamp changes.
+ * Creates the jar with {@link Guard}, the servers' main class. The jar is created here and not by the build, and is named after its
+ * checksum, so that its timestamp never changes. A changed timestamp would invalidate the JVM's class data sharing archive.
  */
 final class GuardJar {
     private GuardJar() {}

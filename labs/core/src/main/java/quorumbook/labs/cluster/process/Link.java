@@ -11,7 +11,6 @@ import quorumbook.labs.cluster.NodeId;
 final class Link {
     private final NodeId one;
     private final NodeId other;
-    /** The bytes sent since the link was last cut or slowed down. */
     private final AtomicLong bytes = new AtomicLong();
 
     private volatile boolean held;
@@ -34,7 +33,6 @@ final class Link {
         return held;
     }
 
-    /** How long each byte is delayed. */
     Duration delay() {
         return delay;
     }

@@ -29,8 +29,8 @@ final class Links implements AutoCloseable {
     }
 
     /**
-     * Proxies need a generated list of peer addresses for each server. The servers of a reconfigurable ensemble share one list, and
-     * hand-installed servers have the learner's.
+     * Whether proxies can be used. They need a separate generated list of peer addresses for each server. But the servers of a
+     * reconfigurable ensemble share one list, and hand-installed servers use the list that the learner wrote.
      */
     static boolean arePossibleIn(ClusterSpec spec) {
         return !(spec instanceof HandInstalled) && !spec.isReconfigurable();
@@ -60,8 +60,8 @@ final class Links implements AutoCloseable {
     }
 
     /**
-     * Opens the proxy ports that lead to one server. {@code electionPort} leads to its election port, and the address of {@code back} replaces the
-     * sender's address in each new election connection.
+     * Opens the proxy ports that lead to one server. {@code electionPort} leads to its election port. {@code back} is the proxy port for
+     * the opposite direction, and its address replaces the sender's in the first message of each election connection.
      */
     private static NodeAddresses openProxyPorts(
             TcpProxy proxy, Link link, NodeAddresses server, ServerSocketChannel electionPort, ServerSocketChannel back)

@@ -13,9 +13,9 @@ import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.machine.FixedLocale;
 
 /**
- * Starts servers with the flags of {@code zkServer.sh} and {@code kafka-server-start.sh}, after {@code kafka-storage.sh format} where Kafka
- * needs it. This is a benchmark baseline. The jars, the configuration and the {@link Guard} are the usual ones, so a benchmark measures
- * only the difference in how the servers are started.
+ * A benchmark baseline: starts servers with the flags of {@code zkServer.sh} and {@code kafka-server-start.sh}, after
+ * {@code kafka-storage.sh format} where Kafka needs it. The jars, the configuration and the main class ({@link Guard}) are the same as for
+ * an exercise, so a benchmark measures only the difference in how the servers are started.
  */
 final class OfficialCommands implements ServerCommands {
     /** The flags that {@code kafka-run-class.sh} passes to every JVM. */

@@ -18,8 +18,8 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.text.Texts;
 
 /**
- * Records the processes that a run has started, so that a later run can kill those that have outlived it. Pids are reused, so a pid alone
- * does not identify a process. It is confirmed by a marker on the command line, or by the start time where command lines are hidden.
+ * Records the processes that a Quorumbook run has started, so that a later run can kill any that are still alive. Pids are reused, so a
+ * process is also identified by a marker on its command line, or by its start time where command lines are hidden.
  */
 final class PidFiles {
     private static final String FOLDER = "pids";

@@ -30,7 +30,6 @@ final class Ports {
         this.random = random;
     }
 
-    /** @param claim releases the claim on the port */
     record Reserved(int number, Runnable claim) {
         /** Releases the port, once no server will be started on it again. */
         void release() {
@@ -43,7 +42,7 @@ final class Ports {
         return new Reserved(claim.port(), claim::close);
     }
 
-    /** Claims a given port. Two clusters of this JVM that were given the same port share the claim. */
+    /** Claims the specified port. If two clusters of this JVM need the same port, they share the claim. */
     static Reserved claim(int port) {
         if (!SharedClaims.acquire(port) && !awaitClaim(port)) {
             throw new PortTaken(Texts.of(
@@ -59,12 +58,12 @@ final class Ports {
         });
     }
 
-    /** Empty if the port is in use. */
+    /** Claims the default port of ZooKeeper or Kafka. Empty if the port is in use. */
     static Optional<Reserved> claim(StandardPort port) {
         return port.claim().map(claim -> new Reserved(port.number(), claim::close));
     }
 
-    /** Retries the claim, because the socket of this JVM's previous cluster may still hold it; see {@link #SOCKET_RELEASE_DELAY}. */
+    /** Retries the claim, because a socket of this JVM's previous cluster may still hold the port; see {@link #SOCKET_RELEASE_DELAY}. */
     private static boolean awaitClaim(int port) {
         try {
             return Eventually.holds(SOCKET_RELEASE_DELAY, () -> SharedClaims.acquire(port));
@@ -84,7 +83,6 @@ final class Ports {
         }
     }
 
-    /** Whether a client that connects there is refused. */
     static boolean refuses(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(HOST, port), 500);

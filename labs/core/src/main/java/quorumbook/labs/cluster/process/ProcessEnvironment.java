@@ -21,7 +21,7 @@ import quorumbook.labs.machine.Resources;
 import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
-/** The server jars, CDS archives and KRaft checkpoint that all clusters of one state folder share. */
+/** The server jars, class data sharing archives and KRaft checkpoint that all clusters of one Quorumbook state folder share. */
 final class ProcessEnvironment {
     /** The name of this runtime's subfolder in a run's folder. */
     static final String FOLDER = "processes";

@@ -59,7 +59,7 @@ record ProcessFiles(ProcessResources resources, ServerNode node) implements File
                 return FileVisitResult.CONTINUE;
             }
 
-            /** The folder may be missing, and a running server deletes files. */
+            /** Ignores the error, because the folder may be missing, and a running server deletes files. */
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) {
                 return FileVisitResult.CONTINUE;

@@ -154,9 +154,7 @@ final class ProcessResources {
         return cleared;
     }
 
-    /**
-     * Kills all servers, closes the links and deletes the cluster's folder. It waits for that even if the thread was already interrupted.
-     */
+    /** Kills all servers, closes the links and deletes the cluster's folder. An earlier interrupt does not end the wait for the servers. */
     void clear() {
         cleared = true;
         nodes.forEach(ServerNode::end);

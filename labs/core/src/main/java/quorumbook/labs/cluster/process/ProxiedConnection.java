@@ -63,7 +63,6 @@ final class ProxiedConnection {
         return link;
     }
 
-    /** Whether both sockets are closed. */
     boolean isClosed() {
         return closed;
     }
@@ -115,7 +114,7 @@ final class ProxiedConnection {
         forward();
     }
 
-    /** Called when the link is healed. A connection from before the cut continues, and one that was opened during the cut is closed. */
+    /** Called when the link is healed. A connection from before the cut continues, and a connection opened during the cut is closed. */
     void resume() {
         if (openedWhileHeld) {
             close();
@@ -185,7 +184,7 @@ final class ProxiedConnection {
                 }
             }
         } catch (IOException e) {
-            // One side has disconnected. While the link is held, the other side's socket stays open.
+            // One side has disconnected. While the link is held (cut), the other side's socket stays open.
             toServer.end();
             toClient.end();
         }

@@ -20,17 +20,17 @@ import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.io.AtomicFiles;
 
 /**
- * Manages the CDS archives in the state folder. An archive holds the classes that a server's JVM would otherwise read, parse and verify at
- * every start. There is one per installation, kind of server and JDK build. Its file name has hashes of everything that it depends on, so
- * after an update the archive is missing rather than wrong.
+ * Manages the class data sharing (CDS) archives in the state folder. An archive holds the classes that a server's JVM would otherwise read,
+ * parse and verify at every start. There is one archive per installation, kind of server and JDK build. Its file name has hashes of
+ * everything that it depends on, so after an update the archive is missing rather than wrong.
  *
- * <p>A JVM checks that an archive is compatible, but not that it is undamaged. So a file next to each archive holds its checksum, and the
- * folder of its installation.
+ * <p>A JVM checks that an archive is compatible, but not that it is undamaged. So a file next to each archive holds the archive's checksum,
+ * and the path of the Quorumbook installation that it belongs to.
  */
 final class ServerArchives {
     private final Path folder;
     private final GuardedClassPath classPath;
-    /** The modification time of each archive whose checksum has been verified, so that it is not computed again at every server start. */
+    /** The modification time of each verified archive, so that its checksum is not computed again at every server start. */
     private final Map<Path, FileTime> verified = new ConcurrentHashMap<>();
 
     ServerArchives(Path state, GuardedClassPath classPath) {
@@ -49,7 +49,7 @@ final class ServerArchives {
         }
     }
 
-    /** The file that the JVM of a training run writes. {@link #adopt} then makes it the archive for this kind of server. */
+    /** The file to which a server's JVM writes a new archive. {@link #adopt} then makes it the archive for this kind of server. */
     Path draft(Software software, String run) throws IOException {
         Files.createDirectories(folder);
         return folder.resolve(software.lineup() + "-" + run + ".draft");
@@ -69,7 +69,7 @@ final class ServerArchives {
         }
         AtomicFiles.writeOwnerOnly(
                 checksumFile(archive), (sum(draft) + "\n" + classPath.installation()).getBytes(UTF_8));
-        // The JVM makes it read-only, and Windows would then refuse to delete it when it is outdated.
+        // The JVM makes the archive read-only, and Windows would then refuse to delete it when it is outdated.
         draft.toFile().setWritable(true);
         Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -9,7 +9,7 @@ interface ServerCommands {
     /** The command that starts the node. It must be run in the node's folder. */
     List<String> start(NodeSpec node, NodeFiles files);
 
-    /** Whether the command formats a KRaft node's data folder itself, so that no files must be written there beforehand. */
+    /** Whether the command formats a KRaft node's data folder itself. The caller must then leave that folder empty. */
     default boolean formats() {
         return false;
     }

@@ -28,7 +28,7 @@ final class ServerJars {
         return home;
     }
 
-    /** Describes missing jars in a sentence. An empty folder is accepted, because an exported autograder has one for each unused server. */
+    /** A message if a jar folder is missing. An empty folder is accepted, because an exported autograder omits unused servers' jars. */
     Optional<String> missing() {
         for (Software software : Software.values()) {
             if (!Files.isDirectory(folder(software))) {
@@ -38,7 +38,7 @@ final class ServerJars {
         return Optional.empty();
     }
 
-    /** The jars in the same order at each start, because a CDS archive is valid only for that order. Throws if there are none. */
+    /** The jars in a fixed order, because a class data sharing archive is valid only for one order. Throws if there are no jars. */
     List<Path> required(Software software) {
         List<Path> jars = list(software);
         if (jars.isEmpty()) {

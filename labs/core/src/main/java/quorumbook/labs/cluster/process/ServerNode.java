@@ -218,7 +218,6 @@ final class ServerNode {
         ports.release();
     }
 
-    /** Waits until a process that {@link #end} has killed has exited. */
     void awaitEnd() throws InterruptedException {
         ServerProcess current = child;
         if (current != null && current.awaitEnd(SIGNAL_TIMEOUT)) {

@@ -61,8 +61,8 @@ final class ServerProcess {
     }
 
     /**
-     * Requests a graceful shutdown. {@link Process#destroy} would also close standard input, so {@link Guard} would halt the JVM before a
-     * broker has handed over the partitions that it leads.
+     * Requests a graceful shutdown. {@link Process#destroy} would also close standard input, and the server's main class {@link Guard}
+     * would then halt the JVM before a broker has handed over the partitions that it leads.
      */
     void terminate() {
         if (process.supportsNormalTermination()) {

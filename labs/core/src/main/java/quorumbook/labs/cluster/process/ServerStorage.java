@@ -20,13 +20,12 @@ sealed interface ServerStorage {
     /** Writes the files that the server needs before its first start. */
     void initialize(NodeFiles files) throws IOException;
 
-    /** The folders that the server writes to. */
     List<Path> writtenFolders();
 
     /** Deletes everything that the server has written. */
     void wipe() throws IOException;
 
-    /** Describes the folder's contents after a wipe, as a sentence for the proof. */
+    /** Describes the folder's contents after a wipe, as a sentence for the learner. */
     String describeWiped(NodeFiles files);
 
     /** A data folder that Quorumbook creates and owns. */
@@ -94,7 +93,7 @@ sealed interface ServerStorage {
             }
         }
 
-        /** Refuses a symbolic link that leads outside, because it could point to the data of an unrelated server. */
+        /** Refuses a symbolic link that leads out of the learner's installation, because it could point to an unrelated server's data. */
         private void requireInsideInstallation(Path written) throws IOException {
             if (!written.toRealPath().startsWith(spec.folder().toRealPath())) {
                 throw new ClusterException(Texts.of(

@@ -19,8 +19,8 @@ import quorumbook.labs.io.DaemonThreads;
  * The TCP proxy for all links of one cluster, running on one thread. Each of its loopback ports forwards over a {@link Link} to a port of a
  * server.
  *
- * <p>While a link is held, bytes in transit wait in the proxy, and new connections are accepted but not forwarded, as on a network that
- * drops all packets. When the link is healed, the older connections continue, and those that were opened meanwhile are closed.
+ * <p>While a link is held (cut), bytes in transit wait in the proxy, and new connections are accepted but not forwarded, as on a network
+ * that drops all packets. When the link is healed, the older connections continue, and those that were opened meanwhile are closed.
  */
 final class TcpProxy implements AutoCloseable {
     private static final long JOIN_TIMEOUT_MILLIS = 2_000;
@@ -43,7 +43,6 @@ final class TcpProxy implements AutoCloseable {
         return new TcpProxy(Selector.open());
     }
 
-    /** Starts the thread that accepts and forwards connections. */
     void start() {
         thread.start();
     }

@@ -13,14 +13,14 @@ import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.labs.machine.OwnNameLookup;
 
-/** Builds the usual command line of a server, tuned for a fast start. In a training run, one server also writes a CDS archive. */
+/** Builds a server's command line, tuned for a fast start. In a training run, one server also writes a class data sharing archive. */
 final class TunedCommands implements ServerCommands {
     private final String run;
     private final GuardedClassPath classPath;
     private final ServerArchives archives;
     private final Optional<Training> training;
 
-    /** The node of a training run that writes its CDS archive on exit. All servers of that cluster run at the lowest priority. */
+    /** A training run, in which {@code node} writes its archive to {@code draft} on exit. All its servers run at the lowest priority. */
     record Training(NodeId node, Path draft) {}
 
     private TunedCommands(
