@@ -30,6 +30,7 @@ final class Ports {
         this.random = random;
     }
 
+    /** @param claim the action that releases the claim on the port */
     record Reserved(int number, Runnable claim) {
         /** Releases the port, once no server will be started on it again. */
         void release() {
