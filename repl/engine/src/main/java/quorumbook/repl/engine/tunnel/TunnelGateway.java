@@ -71,9 +71,7 @@ public final class TunnelGateway {
         return requests == null ? packet.content().length : requests.cost(packet.content());
     }
 
-    /**
-     * Opens the connection that the agent requests, if the address is allowed. A connection beyond the limit is reset, as by a full server.
-     */
+    /** Opens the requested connection if its address is allowed. A connection beyond the limit is reset, as a full server would do. */
     private void accept(int number, String address) {
         if (!allowed.contains(address) || closed || tunnels.size() >= maxTunnels) {
             // If the agent JVM does not read this reset, the write blocks, and so no further packets from that JVM are
