@@ -26,9 +26,7 @@ final class ReceivedLog {
     /** A verdict depends on the clients' settings, so they are worth a longer wait. */
     private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(20);
 
-    /**
-     * If log batches seem to take longer than this to arrive, the worker's JVM uses another clock: the clock of Docker's virtual machine.
-     */
+    /** If log batches seem to take longer than this to arrive, the worker's JVM uses the clock of Docker's virtual machine. */
     private static final Duration MAX_LATENCY = Duration.ofSeconds(2);
 
     private final ChildJvm jvm;
