@@ -29,10 +29,7 @@ final class JavaOutline {
         return outline;
     }
 
-    /**
-     * Decodes Unicode escapes, as javac does before parsing. Only printable ASCII and line ends affect the structure, so other escapes are
-     * kept.
-     */
+    /** Decodes Unicode escapes, as javac does first, but only of printable ASCII and line ends. No others affect the structure. */
     static String unescaped(String text) {
         return !text.contains("\\u")
                 ? text

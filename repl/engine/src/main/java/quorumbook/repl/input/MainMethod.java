@@ -102,9 +102,7 @@ public final class MainMethod {
         return Optional.of(all);
     }
 
-    /**
-     * The name of a type whose {@code main} has the wrong signature. Empty if the input has a runnable {@code main}, or no {@code main}.
-     */
+    /** The name of a type whose {@code main} has the wrong signature. Empty if the input has no {@code main}, or a runnable one. */
     public static Optional<String> typeWithWrongSignature(String input) {
         JavaFile file = file(input);
         return !input.contains("main") || mains(file).findAny().isPresent()

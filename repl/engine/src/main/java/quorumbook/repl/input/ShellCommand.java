@@ -51,10 +51,7 @@ public record ShellCommand(String words, Optional<List<String>> input) {
         return input.isEmpty() && words.matches("cat\\s++[^-<>|][^<>]*");
     }
 
-    /**
-     * Whether a shell would wait for more lines. False for a very long text, because callers test the whole text after each of up to a
-     * million lines.
-     */
+    /** Whether a shell would wait for more lines. False for a very long text, which callers would test after each of a million lines. */
     public static boolean isUnfinished(String typed) {
         if (typed.length() > MAX_LENGTH) {
             return false;

@@ -14,10 +14,7 @@ final class Transcript {
      */
     record Prompt(String name, int end) {}
 
-    /**
-     * Prompts as in containers: {@code bash-5.1$}, {@code 3f2a:/opt$}, {@code /opt/kafka #}. Not {@code /await #}, which is a command and a
-     * comment.
-     */
+    /** Prompts as in containers: {@code bash-5.1$}, {@code 3f2a:/opt$}, {@code /opt/kafka #}. In {@code /await #}, # begins a comment. */
     private static final String PROMPT_WITHOUT_USER =
             "(?:ba)?sh-[\\d.]++[$#]|(?:I have no name!@)?[\\w.-]++:[/~][\\w./-]*+ ?[$#]"
                     + "|(?:/|(?:~|/(?:opt|usr|home|bin|etc|var|tmp|data|kafka|apache|zookeeper))[\\w./-]*+) [$#]";
