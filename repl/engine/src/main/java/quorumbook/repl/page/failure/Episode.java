@@ -127,10 +127,7 @@ record Episode(
                 .toList();
     }
 
-    /**
-     * Limits the history to this episode's phase if it is of a {@link ScoringRun}, which records several failures with the same worker
-     * names.
-     */
+    /** Limits the history of a {@link ScoringRun} to this episode's phase, as it has several failures with the same worker names. */
     private History diagnosticsOfPhase(History history) {
         if (!ScoringRun.isIn(history)) {
             return history;

@@ -95,10 +95,7 @@ public record FailurePage(
                 .orElse(rows.size() - 1);
     }
 
-    /**
-     * The lines of the learner's code that the steps refer to: those of step {@code firstShown}, then those of the other steps in reverse
-     * order.
-     */
+    /** The source lines that the steps refer to: first for step {@code firstShown}, then for the other steps from last to first. */
     public List<SourceLine> lines() {
         List<Row> rows = new ArrayList<>(diagram.rows());
         Collections.reverse(rows);

@@ -12,9 +12,7 @@ import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 
-/**
- * The znodes, records and offsets after each step of a diagram. Each item is listed once with its range of steps, to keep the page small.
- */
+/** The znodes, records and offsets after each step of a diagram. To keep the page small, an item is listed once for all its steps. */
 public final class StatePanel {
     private final ZnodeState znodes = new ZnodeState();
     private final TopicState topics = new TopicState();

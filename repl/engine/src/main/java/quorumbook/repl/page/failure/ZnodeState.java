@@ -20,9 +20,7 @@ final class ZnodeState {
 
     private final Map<String, Znode> znodes = new HashMap<>();
     private final Set<Watch> watches = new LinkedHashSet<>();
-    /**
-     * The paths known to have no znode. The writes do not cover every znode, so only a deletion or a reply proves that a znode is absent.
-     */
+    /** Paths known to have no znode. The writes do not cover every znode, so only a deletion or a reply proves that a znode is absent. */
     private final Set<String> missing = new HashSet<>();
 
     private int created;
