@@ -95,9 +95,7 @@ public final class CodeWrapping {
         return separates ? depth : depth + 2;
     }
 
-    /**
-     * Whether a break here leaves an incomplete statement. Outside a block that is required, or the prompt would run the first line alone.
-     */
+    /** Whether a break here leaves an incomplete statement. Outside a block, the prompt would otherwise run the first line alone. */
     private static boolean continuesJava(String line, int at) {
         char before = line.charAt(at - 1);
         return line.charAt(at) == ' ' ? ",=+>|&?:{".indexOf(before) >= 0 : before == '(' && line.charAt(at) != ')';
