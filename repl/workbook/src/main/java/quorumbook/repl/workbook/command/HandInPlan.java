@@ -19,7 +19,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 
-/** Chooses what {@code /submit} hands in, and names what has not passed or is left out. */
+/** Chooses which exercises {@code /submit} hands in, and warns about work that has not passed or is left out. */
 final class HandInPlan {
     private final Workbook workbook;
     private final BiFunction<LessonId, String, Earlier> earlier;
@@ -30,7 +30,7 @@ final class HandInPlan {
     private final List<LessonId> missing = new ArrayList<>();
     private final List<LessonId> unchanged = new ArrayList<>();
 
-    /** Exercises that were solved without a saved solution: by another program, or in the IDE project of an earlier release. */
+    /** Solved exercises without a saved solution: solved with an external program, or in the IDE project of an earlier release. */
     private final List<LessonId> withoutSource = new ArrayList<>();
 
     private final boolean replaces;
@@ -61,8 +61,7 @@ final class HandInPlan {
         for (LessonId id : exercises) {
             boolean mayBeAssigned = dates.isEmpty()
                     || dates.stream().anyMatch(date -> date.exercises().contains(id.toString()));
-            // Prefer the solution that has passed to later inputs, which may be only the first lines of another
-            // attempt.
+            // Prefer the passed solution: later inputs may be only the first lines of another attempt.
             Optional<String> solution = solution(workbook, id);
             if (solution.isPresent()) {
                 submissions.put(id, solution.get());
@@ -84,7 +83,7 @@ final class HandInPlan {
         Earlier replaced = work.filter(any -> !isForced(id))
                 .map(text -> earlier.apply(id, text))
                 .orElse(Earlier.NONE);
-        // Sent again with other notes, the same work would be a new version, and perhaps a late one.
+        // Do not resend the same work: its generated comments may differ, making it a new and maybe late version.
         if (replaced == Earlier.SAME) {
             unchanged.add(id);
         } else if (isWanted && replaced == Earlier.OTHER) {
@@ -150,7 +149,7 @@ final class HandInPlan {
         return Stream.of(withheld, leftOut, withoutSource).flatMap(List::stream).anyMatch(this::isOpen);
     }
 
-    /** @param command the command as it was typed, without {@code --replace} */
+    /** Warnings about unsolved and omitted work. {@code command} is the typed command without {@code --replace}. */
     Page warnings(String command) {
         Page.Builder page = Page.builder();
         for (LessonId id : submissions.keySet()) {

@@ -17,7 +17,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
-/** Shows the next hint for the check that failed. Each use of {@code /hint} reveals one more. */
+/** Shows the next hint for the check that failed. Each use of {@code /hint} reveals one more hint. */
 final class HintCommand implements CommandHandler<Workbook> {
     private final Map<String, Integer> hintsShown = new HashMap<>();
 

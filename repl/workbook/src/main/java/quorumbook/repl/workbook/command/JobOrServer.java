@@ -11,15 +11,11 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Finds out whether a person means a job or a server by {@code /kill 1} or {@code /stop 1}. In a script it is always the server. */
+/** Decides whether {@code /kill 1} or {@code /stop 1} means a background job or a server. In a script it always means the server. */
 final class JobOrServer {
     private JobOrServer() {}
 
-    /**
-     * The lines to run; empty if the learner has chosen neither.
-     *
-     * @param forServers the line as {@link Shorthand} has expanded it
-     */
+    /** The lines to run; empty if the learner was asked and chose neither. {@code forServers} is the line to run if servers are meant. */
     static Optional<String> choose(
             Command command, CommandArguments arguments, String forServers, AttemptSession session) {
         boolean mayEndJob = (command == Command.KILL || command == Command.STOP)

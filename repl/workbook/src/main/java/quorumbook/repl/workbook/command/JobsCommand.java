@@ -12,7 +12,7 @@ import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Lists or stops the jobs, and the threads that the learner's Java has left running. */
+/** Lists or stops the background jobs, and the threads that the learner's Java has left running. */
 final class JobsCommand implements CommandHandler<AttemptSession> {
     @Override
     public List<String> choices(AttemptSession session, CommandArguments before) {

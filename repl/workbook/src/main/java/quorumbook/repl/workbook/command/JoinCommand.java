@@ -18,8 +18,7 @@ final class JoinCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments typed) throws InterruptedException {
-        // Learners may paste the teacher's whole projected line, so remove a repeated "/join" and the placeholder for
-        // the name.
+        // Learners may paste the teacher's whole example line, so remove a second "/join" and the NAME placeholder.
         CommandArguments arguments = new CommandArguments(
                 typed.text().replaceFirst("^\\s*/join\\s+", "").replaceFirst("\\s(?:YOUR )?NAME(?=\\s+\\S)", ""));
         if (arguments.isEmpty()) {

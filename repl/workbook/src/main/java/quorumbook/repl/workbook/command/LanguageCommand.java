@@ -13,7 +13,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 
-/** Lists the languages, or switches to one. The current attempt is not affected. */
+/** Lists the available languages, or switches the language. The current attempt is not affected. */
 final class LanguageCommand implements CommandHandler<Workbook> {
     @Override
     public List<String> choices(Workbook workbook, CommandArguments before) {

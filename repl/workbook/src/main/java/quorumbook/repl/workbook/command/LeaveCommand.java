@@ -5,7 +5,7 @@ import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.workbook.Workbook;
 
-/** Stops sharing with the class. */
+/** Handles {@code /leave}: leaves the class, so that progress is no longer shared with the teacher. */
 final class LeaveCommand implements CommandHandler<Workbook> {
 
     @Override

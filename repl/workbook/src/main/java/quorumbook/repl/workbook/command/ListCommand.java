@@ -14,7 +14,7 @@ final class ListCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
-        workbook.definitions(); // Restores the definitions of an earlier start.
+        workbook.definitions(); // Called for its side effect: restores saved definitions.
         List<String> snippets = workbook.session().interpreters().snippets();
         if (snippets.isEmpty()) {
             return Reply.done(Page.of(Span.faint("No Java typed in this attempt yet.")));

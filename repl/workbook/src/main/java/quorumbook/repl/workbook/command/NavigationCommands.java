@@ -10,7 +10,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.LessonNavigator;
 import quorumbook.repl.workbook.Workbook;
 
-/** The commands without arguments that move through the course, start again or leave. */
+/** The commands without arguments that move through the course, restart an exercise or exit. */
 final class NavigationCommands {
     private NavigationCommands() {}
 
@@ -52,7 +52,7 @@ final class NavigationCommands {
             Optional<Cluster> before = workbook.session().attemptNow().map(Attempt::cluster);
             workbook.playground().orElseThrow().reset();
             Cluster cluster = workbook.session().attempt().cluster();
-            // New servers have new ports.
+            // Show the addresses again, because new servers have new ports.
             Page addresses = PlayCommand.addresses(cluster);
             if (before.isPresent() && !before.get().equals(cluster)) {
                 addresses = addresses.then(Page.of(Span.warning(

@@ -26,7 +26,10 @@ import quorumbook.repl.input.ShellWords;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.Workbook;
 
-/** Runs a file as if it were typed. The words after a Java file are the arguments of its {@code main}. With {@code &} at the end, it runs as a job. */
+/**
+ * Runs a file as if it were typed. Words after a Java file's name are passed to its {@code main}. A final {@code &} starts a background
+ * job.
+ */
 final class OpenCommand implements CommandHandler<Workbook> {
     private static final Pattern WITH_ARGUMENTS = Pattern.compile("(.+?\\.(?:java|jsh)[\"']?)\\s+(.+)");
 
@@ -75,7 +78,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
         }
     }
 
-    /** The job has its own JVM, so the file does not become part of the session or of the program. */
+    /** Runs the file as a background job in its own JVM, so the file does not become part of the session or of the learner's program. */
     private static Reply startJob(AttemptSession session, String command, Path file, List<String> arguments)
             throws IOException, InterruptedException {
         List<String> inputs = new InputReader(session.interpreters()::isUnfinished)
@@ -93,14 +96,14 @@ final class OpenCommand implements CommandHandler<Workbook> {
                                 command, MainMethod.withCall(inputs, arguments).orElse(inputs))));
     }
 
-    /** Resolves the file that the arguments name. The program's file and its copies can be named without their folder. */
+    /** Resolves the file that the arguments name. The program's file and its backup copies can be named without their folder. */
     static Path resolve(Workbook workbook, CommandArguments commandArguments) {
         return workbook.openProgram()
                 .map(program -> program.file().resolve(commandArguments.path()))
                 .orElseGet(commandArguments::path);
     }
 
-    /** Whether the path names the open exercise's own file. */
+    /** Whether the path is the program file of the open exercise. */
     static boolean isProgram(Workbook workbook, Path file) throws IOException {
         Optional<Path> own =
                 workbook.openProgram().map(program -> program.file().path());
@@ -108,7 +111,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
         return bothExist ? Files.isSameFile(own.get(), file) : own.equals(Optional.of(file));
     }
 
-    /** Prepares the program to adopt the file's code, and registers the file so that failures can name its lines. */
+    /** Prepares to copy the file's code into the learner's program, and registers the file so that failure messages can quote its lines. */
     static void beforeRunning(Workbook workbook, Path file, String text) throws InterruptedException {
         if (workbook.openProgram().isPresent()) {
             workbook.lesson().edits().orElseThrow().beforeOpening(file, text);
@@ -117,7 +120,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
         ResourceFolder.advice(file, text).ifPresent(workbook.screen()::show);
     }
 
-    /** The compile errors of a file that is to become the program. Empty where there is no program. */
+    /** The compile errors of a file that is to become the learner's program. Empty if no programming exercise is open. */
     static List<CompileProblem> errors(Workbook workbook, Path file, String text) {
         return workbook.openProgram()
                 .map(program -> program.errorsOfOtherFile(String.valueOf(file.getFileName()), text))

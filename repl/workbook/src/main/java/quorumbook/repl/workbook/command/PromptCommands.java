@@ -19,7 +19,7 @@ import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.workbook.Playground;
 import quorumbook.repl.workbook.Workbook;
 
-/** The commands at the prompt: those of a submission, and those that need the workbook. */
+/** Dispatches the commands at the prompt: the commands that a submission may also use, and the commands that need the workbook. */
 final class PromptCommands implements CommandSet, AutoCloseable {
     private final Workbook workbook;
     private final Map<Command, CommandHandler<Workbook>> handlers = new EnumMap<>(Command.class);
@@ -135,7 +135,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         return handler(command).choices(workbook, before);
     }
 
-    /** The handlers are created at first use, because loading their classes would delay the first prompt. */
+    /** The command's handler. Handlers are created at first use, because loading their classes would delay the first prompt. */
     synchronized CommandHandler<Workbook> handler(Command command) {
         if (handlers.isEmpty()) {
             registerHandlers();
@@ -147,7 +147,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         return web;
     }
 
-    /** Present while the live page is open. */
+    /** The commands that the live page sends; empty unless that page is open. */
     Optional<RemoteCommands> pageCommands() {
         return web.isOpen() ? Optional.of(pageCommands) : Optional.empty();
     }

@@ -101,7 +101,7 @@ final class PromptCompleter {
                 .map(entry -> new Suggestion(
                         prefix.start(),
                         "$" + prefix.group(1) + entry.getKey() + end,
-                        // A path is not complete, because the learner may append a child's name.
+                        // Do not end the word after a path: the learner may append a child.
                         !entry.getValue().startsWith("/"),
                         "",
                         entry.getValue()))
@@ -170,7 +170,7 @@ final class PromptCompleter {
                 : beginningWith(subcommands.stream(), prefix, wordStart);
     }
 
-    /** For kafka-dump-log: first a broker, then a topic on it, up to the number of the partition. */
+    /** Completes a partition's folder for kafka-dump-log: first {@code BROKER/}, then {@code TOPIC-}. The learner types the number. */
     private List<Suggestion> partitions(String prefix, int wordStart) {
         Stream<String> names = prefix.contains("/")
                 ? Topics.of(workbook.session()).stream()

@@ -38,7 +38,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         this.dispatcher = new InputDispatcher(commands);
     }
 
-    /** For a workbook that can be reached only through its page. */
+    /** Creates the conversation for a workbook that is used only through its live page in a browser. */
     public static PromptConversation withoutTerminal(Workbook workbook) {
         PromptConversation conversation = new PromptConversation(workbook);
         conversation.commands.web().noteNoTerminal();
@@ -91,7 +91,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
                                 .find());
     }
 
-    /** The {@code /predict} line for a bare answer to the question that is offered. */
+    /** Converts an answer that was typed without {@code /predict} to that command, if the prompt is offering a prediction question. */
     private Optional<String> answer(String text) {
         AttemptSession session = workbook.session();
         String answer = text.strip();
@@ -182,7 +182,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         Turn turn = run.apply(text);
         workbook.mirror().forgetNotices();
         workbook.lesson().edits().ifPresent(ProgramEdits::endText);
-        // If an example failed because the servers were not ready, it is offered again.
+        // Do not advance past an example that failed because the servers were not ready, so it is offered again.
         boolean wasReady = session.hasLab() ? session.attemptNow().isPresent() : session.isStarted();
         if (session.equals(lesson.session()) && (turn == Turn.DONE || wasReady)) {
             lesson.reading().entered(text.strip());

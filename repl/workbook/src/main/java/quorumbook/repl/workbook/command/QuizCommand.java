@@ -9,7 +9,7 @@ import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.workbook.Quizzes;
 import quorumbook.repl.workbook.Workbook;
 
-/** Asks the questions of one lesson. */
+/** Asks the quiz questions of one lesson. */
 final class QuizCommand implements CommandHandler<Workbook> {
     @Override
     public List<String> choices(Workbook workbook, CommandArguments before) {

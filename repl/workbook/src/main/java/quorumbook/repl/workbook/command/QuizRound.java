@@ -21,7 +21,7 @@ import quorumbook.repl.workbook.Quizzes;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
 
-/** Asks some questions one after the other, and stores each answer as soon as it is given. */
+/** Asks a list of quiz questions one after the other, and stores each answer as soon as it is given. */
 final class QuizRound {
     private static final String QUIT = "q";
 
@@ -58,7 +58,7 @@ final class QuizRound {
         return round.command.map(Reply::run).orElseGet(() -> Reply.done(Page.empty()));
     }
 
-    /** Returns whether the learner answered. */
+    /** Asks one question, and returns whether the learner answered. */
     private boolean ask(Quizzes.Item item, String heading) {
         Question question = item.question().withTexts(Translator.current()::markdown);
         List<Question.Option> shown = new ArrayList<>(question.options());
@@ -80,7 +80,7 @@ final class QuizRound {
             Page failure = question.recording()
                     .map(claimed -> failure(item.lesson(), claimed))
                     .orElse(Page.empty());
-            // As one page, so that a long failure is paged and does not scroll the explanation away.
+            // Show both as one page, so that a long failure is paged and does not scroll the explanation away.
             workbook.screen().show(explanation(option, shown).then(failure));
         });
         return chosen.isPresent();
@@ -98,7 +98,7 @@ final class QuizRound {
         }
     }
 
-    /** Empty if the learner stops. */
+    /** Reads a line from the learner. Empty if the learner stops the quiz. */
     private Optional<String> read(String prompt) {
         Optional<String> line =
                 workbook.screen().ask(Translator.current().text(prompt)).map(String::strip);

@@ -14,13 +14,16 @@ import quorumbook.repl.attempt.command.ResetReasons;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Shows each {@link quorumbook.labs.Lab#reasonToReset} once per attempt. It uses only existing observations, and never blocks. */
+/**
+ * Advises the learner to reset the exercise, once per attempt for each {@link quorumbook.labs.Lab#reasonToReset}. Never blocks: it uses
+ * only existing observations of the servers.
+ */
 final class ResetAdvice {
     private final Set<String> shown = new HashSet<>();
     private Optional<Attempt> shownIn = Optional.empty();
     private Instant lastChange = Instant.MIN;
 
-    /** A command has acted on servers, so earlier observations are out of date. */
+    /** Records that a command has acted on servers, so that earlier observations are ignored. */
     void serversChanged() {
         lastChange = Instant.now();
     }
@@ -35,7 +38,7 @@ final class ResetAdvice {
 
     void show(AttemptSession session) {
         Optional<Attempt> attempt = session.attemptNow();
-        // A visit to the playground does not begin another attempt at the exercise.
+        // Ignore the playground, so that visiting it does not count as a new attempt and repeat the advice.
         if (attempt.isEmpty() || !session.hasExercise()) {
             return;
         }

@@ -16,8 +16,8 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.OwnLibraries;
 
 /**
- * Finds the folder from which an opened file would load resources in its own project. The learner is advised to add it to the class path.
- * It is not added automatically, because the grader does not have it.
+ * Finds the folder from which an opened Java file would load resources in its own project, and advises the learner to add the folder to the
+ * class path. The folder is not added automatically, because the grader does not have it.
  */
 final class ResourceFolder {
     private static final Set<String> LOADING_METHODS =
@@ -25,7 +25,7 @@ final class ResourceFolder {
 
     private ResourceFolder() {}
 
-    /** Present if the submission loads resources from a folder that is not on the class path. */
+    /** The advice; empty unless the submission loads resources from a folder that is not on the class path. */
     static Optional<Page> advice(Path file, String submission) {
         if (new JavaWords(submission).names().noneMatch(LOADING_METHODS::contains)) {
             return Optional.empty();

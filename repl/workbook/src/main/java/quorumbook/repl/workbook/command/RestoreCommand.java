@@ -43,7 +43,7 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         return Reply.runAll(new Replay(workbook, EndMarks.read(earlier.get(), inputs), isQuiet));
     }
 
-    /** One script for each input, so that the rest still runs when one is stopped. */
+    /** Supplies each input as a separate script, so that the remaining inputs still run when the learner stops an input. */
     private static final class Replay implements Reply.Scripts {
         private final Workbook workbook;
         private final List<Typed> inputs;

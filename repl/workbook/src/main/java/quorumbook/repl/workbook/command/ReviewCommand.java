@@ -12,7 +12,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Quizzes;
 import quorumbook.repl.workbook.Workbook;
 
-/** Asks the questions that are due, with their lessons mixed. */
+/** Asks the quiz questions that are due for review, in random order. */
 final class ReviewCommand implements CommandHandler<Workbook> {
     private static final int ROUND_SIZE = 10;
 

@@ -11,7 +11,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 
-/** Writes the attempt as a submission. */
+/** Handles {@code /save}: writes the current attempt to a file that can be handed in. */
 final class SaveCommand implements CommandHandler<Workbook> {
 
     @Override

@@ -71,7 +71,7 @@ final class SavedProgram {
         return program.load(lesson.session(), source);
     }
 
-    /** Empty if a check can call the program. Otherwise the last report is forgotten, because it describes older code. */
+    /** The program's errors; an empty page if a check can call the program. Errors discard the last report, which describes older code. */
     Page errors() {
         List<CompileProblem> errors = program.errors(source);
         lesson.noteCompilation(errors.isEmpty());
@@ -89,7 +89,7 @@ final class SavedProgram {
                 .then(Page.of(Span.plain("Your program cannot be checked yet. /edit opens it at the first error.")));
     }
 
-    /** Like {@link #errors}, but it leaves the progress and the last report as they are. */
+    /** Like {@link #errors}, but does not record the compilation as progress, and does not discard the last report. */
     Page errorsBeforeRun() {
         List<CompileProblem> errors = program.errors(source);
         Screen screen = lesson.session().screen();
@@ -99,7 +99,7 @@ final class SavedProgram {
         return errors.isEmpty() ? Page.empty() : CompileErrors.page(errors);
     }
 
-    /** Shows the errors. If there are none, it runs the file's statements and commands. */
+    /** Shows the program's errors after an edit. If there are no errors, runs the file's statements and commands. */
     Reply afterEdit() {
         Page errors = errors();
         if (!errors.isEmpty()) {
@@ -123,9 +123,9 @@ final class SavedProgram {
     }
 
     /**
-     * The statements and commands of the file that this attempt has not run yet. A grader runs them too.
+     * The statements and commands of the file that this attempt has not run yet. A grader also runs a file's statements and commands.
      *
-     * @param allStatements whether all Java statements run again, to try the changed code
+     * @param allStatements whether to include the Java statements that have already run, to try the changed code
      */
     List<ParsedInput> actions(boolean allStatements) {
         List<ParsedInput> due = edits.dueActions(source);
@@ -163,7 +163,8 @@ final class SavedProgram {
                     "A job cannot get the value of {0}. Declare a variable with the expression that made it.",
                     String.join(", ", variables.missingResults())));
         }
-        // Wrap the call in a method. As a class member, a block would be an initializer, which must not loop forever.
+        // Compile the call inside a method: directly in a class it would be an initializer, which must not loop
+        // forever.
         String asMethod = "void backgroundCall() throws Throwable {\n"
                 + ParsedInput.of(call).terminated() + "\n}";
         List<CompileProblem> errorsOfCall = program.errorsOfOtherFile("", variables.declarations() + asMethod);

@@ -25,21 +25,21 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LessonDefinitions;
 import quorumbook.repl.workbook.program.SourceEdits;
 
-/** Manages the file that {@code /edit} opens in a lesson without a program. It holds the definitions, and Java that did not compile. */
+/**
+ * Manages the file that {@code /edit} opens in a lesson without a program. The file holds Java definitions and code that did not compile.
+ */
 final class ScratchFiles {
     /** The session's definitions when each file was last run. */
     private final Map<Path, List<String>> known = new HashMap<>();
 
-    /** A teacher's exercise may have a starter with commands. */
+    /** The initial text of the file. It is usually empty, but a teacher's exercise may provide starter text with commands. */
     static String starter(Workbook workbook) {
         return workbook.playground().isPresent()
                 ? ""
                 : workbook.content().starter(workbook.lesson().id()).orElse("");
     }
 
-    /**
-     * Adds the definitions that were typed at the prompt. After a restart, the file's version of a definition is kept, as it may be newer.
-     */
+    /** Adds the definitions typed at the prompt to the file. After a restart, the file's version is kept, because it may be newer. */
     void addDefinitions(Workbook workbook, Path file) throws IOException, InterruptedException {
         ProgramSource before = parse(workbook, Files.exists(file) ? SavedText.read(file) : starter(workbook));
         ProgramSource text = before;
@@ -56,14 +56,14 @@ final class ScratchFiles {
                     before,
                     "Your typed definitions have replaced those of the file. To get its earlier text: {0}");
         }
-        // The editor restores unsaved text only if the file was not written since.
+        // Avoid a needless write: the editor restores unsaved text only if the file has not been written since.
         if (!Files.exists(file) || !SavedText.read(file).equals(text.text())) {
             AtomicFiles.write(file, text.text());
         }
         known.put(file, workbook.definitions());
     }
 
-    /** Runs the file, and then removes what has run from it, so that the next edit does not run that again. */
+    /** Runs the file, and then removes the executed inputs from it, so that they do not run again after the next edit. */
     Reply run(Workbook workbook, Path file) throws IOException {
         String text = SavedText.read(file);
         workbook.session().interpreters().files().add(file, text);

@@ -54,7 +54,7 @@ final class ShortHelpCommand implements CommandHandler<Workbook> {
         return Reply.done(HelpCommand.overview(workbook.playground().isPresent() ? PLAYGROUND : of(workbook.lesson())));
     }
 
-    /** The commands are added in the order of their importance. */
+    /** The most important commands for the lesson. They are added in the order of their importance, because the list is then truncated. */
     private static List<Command> of(OpenLesson lesson) {
         List<Command> commands = new ArrayList<>(List.of(Command.NEXT));
         if (lesson.session().hasExercise()) {

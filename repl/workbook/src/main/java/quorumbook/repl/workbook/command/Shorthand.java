@@ -28,7 +28,7 @@ final class Shorthand {
                             .map(word -> server(session, word).orElse(word))
                             .collect(Collectors.joining(" ", line.first() + " ", ""));
         }
-        // With a program, /logs 1 may mean its first instance.
+        // Do not expand /logs in a programming exercise, where /logs 1 may mean the program's first instance.
         if (command == Command.CONFIG
                 || (command == Command.LOGS && session.lab().programs() == 0)) {
             return String.join(

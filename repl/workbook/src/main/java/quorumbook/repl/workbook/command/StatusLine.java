@@ -34,7 +34,7 @@ final class StatusLine {
         return new Span(ServerStateText.role(server).tone(), Texts.of("{0} {1}", server.node(), word(server)));
     }
 
-    /** Short, so that five servers fit in 80 columns. */
+    /** The label of the server's role. It is short, so that five servers fit in 80 columns. */
     private static String word(ServerSight server) {
         return switch (server.role()) {
             case ACTIVE_CONTROLLER ->

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the output of one step of {@code /try}, as it comes from the prompt's thread and from the jobs. Thread-safe. */
+/** Scans the output of one step of {@code /try}, from the prompt and background jobs, for expected texts and stack traces. Thread-safe. */
 final class StepOutput implements Consumer<String> {
     /** Limits the buffer, because a job may print forever. It is long enough to find an expected text that arrives in pieces. */
     private static final int KEPT_CHARACTERS = 1000;
@@ -62,7 +62,7 @@ final class StepOutput implements Consumer<String> {
         return List.copyOf(missing);
     }
 
-    /** The innermost line of the program in the first stack trace. */
+    /** The line number of the program's innermost frame in the first stack trace. */
     synchronized OptionalInt failingLine() {
         return failingLine;
     }

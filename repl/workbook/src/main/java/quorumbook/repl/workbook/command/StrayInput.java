@@ -33,7 +33,7 @@ final class StrayInput {
         String line = text.strip();
         Matcher words = WORDS.matcher(line);
         boolean hasWords = words.matches();
-        // ShellLines answers quit, which is also a command of zkCli.
+        // "quit" is left to ShellLines, because it is also a command of ZooKeeper's shell.
         if (LEAVE.matcher(line).matches() && !line.equals("quit")) {
             return Optional.of(Message.of("Type /exit to leave."))
                     .filter(any -> !isDeclared.test(line.replaceAll("\\W", "")));
@@ -58,7 +58,9 @@ final class StrayInput {
                 : Optional.of(generalAdvice());
     }
 
-    /** Whether the text is a list of words or numbers that means nothing else, such as {@code yes yes no}. */
+    /**
+     * Whether the text may answer a prediction question: words or numbers that are neither Java nor a command, such as {@code yes yes no}.
+     */
     static boolean mayBeAnAnswer(String text, Predicate<String> isDeclared) {
         String line = text.replaceAll("[,，、]", ", ").strip();
         return line.matches("\\d+[, ][\\d, ]+")
@@ -66,7 +68,7 @@ final class StrayInput {
                 || (line.matches("[\\p{L}\\d, -]+") && advice(line, isDeclared).equals(Optional.of(generalAdvice())));
     }
 
-    /** Whether the words may begin a statement or a declaration, as {@code int x} or {@code Map} do. Never true after a "?" or "!". */
+    /** Whether the words may begin Java code, as {@code int x} or {@code Map} do. False if they end with "?" or "!". */
     private static boolean isJava(Matcher words) {
         String first = words.group("first");
         return words.group("end").matches("\\.?")
@@ -90,8 +92,8 @@ final class StrayInput {
     }
 
     /**
-     * The last of several lines, if it is a command and therefore does not continue them. Empty if it is inside a text block, a comment, a
-     * here-document or a continued line.
+     * The last of several lines, if that line is a command instead of a continuation of the earlier lines. Empty if the line is inside a
+     * text block, a comment or a here-document, or follows a backslash.
      */
     static Optional<String> commandAtEnd(String text) {
         int start = text.lastIndexOf('\n') + 1;

@@ -91,11 +91,11 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         if (!classroom.hasStored(id.toString(), work).orElse(false)) {
             return HandInPlan.Earlier.OTHER;
         }
-        // A version that is still waiting to be sent has to be replaced.
+        // If another version is still queued, do not report SAME: this work must replace the queued version.
         return classroom.isQueued(id.toString()) ? HandInPlan.Earlier.NONE : HandInPlan.Earlier.SAME;
     }
 
-    /** Never returns {@code SAME}, because writing the same work to a file again does no harm. */
+    /** Compares the work with an existing file. Never returns {@code SAME}, because writing the same work again does no harm. */
     private static HandInPlan.Earlier inFile(Path file, String work) {
         try {
             boolean isOther = Files.isRegularFile(file) && !Submission.isSameWork(SavedText.read(file), work);
@@ -190,7 +190,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         return Optional.of(Files.copy(file, free));
     }
 
-    /** Whether the file exists and may hold something else. */
+    /** Whether the file exists, and either differs from the submission or cannot be read. */
     private static boolean differs(Path file, String submission) {
         byte[] bytes = submission.getBytes(StandardCharsets.UTF_8);
         try {

@@ -16,7 +16,7 @@ import quorumbook.repl.workbook.Reading;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
-/** Shows the task again, with its values, the predictions and the last result. It never waits for servers. */
+/** Shows the task again, with the given values, the learner's predictions and the last check's result. Never waits for servers. */
 final class TaskCommand implements CommandHandler<Workbook> {
     private static final String DETAILS = "details";
 

@@ -13,7 +13,7 @@ import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.workbook.Workbook;
 
-/** Runs the lesson's section "Try your program" on the saved program: all steps, or one. It gives no verdict. */
+/** Runs all steps, or one step, of the lesson's section "Try your program" with the saved program. Nothing is judged. */
 final class TryCommand implements CommandHandler<Workbook> {
     private Optional<Start> lastStart = Optional.empty();
 
@@ -45,8 +45,7 @@ final class TryCommand implements CommandHandler<Workbook> {
         }
         Start start = new Start(session.attempt(), session.typed().all().size());
         List<NodeId> faulty = TryRun.serversNotRunning(start.attempt());
-        // If nothing was typed since the last run, that run was interrupted while restarting the servers, so do not
-        // refuse.
+        // Servers may be down because the last /try was interrupted. If nothing was typed since, do not refuse.
         if (!faulty.isEmpty() && !lastStart.equals(Optional.of(start))) {
             return Reply.refused(Message.of(
                     "The lines to try need all servers, so bring back {0} first. /cluster shows their state.", faulty));

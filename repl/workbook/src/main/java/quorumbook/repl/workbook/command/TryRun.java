@@ -50,7 +50,7 @@ final class TryRun implements Reply.Scripts {
     private boolean hasFailed;
     private boolean isStartingServers;
 
-    /** @param steps counted from 0 */
+    /** @param steps the indices of the steps to run, from 0 */
     TryRun(Workbook workbook, List<Integer> steps) {
         this.session = workbook.session();
         this.screen = workbook.screen();
@@ -110,7 +110,7 @@ final class TryRun implements Reply.Scripts {
         return english.get(step).lines();
     }
 
-    /** Removes the last run's jobs, threads and data. The screen is muted, because their final output does not belong to this run. */
+    /** Removes the last run's jobs, threads and data. Mutes the screen, so that the jobs' final output does not appear in this run. */
     private void cleanUp() throws InterruptedException {
         Interpreters interpreters = session.interpreters();
         screen.mute(Texts.of("removing what the last run has left"));

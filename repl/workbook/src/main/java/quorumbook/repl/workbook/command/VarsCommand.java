@@ -15,7 +15,7 @@ final class VarsCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
-        workbook.definitions(); // Restores the definitions of an earlier start.
+        workbook.definitions(); // Called for its side effect: restores saved definitions.
         Page.Builder page = Page.builder();
         List<List<Span>> given = rows(workbook.session().given());
         page.table(List.of(), given);

@@ -26,7 +26,7 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
-/** Checks a file each time it is saved. Unless it is the exercise's program, the exercise is reset and the file is run first. */
+/** Checks a file each time it is saved. For a file other than the exercise's program, first resets the exercise and runs the file. */
 final class WatchCommand implements CommandHandler<Workbook> {
     private static final Duration POLL_TIMEOUT = Duration.ofHours(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -106,7 +106,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
             return Optional.of(latest + "\n" + check + "\n");
         }
 
-        /** Shows any compile errors without resetting the attempt, because an IDE's autosave also writes unfinished code. */
+        /** Whether the file compiles. Shows errors without resetting the attempt, because an IDE also autosaves unfinished code. */
         private boolean compiles() throws InterruptedException {
             if (workbook.openProgram().isPresent()) {
                 List<CompileProblem> errors = OpenCommand.errors(workbook, file, latest);
@@ -158,9 +158,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
             return opensPage ? Optional.empty() : Optional.of(text());
         }
 
-        /**
-         * The file's text. Returns the previous text if the file is missing, unreadable or blank, as it may be while an editor saves it.
-         */
+        /** The file's text, or the previous text if the file is missing, unreadable or blank. An editor's save can briefly cause that. */
         private String text() {
             try {
                 String text = SolutionFiles.read(file);

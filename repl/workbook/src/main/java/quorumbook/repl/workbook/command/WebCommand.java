@@ -42,7 +42,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
         return page.isPresent();
     }
 
-    /** Runs an entered text, and sends its output to the live page. Commands from the page cannot run between its inputs. */
+    /** Runs entered text and copies its output to the live page. Commands from the page cannot run until all of the text has run. */
     Turn around(String text, Supplier<Turn> run) {
         pageCommands.inputStarted(text.strip());
         try {
@@ -126,7 +126,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
 
     @Override
     public void close() {
-        // A method reference would load the web server's classes even without a page.
+        // Not page.ifPresent(LivePage::close), which would load the web server's classes even without a page.
         if (page.isPresent()) {
             page.get().close();
         }
