@@ -74,7 +74,8 @@ final class FirstClientJudges {
                     "it returned {0} of them, and {1} that were written while it waited",
                     old.size(), values.size() - old.size());
         }
-        // A program with a time limit of its own may give up because the machine is too slow.
+        // Pointing at this note makes the verdict unknown if the machine was so slow that the program's own timeout may
+        // have expired.
         return failure.at(LATE)
                 .actual(
                         "it returned {0} values; the first ones: {1}",

@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
-/** Judges revision 1 of {@code kafka/idempotence}. */
+/** Judges stored histories of revision 1 of the exercise {@code kafka/idempotence}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class IdempotenceJudges {
     private static final Note<List<String>> VALUES = Note.words("values to publish", " ");

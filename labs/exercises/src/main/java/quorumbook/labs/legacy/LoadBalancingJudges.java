@@ -19,7 +19,7 @@ import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Typos;
 
-/** Judges revision 1 of {@code zookeeper/load-balancing}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/load-balancing}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class LoadBalancingJudges {
     private static final Question<Long> SHARE = new Question<>(
@@ -70,7 +70,7 @@ final class LoadBalancingJudges {
         return counts;
     }
 
-    /** Between two observations, the calls must have chosen least used servers in some order, and nothing else may have changed. */
+    /** Between two observations, each call must have chosen a server with the lowest count, and no other count may have changed. */
     private static Verdict countsMatch(Evidence phase) {
         List<Event.TreeSeen> snapshots = phase.all(Event.TreeSeen.class);
         require(snapshots.size() > 1, "the counts were not read");

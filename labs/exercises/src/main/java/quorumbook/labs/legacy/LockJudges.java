@@ -22,7 +22,7 @@ import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Trial;
 
-/** Judges revision 1 of {@code zookeeper/lock}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/lock}. Its messages call a worker a "copy". */
 record LockJudges(Evidence trial) {
 
     static Map<String, Judge> judges() {
@@ -116,8 +116,8 @@ record LockJudges(Evidence trial) {
                     .at(LockNotes.LEFT_THE_QUEUE)
                     .actual("{0} when its znode was gone", trial.get(LockNotes.LEFT_THE_QUEUE));
         }
-        // The check stops-when-cut-off judges the two workers that lose the lock. Replace their events, so that all
-        // indices stay valid.
+        // Another check, stops-when-cut-off, judges the two workers that lose the lock. Replace their uses of it, so
+        // that indices stay valid.
         List<String> losers = List.of(role(LockNotes.LOSES_SESSION), withoutZnode());
         return judged(history -> oneHolder()
                 .look(new History(

@@ -6,7 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Note;
 
-/** The notes of revision 1 of {@code zookeeper/lock}. A note whose name ends in a space takes a worker's name as its subject. */
+/**
+ * The notes (named values in a history) of revision 1 of {@code zookeeper/lock}. A note's name that ends in a space is completed with a
+ * subject, usually a worker's name.
+ */
 final class LockNotes {
     /** Stands for the lock's parent znode in a list of the znodes of its queue. */
     static final String ITSELF = ".";
@@ -44,10 +47,10 @@ final class LockNotes {
 
     static final Note<List<String>> WATCHED_BY = znodes("watched by ");
 
-    /** Recorded last in each observation of the watches. */
+    /** Recorded last in each observation of the watches, so it marks the end of that observation. */
     static final Note<Long> CHILD_WATCHES = Note.number("watches on children");
 
-    /** The subject is the release or the death that caused the notifications. */
+    /** The watch notifications after a lock release or a worker's death. That cause is the note's subject. */
     static final Note<Notifications> NOTIFIED = new Note<>(
             "told of ",
             text -> new Notifications(Long.parseLong(text.split(" ")[0]), Long.parseLong(text.split(" ")[1])),
@@ -76,7 +79,7 @@ final class LockNotes {
 
     private LockNotes() {}
 
-    /** A name may contain spaces but no slash, so each is stored after a slash. */
+    /** A note for a list of znode names. A name may contain spaces but no slash, so each name is stored after a slash. */
     private static Note<List<String>> znodes(String name) {
         return new Note<>(
                 name,
@@ -93,7 +96,7 @@ final class LockNotes {
                 : OptionalLong.empty();
     }
 
-    /** The start of a name may be long, and its number is enough to identify it. */
+    /** Shortens a sequential znode's name to its number, which is enough to identify the znode. */
     static String abbreviated(String znode) {
         return "…" + znode.substring(Math.max(0, znode.length() - DIGITS));
     }

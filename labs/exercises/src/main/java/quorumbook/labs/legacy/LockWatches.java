@@ -84,7 +84,8 @@ record LockWatches(LockJudges checks) {
     }
 
     /**
-     * Finds a worker that watches a later znode. The last such observation counts: earlier, it may have been about to list the queue again.
+     * Fails if a worker watches a znode that is behind its own in the queue. Reports the last such observation, because in an earlier
+     * observation the worker may have been about to list the queue again.
      */
     Optional<Verdict> waitsForALaterOne() {
         return snapshots().stream()

@@ -5,7 +5,7 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** Judges revision 1 of {@code zookeeper/missed-events}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/missed-events}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class MissedEventsJudges {
     private MissedEventsJudges() {}

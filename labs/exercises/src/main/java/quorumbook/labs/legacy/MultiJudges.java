@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Subtree;
 
-/** Judges revision 1 of {@code zookeeper/multi}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/multi}. */
 final class MultiJudges {
 
     private MultiJudges() {}
@@ -27,7 +27,7 @@ final class MultiJudges {
                         "another client pays into the target meanwhile"));
     }
 
-    /** Judges the tree that was observed after a bank's first transfer. */
+    /** Checks that the first transfer between two accounts wrote both accounts and the journal entry in one transaction. */
     private static Verdict isAtomic(Evidence phase) {
         Subtree tree = phase.tree();
         List<Znode> written = tree.descendants().stream()

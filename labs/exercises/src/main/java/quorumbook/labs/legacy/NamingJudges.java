@@ -14,7 +14,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Typos;
 
-/** Judges revision 1 of {@code zookeeper/naming}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/naming}. */
 final class NamingJudges {
     private NamingJudges() {}
 
@@ -43,7 +43,8 @@ final class NamingJudges {
                                 earlier.worker(), call.worker(), Typos.visible(call.value()));
             }
         }
-        // An id can be reused only after a crash, so a trial that ended earlier has not shown enough.
+        // A program could reuse an id only after a server's crash, so a trial that ended before that crash proves
+        // nothing.
         return ids.size() > 3
                 ? pass("{0} registrations, {0} ids", ids.size())
                 : skipped("a server must first register after the crash");

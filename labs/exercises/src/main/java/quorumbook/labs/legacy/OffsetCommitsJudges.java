@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** Judges revision 1 of {@code kafka/offset-commits}. */
+/** Judges stored histories of revision 1 of the exercise {@code kafka/offset-commits}. */
 final class OffsetCommitsJudges {
     private static final Note<List<String>> BATCH = Note.words("batch of the crash", " ");
     private static final Note<String> INTERRUPTED = Note.text("killed while processing");

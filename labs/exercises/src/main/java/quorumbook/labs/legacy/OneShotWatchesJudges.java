@@ -22,13 +22,14 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
 
-/** Judges revision 1 of {@code zookeeper/one-shot-watches}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/one-shot-watches}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Noted> reports, List<Sample> samples) {
     static final int GAPS = 5;
     static final int BURSTS = 45;
 
-    // Each of these three is the number of watches on the znode once the program has had time to react.
+    // Each of these three notes is the number of watches on the znode, once the program has had time to react. A burst
+    // is a quick series of writes. A gap is a write between the program's read and its next request.
     private static final Note<Long> AFTER_START = Note.number("watches-after-start");
     private static final Note<Long> AFTER_BURST = Note.number("watches-after-burst");
     private static final Note<Long> AFTER_GAP = Note.number("watches-after-gap");
@@ -38,7 +39,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
 
     private static final Note<String> REPORTED = Note.text("value-reported");
 
-    /** The name of a report that is not "value". */
+    /** The name that the program passed to {@code report} instead of the required name "value". */
     private static final Note<String> OTHER_REPORT = Note.text("otherwise-reported");
 
     /** The state after the program had time to react to a change. Change 0 is the initial value. */

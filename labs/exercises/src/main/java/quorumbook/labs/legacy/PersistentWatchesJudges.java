@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** Judges revision 1 of {@code zookeeper/persistent-watches}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/persistent-watches}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class PersistentWatchesJudges {
     /** The paths in the subtree that the cache's sessions watch. */

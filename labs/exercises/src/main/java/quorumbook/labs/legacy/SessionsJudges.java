@@ -24,11 +24,11 @@ import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Subtree;
 
-/** Judges revision 1 of {@code zookeeper/sessions}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/sessions}. */
 record SessionsJudges(Evidence trial, String folder) {
     private static final Duration REGISTER_WITHIN = Duration.ofSeconds(15);
 
-    /** The second expiry shows whether the program also watches a session that it has renewed. */
+    /** How often the session expires. The second expiry shows whether the program also monitors the session that replaced the first. */
     private static final int EXPIRIES = 2;
 
     private static final Note<String> FOLDER = Note.text("registration-trial");
@@ -77,15 +77,15 @@ record SessionsJudges(Evidence trial, String folder) {
                     .withCallEnd()
                     .actual("registered: {0}", names(seen));
         }
-        // These failures point at the observation and not at the wait before it, because on a busy machine a wait gives
-        // unknown.
+        // Attach the observation to these failures and not the wait before it, because on a busy machine a wait makes a
+        // verdict unknown.
         if (seen.get(0).ephemeralOwner() == 0) {
             return trial.expected("an ephemeral znode, which goes with its session")
                     .at(Event.TreeSeen.class)
                     .withCallEnd()
                     .actual("{0} is persistent", names(seen));
         }
-        // Older histories of format 1 lack the note; their disconnect was shorter.
+        // Older histories of format 1 lack the note REQUIRED_TIMEOUT. Their disconnect was shorter, so 4 s were enough.
         long least = trial.find(REQUIRED_TIMEOUT).orElse(4_000L);
         Failure failure = trial.expected("a session of connectString() with a timeout of at least {0} ms", least)
                 .at(Event.TreeSeen.class);
@@ -101,7 +101,8 @@ record SessionsJudges(Evidence trial, String folder) {
     }
 
     private Optional<Verdict> afterDisconnect() {
-        // Only a program that survived the first disconnect gets the second.
+        // The trial disconnects a program a second time, after the expiries, only if the program survived the first
+        // disconnect.
         Optional<Znode> before = only(snapshots(AFTER_CUT).size() < 2 ? AFTER_START : AFTER_EXPIRY);
         Optional<List<Znode>> seen = last(AFTER_CUT);
         if (before.isEmpty() || seen.isEmpty() || !trial.had(FaultKind.CUT_OFF)) {

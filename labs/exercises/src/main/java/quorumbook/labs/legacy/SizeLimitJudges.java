@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
-/** Judges revision 1 of {@code zookeeper/size-limit}. */
+/** Judges stored histories of revision 1 of the exercise {@code zookeeper/size-limit}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class SizeLimitJudges {
     private static final int MAX_PACKET_BYTES = 0xfffff;
@@ -26,7 +26,7 @@ final class SizeLimitJudges {
     private static final Note<Long> LONGEST_PACKET = Note.number("longest packet");
     private static final Note<Long> BYTES_LEFT = Note.number("bytes left");
 
-    /** The method that did not return during a pause; the subject is the phase. */
+    /** The learner's method that did not return while another client was paused. {@code of(phase)} gives the note for one phase. */
     private static final Note<String> BLOCKED = Note.text("blocked when ");
 
     private static final long MAX_STORED = 7_000_000;
