@@ -66,7 +66,7 @@ public final class Interpreters implements AutoCloseable {
     private Optional<Attempt> connected = Optional.empty();
     private volatile boolean javaIsRunning;
 
-    /** @param startFailure supplies the reason if one of the JVMs did not start */
+    /** @param startFailure supplies the reason if a JVM of the interpreters did not start */
     private Interpreters(
             ScreenOutput output,
             WorkerJvmPool pool,
@@ -86,7 +86,7 @@ public final class Interpreters implements AutoCloseable {
         this.tools = tools;
     }
 
-    /** Each interpreter starts when it is first used. */
+    /** Creates the interpreters. Each interpreter starts when it is first used. */
     public static Interpreters of(AppContext app, Screen screen) {
         return of(app, app.mainResources(), screen);
     }
@@ -114,9 +114,9 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /**
-     * Creates interpreters for an untrusted submission, without starting anything. Its Java is compiled in one JVM. That Java and Kafka's
-     * tools run in sandboxes, and {@code zk} commands reach only the exercise's servers. Commands that read or write files of this machine
-     * are refused.
+     * Creates interpreters for an untrusted submission, without starting anything. The submission's Java is compiled in a single JVM. The
+     * compiled code and Kafka's tools run in sandboxes, and {@code zk} commands reach only the exercise's servers. Commands that read or
+     * write files of this machine are refused.
      *
      * @throws quorumbook.labs.cluster.ClusterException if this machine cannot run sandboxes
      */
@@ -137,7 +137,7 @@ public final class Interpreters implements AutoCloseable {
                 List.of());
     }
 
-    /** Why the learner's programs cannot run here as the exercise requires, if so. A sandbox can be paused on every system. */
+    /** Why this OS cannot run the exercise's programs, if so. Always empty in a sandbox, which can be paused on every OS. */
     public Optional<String> refusal(Lab lab) {
         return sandbox.isPresent()
                 ? Optional.empty()
@@ -171,7 +171,7 @@ public final class Interpreters implements AutoCloseable {
         return sandbox.filter(each -> each.launcher().hasFilledServers()).isPresent();
     }
 
-    /** Add a file before it is run, so that a failed check can name its lines. */
+    /** The learner's files. Callers add a file before they run it, so that a failed check can refer to the file's lines. */
     public OpenedFiles files() {
         return programs.files();
     }
@@ -183,9 +183,9 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /**
-     * See {@link quorumbook.repl.engine.shell.Shell#declareProgram}.
+     * Declares the learner's program in the Java interpreter; see {@link quorumbook.repl.engine.shell.Shell#declareProgram}.
      *
-     * @param text the program with its helpers, as in a submission
+     * @param text the program with the helper code that it uses, as in a submission
      */
     public DeclaredProgram declareProgram(Lab lab, String fileName, String text) {
         ProgramDraft draft =
@@ -193,7 +193,6 @@ public final class Interpreters implements AutoCloseable {
         return runningJava(() -> openJava().declareProgram(draft));
     }
 
-    /** Whether the Java interpreter has been opened. */
     public boolean haveJava() {
         return java.isPresent();
     }
@@ -208,7 +207,7 @@ public final class Interpreters implements AutoCloseable {
         return programs.cpuOfWorkers().plus(java.map(LearnerJava::cpu).orElse(Duration.ZERO));
     }
 
-    /** Starts JVMs in advance for that many workers. At the prompt it starts twice as many, for the run that confirms a failure. */
+    /** Starts JVMs in advance for that many workers. At the prompt, starts twice as many, for the run that confirms a failure. */
     void prestartWorkers(int workers) {
         int jvms = screen.isAttended() ? 2 * workers : workers;
         DaemonThreads.start("quorumbook-forking", () -> pool.expect(jvms));
@@ -219,7 +218,7 @@ public final class Interpreters implements AutoCloseable {
         return pool.has(copies);
     }
 
-    /** Connects each interpreter to the attempt's cluster at its first use, and gives the attempt the means to run programs. */
+    /** Connects each interpreter to the attempt's cluster, once per attempt, and lets the attempt run the learner's programs. */
     synchronized void connect(Attempt attempt) {
         if (connected.filter(attempt::equals).isPresent()) {
             return;
@@ -321,7 +320,7 @@ public final class Interpreters implements AutoCloseable {
         }
     }
 
-    /** Discards the errors of earlier inputs and jobs, and renews the amount of output that jobs may print. */
+    /** Discards the errors of earlier inputs and jobs, and resets the limit on how much background jobs may print. */
     public void beginInput() {
         output.takeErrors();
         output.countInput();
@@ -421,7 +420,7 @@ public final class Interpreters implements AutoCloseable {
         tools.close();
         java.ifPresent(LearnerJava::close);
         if (sandbox.isPresent()) {
-            // A sandbox's JVMs carry this submission's limits, so they are closed. A pool without a sandbox is reused.
+            // Close a sandbox's JVMs, because they have this submission's limits. A pool without a sandbox is reused.
             pool.close();
             sandbox.get().launcher().close();
         }

@@ -14,7 +14,7 @@ import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.tools.JobProcess;
 import quorumbook.repl.runtime.LearnerArchive;
 
-/** A file of Java or a call that was started with {@code &}. Like a program that {@code java} runs, it ends with its last thread. */
+/** A background job, started with {@code &}, that runs a Java file or a call. Like a Java program, it ends with its last thread. */
 final class JavaJob implements JobProcess {
     private static final long POLL_MILLIS = 250;
 
@@ -27,7 +27,7 @@ final class JavaJob implements JobProcess {
     private final CountDownLatch stop = new CountDownLatch(1);
 
     /**
-     * @param program present in a programming exercise, whose files are the body of a class
+     * @param program present in a programming exercise, where the learner's file is compiled as the body of a class
      * @param call runs after the inputs
      */
     JavaJob(

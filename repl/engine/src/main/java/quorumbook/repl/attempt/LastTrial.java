@@ -13,9 +13,9 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Trial;
 
 /**
- * What the last check recorded, so that correcting an answer does not repeat a long experiment.
+ * The history of the last check, kept so that correcting an answer to a question does not repeat a long experiment.
  *
- * @param inputs how many inputs had been typed
+ * @param inputs how many inputs had been typed at that check
  * @param code the learner's Java, which an editor can change without any input
  */
 record LastTrial(History history, int inputs, List<String> code) {
@@ -23,7 +23,7 @@ record LastTrial(History history, int inputs, List<String> code) {
     private static final Pattern CHANGES_NOTHING = Pattern.compile(
             "/(predict|await)\\b.*|zk\\h+(get|ls|stat|config)\\b.*|kafka-[\\w.-]+\\h(.*\\h)?(--describe|--list|describe)(\\h.*)?");
 
-    /** Judges the recorded history with the new answers. Empty if anything else has changed or fails, so the trial must run again. */
+    /** Judges the recorded history with the new answers. Empty if the trial must run again, as when more than answers changed. */
     Optional<Report> withNewAnswers(Lab lab, History now, List<Typed> typed, List<String> codeNow) {
         List<Event.Predicted> answers = now.all(Event.Predicted.class).stream()
                 .skip(history.all(Event.Predicted.class).size())

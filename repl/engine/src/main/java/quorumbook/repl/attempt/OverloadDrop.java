@@ -3,7 +3,7 @@ package quorumbook.repl.attempt;
 import java.util.List;
 import quorumbook.repl.input.ParsedInput;
 
-/** Removes one overload. The interpreter drops by name, so the other methods of that name are defined again. */
+/** Removes one overload of a method. The interpreter can only drop all methods of a name, so the rest are then defined again. */
 final class OverloadDrop {
     private OverloadDrop() {}
 

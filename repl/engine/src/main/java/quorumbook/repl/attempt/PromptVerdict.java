@@ -8,8 +8,8 @@ import quorumbook.labs.Verdict.Outcome;
 import quorumbook.repl.file.MarkerLine;
 
 /**
- * The result of the ordinary {@code /check} for exactly this work, which is stored in the last line of a hand-in. A learner can edit that
- * line, so it never earns points. It lets a grader notice that its own result differs.
+ * The result of the learner's {@code /check} (not the extended check) for exactly the submitted work. It is stored in the last line of the
+ * submitted file. A learner can edit that line, so it never earns points. It lets a grader notice that its own result differs.
  *
  * @param failed the ids of the checks that failed; empty if they are not recorded
  * @param passed the ids of the checks that passed, although the exercise was not solved
@@ -24,9 +24,9 @@ public record PromptVerdict(boolean isSolved, List<String> failed, List<String> 
     }
 
     /**
-     * Empty if the verdict is unknown.
+     * The verdict for the report. Empty if the report's outcome is unknown.
      *
-     * @param namesChecks false for a program, whose checks the prompt tries in another order than a grader does
+     * @param namesChecks whether to record the checks' ids; false for a program, whose checks run in a different order in a grader
      */
     public static Optional<PromptVerdict> of(Report report, boolean namesChecks) {
         Report ordinary = report.ordinary();
@@ -44,7 +44,7 @@ public record PromptVerdict(boolean isSolved, List<String> failed, List<String> 
                 .toList();
     }
 
-    /** Reads the verdict from a submission. Empty for a file of an earlier release, or if this version was not checked. */
+    /** Reads the verdict from a submission. Empty for a file of an earlier release, or if the submitted work was not checked. */
     public static Optional<PromptVerdict> in(String submission) {
         return MARKER.in(submission)
                 .reduce((earlier, later) -> later)
@@ -55,7 +55,7 @@ public record PromptVerdict(boolean isSolved, List<String> failed, List<String> 
         return list == null || list.isBlank() ? List.of() : List.of(list.strip().split(" "));
     }
 
-    /** The comment line for a hand-in, including its line break. */
+    /** The comment line for the submitted file, including its line break. */
     public String line() {
         String others = passed.isEmpty() ? "" : "; passed " + String.join(" ", passed);
         return ("// /check: " + (isSolved ? "passed" : "failed " + String.join(" ", failed) + others)).strip() + "\n";

@@ -10,7 +10,7 @@ import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** Connects a running program's output and input to the screen. It also collects the start of text that may be an error message. */
+/** Connects a running program's output and input to the screen. Also collects the first 16 K characters of possible error messages. */
 final class ScreenOutput implements Output {
     private static final int MAX_ERROR_TEXT = 16 << 10;
 
@@ -34,7 +34,6 @@ final class ScreenOutput implements Output {
         errors.append(text, 0, Math.min(text.length(), MAX_ERROR_TEXT - errors.length()));
     }
 
-    /** Removes and returns the collected error text. */
     synchronized String takeErrors() {
         String text = errors.toString();
         errors.setLength(0);
@@ -104,7 +103,7 @@ final class ScreenOutput implements Output {
         }
     }
 
-    /** ZooKeeper's shell reports each change of its connection, in terms that the first lesson has not taught. */
+    /** Hides the connection events of ZooKeeper's shell, which use terms that the first lesson has not taught. */
     void hideConnectionEvents(boolean hides) {
         hidesConnectionEvents = hides;
     }

@@ -25,7 +25,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Clusters;
 
-/** Owns what outlives a session: the interpreters, and the access to a cluster. One session at a time uses them. */
+/** Owns the interpreters and the access to a cluster, which outlive an {@link AttemptSession}. One session at a time uses them. */
 public final class SessionHost implements AutoCloseable {
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(20);
 
@@ -45,10 +45,10 @@ public final class SessionHost implements AutoCloseable {
     private volatile boolean startsWelcomeEarly;
     private volatile Supplier<Optional<Lab>> nextLab = Optional::empty;
 
-    // Only the preparing thread uses it.
+    // Used only by the executor that prepares clusters.
     private Optional<ClusterWatch> subscribed = Optional.empty();
 
-    // The cluster may outlive this host, and its watch would keep the host in memory.
+    // The cluster may outlive this host, and a subscription to its ClusterWatch would keep the host in memory.
     private volatile Runnable unsubscribe = () -> {};
 
     private record Active(AttemptSession session, Optional<ClusterPreparation> preparation) {}
@@ -62,7 +62,7 @@ public final class SessionHost implements AutoCloseable {
         this.answerWords = answerWords;
     }
 
-    /** Ends the current session, and starts one without a listener. */
+    /** Ends the current session, and starts a new session without a listener. */
     public AttemptSession start(Lab lab, long seed) {
         AttemptSession session = new AttemptSession(this, Optional.of(lab), seed, SessionListener.NONE);
         session.start();
@@ -103,8 +103,8 @@ public final class SessionHost implements AutoCloseable {
     }
 
     /**
-     * Enables starting a spare cluster after a check, if the next attempt cannot reuse the current one. After a pass, the next attempt is
-     * assumed to be at the {@linkplain #setNextLab next exercise}, and otherwise at the same one.
+     * Enables starting a spare cluster after a check, if the next attempt cannot reuse the current cluster. After a pass, the spare is for
+     * the {@linkplain #setNextLab next exercise}, and otherwise for the same exercise.
      */
     public void keepSpareCluster() {
         keepsSpare = true;
@@ -137,14 +137,14 @@ public final class SessionHost implements AutoCloseable {
                         () -> changeSpare(Clusters::startSpareIfNotReusable));
     }
 
-    /** Runs in the background, since an earlier spare may have to stop first. It is queued before the next session's preparation. */
+    /** Starts or stops the spare cluster in the background, since an old spare may have to stop first. Runs before the next preparation. */
     private void changeSpare(Consumer<Clusters> change) {
         if (keepsSpare && !preparing.isShutdown()) {
             preparing.execute(() -> clusters.ifPresent(change));
         }
     }
 
-    /** Ends the current session, and prepares this one's cluster in the background. */
+    /** Ends the current session, and prepares the cluster of {@code session} in the background. */
     void activate(AttemptSession session, Optional<Lab> lab, long seed) {
         boolean lastFailed = active.flatMap(Active::preparation)
                 .filter(ClusterPreparation::failed)
@@ -173,7 +173,7 @@ public final class SessionHost implements AutoCloseable {
         return active.filter(each -> each.session().equals(session)).isPresent();
     }
 
-    /** Empty unless this is the current session, so that no other session can reach the cluster. */
+    /** Empty unless {@code session} is the current session, so that no other session can reach the cluster. */
     Optional<ClusterPreparation> preparation(AttemptSession session) {
         return active.filter(each -> each.session().equals(session)).flatMap(Active::preparation);
     }

@@ -21,12 +21,12 @@ public interface SessionListener {
 
     default void inputRecorded() {}
 
-    /** Returns false, after it has shown why, if that Java must not run. */
+    /** Called before Java runs. Returns false, after showing the reason, if {@code source} must not run. */
     default boolean beforeJava(String source) throws InterruptedException {
         return true;
     }
 
-    /** Empty if the interpreter is to evaluate that Java. A declaration for the exercise's program is compiled with the program instead. */
+    /** Compiles {@code source} with the exercise's program if it is a declaration for it. If empty, the interpreter evaluates it. */
     default Optional<Evaluation> compileInProgram(String source) {
         return Optional.empty();
     }

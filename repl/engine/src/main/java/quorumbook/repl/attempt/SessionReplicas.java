@@ -17,7 +17,7 @@ import quorumbook.labs.observe.replica.Discard;
 import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.repl.page.timeline.Timeline;
 
-/** Decides when a session's replicas are read. It has no thread, so nothing is read while the prompt runs a check. */
+/** Decides when an attempt's Kafka replicas are read. This class has no thread, so nothing is read while the prompt runs a check. */
 public final class SessionReplicas {
     private static final Duration BUDGET = Duration.ofMillis(700);
 
@@ -28,18 +28,18 @@ public final class SessionReplicas {
         this.session = session;
     }
 
-    /** Records would give away the cause of a drill's incident. */
+    /** False in a drill (a diagnosis exercise), where the replicas' records would reveal the cause that the learner must find. */
     public boolean showsRecords() {
         return !(session.lab() instanceof Drill);
     }
 
-    /** Empty without brokers, and until they are ready. */
+    /** Reads the replicas of the wanted partitions. Empty if there are no brokers, or if they are not ready yet. */
     public Optional<ReplicaWatch.PollResult> read(Predicate<PartitionSight> wanted, Duration budget) {
         return session.observation()
                 .flatMap(seen -> watch().map(each -> each.poll(seen, wanted.and(any -> showsRecords()), budget)));
     }
 
-    /** See {@link ReplicaWatch#invalidateCache}. */
+    /** Discards the cached state of the replicas; see {@link ReplicaWatch#invalidateCache}. */
     public void forgetReadings() {
         watch().ifPresent(ReplicaWatch::invalidateCache);
     }
@@ -72,7 +72,7 @@ public final class SessionReplicas {
             try {
                 read(any -> true, BUDGET);
             } catch (RuntimeException e) {
-                // The learner's input must run in any case.
+                // A failed read must not prevent the learner's input from running.
                 Unexpected.logFailedPoll("a look at the replicas failed", e);
             }
         }

@@ -1,6 +1,6 @@
 package quorumbook.repl.attempt;
 
-/** The learner chose to keep their attempt, and declined a step that would end or spoil it. The message is for the learner. */
+/** Thrown if the learner declines an action that would end or invalidate the current attempt. The message is for the learner. */
 public final class StartDeclinedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -22,7 +22,7 @@ import quorumbook.repl.file.MarkerLine;
 
 /** Reads and writes the parts of a submission file, such as its header. */
 public final class Submission {
-    /** The prefix of the line in which an answer to a drill names the cause that it repairs. */
+    /** The prefix of the line in which an answer to a drill (a diagnosis exercise) names the cause that it repairs. */
     public static final String CAUSE = "// cause:";
 
     private static final long SEED_OF_ANSWERS = 4711;
@@ -41,9 +41,9 @@ public final class Submission {
     }
 
     /**
-     * The seed of the attempt in which the submission's questions were answered, if its header has one. An answer such as "9" is right or
-     * wrong only for the values that the learner saw. An exercise without questions has no such seed, because the seed may determine its
-     * faults, which a learner must not choose.
+     * The seed of the attempt in which the submission's questions were answered, if the header has a seed. An answer such as "9" is right
+     * or wrong only for the values that the learner saw. An exercise without questions has no such seed, because the seed may determine the
+     * exercise's faults, which a learner must not choose.
      */
     public static OptionalLong answeredSeed(Lab lab, String submission) {
         Optional<Long> written = headerOf(lab.id().toString())
@@ -54,7 +54,7 @@ public final class Submission {
         return written.map(OptionalLong::of).orElseGet(() -> seedOfCause(lab, submission));
     }
 
-    /** The one of these exercises that the submission's first line names. */
+    /** The id among {@code exercises} that the submission's first line names, if any. */
     public static Optional<String> exercise(String submission, List<String> exercises) {
         String first = submission.strip().lines().findFirst().orElse("");
         return exercises.stream()
@@ -66,7 +66,7 @@ public final class Submission {
         return new MarkerLine(Pattern.quote(exercise) + "(?: ?, ?answered for draw ?(-?\\d{1,18})\\.?)?");
     }
 
-    /** An author's answer to a drill names its cause instead of a seed. */
+    /** A seed that produces the cause that the submission names. An author's answer to a drill names a cause instead of a seed. */
     private static OptionalLong seedOfCause(Lab lab, String submission) {
         if (!(lab instanceof Drill drill)) {
             return OptionalLong.empty();
@@ -85,7 +85,7 @@ public final class Submission {
         return PromptVerdict.removedFrom(AnswerNote.MARKER.replaceIn(plain, "//\n"));
     }
 
-    /** Compares two submissions without their notes, which a check or {@code /answer} changes although the work is the same. */
+    /** Compares two submissions without the comment lines that a check or {@code /answer} writes, which do not change the work. */
     public static boolean isSameWork(String one, String other) {
         return withoutNotes(one).equals(withoutNotes(other));
     }

@@ -87,7 +87,7 @@ final class TimelineEvents {
                 .toList();
     }
 
-    /** The ends of the sessions that the learner opened. Every up-to-date server has the same ones, so duplicates are removed. */
+    /** The ends of the sessions that the learner opened. Every up-to-date server stores the same events, so duplicates are removed. */
     private static List<Event> sessionEnds(Attempt attempt) {
         Set<Long> opened = attempt.history().all(Event.SessionOpened.class).stream()
                 .map(Event.SessionOpened::session)

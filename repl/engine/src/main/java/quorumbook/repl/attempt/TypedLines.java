@@ -17,7 +17,7 @@ public final class TypedLines {
     private final List<Fact> beforeNext = new ArrayList<>();
     private Map<NodeId, Endpoint> addresses = Map.of();
 
-    /** Whether the last line is the input that is running now. It may not be, because many inputs are not recorded. */
+    /** Whether the last line is the input that is running now. False if the running input is one of the many that are not recorded. */
     private boolean isRunning;
 
     void add(String text) {
@@ -26,7 +26,7 @@ public final class TypedLines {
         isRunning = true;
     }
 
-    /** For a session that never runs, and only writes the submission of a stored attempt. */
+    /** Adds the lines of a stored attempt. Used by a session that runs nothing, and only writes that attempt's submission. */
     public void addStored(List<Typed> stored) {
         lines.addAll(stored);
     }
@@ -38,7 +38,7 @@ public final class TypedLines {
         }
     }
 
-    /** Replaces the last line with this command and its inline input, because the grader will not have the file that it read. */
+    /** Replaces the last line with the command and its input as a here-document, because the grader will not have the input file. */
     public void inlineInput(String command, List<String> input) {
         if (isRunning && ShellCommand.fits(command, input)) {
             replaceLast(line -> line.withText(ShellCommand.withHereDocument(command, input)));
@@ -55,7 +55,7 @@ public final class TypedLines {
         }
     }
 
-    /** Adds a fact about the running input, if that is recorded. */
+    /** Adds a fact about the running input, if that input is recorded. */
     public void note(Fact fact) {
         if (isRunning) {
             replaceLast(line -> line.with(fact));

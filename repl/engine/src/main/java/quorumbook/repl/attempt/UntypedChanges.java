@@ -36,7 +36,7 @@ final class UntypedChanges {
                 now -> newExpiries(now, (expiry, log) -> typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()))));
     }
 
-    /** If the line has recreated an expired znode, the expiry came before this line. Otherwise it is noted for the next line. */
+    /** Records new expiries. If the line recreated the znode, the expiry precedes this line; otherwise it precedes the next line. */
     void afterLine(Attempt attempt) {
         newExpiries(attempt, (expiry, log) -> {
             if (log.changesOf(expiry.path(), expiry.deleted()).isEmpty()) {
@@ -55,7 +55,8 @@ final class UntypedChanges {
                 typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()));
             }
         });
-        // A clean-up may still stop the servers that the trial has started.
+        // Record repaired servers only if no clean-up is running, because it may still stop the servers that the trial
+        // has started.
         if (CleanUp.latest(attempt.bench()).filter(each -> !each.isDone()).isEmpty()) {
             new TreeMap<>(before).forEach((server, condition) -> {
                 if (condition != Condition.RUNNING && attempt.cluster().condition(server) == Condition.RUNNING) {

@@ -41,7 +41,7 @@ public final class Vocabulary {
 
     private static Page page(List<JavadocEntry> entries) {
         Page.Builder page = Page.builder();
-        // Separate only a few entries with empty lines, because a long list has to fit on the screen.
+        // Put empty lines between the entries only if there are few, because a long list has to fit on the screen.
         boolean isSpaced = entries.size() <= MAX_SPACED_ENTRIES;
         for (JavadocEntry each : entries) {
             each.signatures().forEach(signature -> page.indented(4, Span.code(signature)));
@@ -53,27 +53,23 @@ public final class Vocabulary {
         return isSpaced ? page.build() : page.gap().build();
     }
 
-    /** The commands of {@code zk}. */
     public Collection<String> zkCommands() {
         return zk.commands();
     }
 
-    /** The flags of a {@code zk} command. */
     public List<String> zkFlags(String command) {
         return zk.flags(command);
     }
 
-    /** The names of a znode's children, or none if the ensemble does not answer within half a second. */
+    /** The names of a znode's children; empty if the ensemble does not answer within half a second. */
     public List<String> children(String path) {
         return zk.children(path);
     }
 
-    /** The names of Kafka's tools. */
     public List<String> tools() {
         return kafka.names();
     }
 
-    /** The options of one of Kafka's tools. */
     public List<String> toolOptions(String tool) {
         return kafka.options(tool);
     }

@@ -21,8 +21,8 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * The predictions that are wrong, for display only. A check ends at its first wrong answer, so this corrects that answer in a copy of the
- * history, and judges the copy to find the next.
+ * The learner's wrong predictions, for display only. A check ends at its first wrong answer. So {@link #of} corrects that answer in a copy
+ * of the history, and judges the copy to find the next wrong answer.
  *
  * @param hasUnnamed whether any wrong prediction is not mentioned in the report's verdicts
  */
@@ -75,7 +75,7 @@ public record WrongPredictions(List<Event.Predicted> all, boolean hasUnnamed) {
         return named;
     }
 
-    /** Tries the question's choices, and the values in the verdict's explanation. */
+    /** The report with that answer corrected, if one of the question's choices or of the values in the verdict's text is right. */
     private static Optional<Report> corrected(Lab lab, History history, Named wrong) {
         String question = wrong.answer().question();
         Stream<String> choices = lab instanceof Exercise exercise
