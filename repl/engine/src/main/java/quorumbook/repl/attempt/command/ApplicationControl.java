@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.kit.Application;
 import quorumbook.repl.attempt.AttemptSession;
 
-/** Lets the commands for servers act on an exercise's {@link Application}. */
+/** Lets server commands such as {@code /start} and {@code /stop} act on an exercise's {@link Application}. */
 final class ApplicationControl {
     private ApplicationControl() {}
 
@@ -24,7 +24,7 @@ final class ApplicationControl {
                 .toList();
     }
 
-    /** Returns a message that describes what was done. */
+    /** Starts, stops or restarts the application, and returns a message that describes what was done. */
     static String apply(Command command, Application application) throws InterruptedException {
         switch (command) {
             case START -> {

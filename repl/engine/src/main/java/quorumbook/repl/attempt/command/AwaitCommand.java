@@ -22,11 +22,11 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Implements {@code /await}, which waits until the cluster has settled. Actions return once a process runs, before any election. */
+/** Implements {@code /await}, which waits until the cluster has settled. Commands such as {@code /start} return before any election. */
 final class AwaitCommand implements CommandHandler<AttemptSession> {
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(45);
 
-    /** The timeout for the exercise's own condition, {@code isAtRest}. After it, the command succeeds with a warning. */
+    /** The timeout for the exercise's own test for a settled cluster, {@code isAtRest}. On timeout, the command only warns. */
     private static final Duration AT_REST_TIMEOUT = Duration.ofSeconds(20);
 
     /** A little less than a grader allows for one input. */
@@ -84,7 +84,7 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
         try {
             Eventually.Sight<Observation> agreed = Eventually.look(
                     SETTLE_TIMEOUT, () -> observe(session), seen -> seen.at().isAfter(begun) && hasSettled.test(seen));
-            // Clients may write constantly, so a server counts as up to date once it has what the leader had when the
+            // Clients may write constantly, so a server is up to date once it has the data that the leader had when the
             // roles settled.
             return agreed.satisfied()
                     ? Eventually.look(

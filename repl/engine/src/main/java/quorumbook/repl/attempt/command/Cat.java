@@ -17,7 +17,7 @@ import quorumbook.repl.file.SavedText;
 
 /** {@code cat FILE…} at the prompt: reads the learner's files, and the text files that {@code ls SERVER} lists. */
 record Cat(AttemptSession session) {
-    /** No name begins with a dot, so a path cannot leave the data folder. */
+    /** Matches a path on a server. No part may begin with a dot, so the path cannot leave the data folder. */
     private static final Pattern SERVER_FILE =
             Pattern.compile("((?:zk|kafka|controller)[1-9])/((?:\\w[\\w.-]*/){0,8}(\\w[\\w.-]*))");
 
@@ -42,7 +42,7 @@ record Cat(AttemptSession session) {
         return session.interpreters().tools().read(file.toString());
     }
 
-    /** In an exercise that gives the learner a folder, {@code /edit} writes there. */
+    /** Looks first in the folder that the exercise gives the learner, if there is one, because {@code /edit} writes there. */
     private Path resolve(String name) {
         return Optional.ofNullable(session.given().values().get("folder"))
                 .map(folder -> new File(folder, name))

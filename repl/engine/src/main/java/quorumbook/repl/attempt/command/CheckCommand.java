@@ -77,7 +77,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         return arguments.first().equals("details") && session.latestReport().isPresent();
     }
 
-    /** The timeline's moments at which a claim was violated. The timeline is built only if a check has evidence. */
+    /** Maps a check to the numbers of the timeline entries that violate its claim. Builds the timeline only if a check has evidence. */
     private static Function<Report.Judged, List<Integer>> moments(AttemptSession session, Report report)
             throws InterruptedException {
         if (report.judged().stream().allMatch(each -> report.evidence(each).isEmpty())) {

@@ -57,7 +57,8 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
     private static Page page(Attempt attempt, Observation observation) throws InterruptedException {
         ClusterOverview overview = ClusterOverview.of(attempt, observation);
         Page page = ClusterPage.of(overview).then(SystemCommand.workerTable(attempt.bench()));
-        // Without partitions there is nothing to consume, or no broker that answers.
+        // Skip the consumer groups if there are no partitions: either there is nothing to consume, or no broker
+        // answers.
         return overview.partitions().isEmpty()
                 ? page
                 : page.then(GroupsPage.read(attempt.bench().admin(), observation));

@@ -87,7 +87,6 @@ record ClusterOverview(
                 nodes);
     }
 
-    /** The partitions of all topics, or an error message if they could not be read. */
     private record Topics(List<PartitionSight> partitions, Optional<String> topicError) {}
 
     private static Topics topics(
@@ -103,7 +102,7 @@ record ClusterOverview(
                 brokers.put(number, addresses.get(node));
             }
         });
-        // Avoid the admin client if a node is paused, because it may send its request to that broker.
+        // Avoid the admin client if a node is paused, because the client may send its request to the paused broker.
         boolean anyPaused = observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED);
         try {
             List<PartitionSight> partitions = anyPaused

@@ -75,7 +75,7 @@ public enum Command {
             Scope.EVERYWHERE,
             Kind.SERVER_CONTROL),
     LOGS("/logs NODE [LINES]", "show a server's log or a worker's output", Group.SERVERS, Scope.EVERYWHERE),
-    /** Its handler saves a change itself, with placeholders for this cluster's addresses. */
+    /** Not of kind {@code SAVED}: its handler records each change itself, with placeholders for this cluster's addresses. */
     CONFIG("/config NODE [KEY=VALUE…]", "show or change a server's settings", Group.SERVERS, Scope.EVERYWHERE),
     PROGRESS("/progress", "show your checks and hints for each exercise", Group.HANDING_IN, Scope.PROMPT),
     VARS("/vars", "show the given values and your Java variables", Group.CODE, Scope.PROMPT),
@@ -183,7 +183,7 @@ public enum Command {
         return scope == Scope.PROMPT || scope == Scope.EVERYWHERE;
     }
 
-    /** Whether a saved submission repeats it, because it affects the verdict. */
+    /** Whether a saved submission replays this command, because the command affects the verdict. */
     public boolean isSaved() {
         return kind == Kind.SAVED || controlsServers();
     }
@@ -192,12 +192,12 @@ public enum Command {
         return kind == Kind.SERVER_CONTROL;
     }
 
-    /** Whether {@code $name} in its arguments stands for a value. */
+    /** Whether {@code $name} in the command's arguments is replaced by a value. */
     boolean expandsVariables() {
         return kind != Kind.FREE_TEXT;
     }
 
-    /** Newer commands have higher numbers and lose ambiguous abbreviations: {@code /j} means {@code /java}, not {@code /join}. */
+    /** Newer commands have higher numbers. An ambiguous abbreviation means the oldest: {@code /j} is {@code /java}, not {@code /join}. */
     private int generation() {
         return switch (this) {
             case CORE, TASK, SEARCH, RESTORE -> 2;

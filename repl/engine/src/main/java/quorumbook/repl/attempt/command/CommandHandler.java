@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Runs one {@link Command}.
  *
- * @param <C> what it works on: a session, or the whole workbook
+ * @param <C> what the command works on: an attempt session, or the whole workbook
  */
 @FunctionalInterface
 public interface CommandHandler<C> {

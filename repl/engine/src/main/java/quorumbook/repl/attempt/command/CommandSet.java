@@ -3,7 +3,7 @@ package quorumbook.repl.attempt.command;
 import java.util.Optional;
 import quorumbook.repl.attempt.AttemptSession;
 
-/** What differs between the prompt and a submission: the session that gets the input, and the commands that may run. */
+/** The commands that may run, and the session that gets the input. The prompt and a submission have different implementations. */
 public interface CommandSet {
     /** The current session. At the prompt, a command may replace it. */
     AttemptSession session();
@@ -13,15 +13,15 @@ public interface CommandSet {
 
     Reply run(Command command, CommandArguments arguments) throws Exception;
 
-    /** Starts the saved program as a job that makes this call. Only the prompt has jobs. */
+    /** Starts a background job that makes this call of the learner's saved program. Only the prompt has jobs. */
     default Reply startJob(String call) throws InterruptedException {
         throw new UnsupportedOperationException();
     }
 
-    /** A command has changed or shown the state of the cluster, and its output is on the screen. */
+    /** Called when a command has changed or shown the state of the cluster, and its output is on the screen. */
     default void afterClusterCommand() {}
 
-    /** A verdict or a hint is on the screen. */
+    /** Called when a verdict or a hint is on the screen. */
     default void afterFeedback() {}
 
     /** Whether the input comes from a submission, which may not do everything that works at the prompt. */

@@ -57,7 +57,8 @@ final class ConfigCommand implements CommandHandler<AttemptSession> {
         List<ConfigEdit> edits = ConfigEdit.parse(arguments.subList(2, arguments.size())).stream()
                 .map(edit -> edit.portable(placeholders))
                 .toList();
-        // The prompt applies the allow list too, so that what passes there also passes when it is graded.
+        // Check the editable settings at the prompt too, so that an edit that is accepted here is also accepted when it
+        // is graded.
         Optional<String> refusal = edits.stream()
                 .filter(any -> session.hasExercise())
                 .flatMap(edit -> edit.refusal(session.lab().editableSettings()).stream())

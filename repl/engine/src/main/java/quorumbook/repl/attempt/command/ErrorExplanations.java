@@ -22,7 +22,8 @@ final class ErrorExplanations {
     private ErrorExplanations() {}
 
     static void show(AttemptSession session, String errors) {
-        // A client prints the same warning for a broker that is down as for a wrong address.
+        // A client prints the same warning for a stopped broker as for a wrong address. So if a broker is down, do not
+        // blame the address.
         boolean isAnyDown = session.observation()
                 .filter(ErrorExplanations::isAnyDownOrStarting)
                 .isPresent();
@@ -41,7 +42,7 @@ final class ErrorExplanations {
                 .build();
     }
 
-    /** If no broker answers at all, the cause can be a wrong address. */
+    /** Silent brokers count as starting only if another broker answers. If no broker answers, the cause can be a wrong address. */
     private static boolean isAnyDownOrStarting(Observation seen) {
         List<Role> roles = seen.servers().stream().map(ServerSight::role).toList();
         return roles.contains(Role.DOWN) || (roles.contains(Role.SILENT) && roles.contains(Role.BROKER));

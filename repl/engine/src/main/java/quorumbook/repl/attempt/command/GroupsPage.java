@@ -31,7 +31,7 @@ final class GroupsPage {
         }
     }
 
-    /** Listing the groups needs an answer from every broker, so a paused one is an expected reason. */
+    /** The page for groups that could not be read. Listing groups needs every broker, so a paused broker is an expected cause. */
     static Page unavailable(Observation observation) {
         Span reason = observation.servers().stream()
                 .filter(server -> server.node().kind() == NodeId.Kind.KAFKA && server.condition() == Condition.PAUSED)

@@ -6,7 +6,10 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.cluster.Software;
 
-/** ZooKeeper enforces hard quotas only if a property is set. Exercises leave it off, since a quota could refuse a check's writes. */
+/**
+ * Enables hard quotas, or warns that they are ignored. ZooKeeper enforces them only if a system property is set. Exercises do not set it,
+ * since a quota could refuse a check's writes.
+ */
 public final class HardQuotas {
     private static final String PROPERTY = "zookeeper.enforceQuota";
     public static final ServerSettings ENFORCED = ServerSettings.DEFAULT.withSystemProperty(PROPERTY, true);

@@ -13,7 +13,7 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Implements {@code /help}, which lists the commands or explains one. */
+/** Implements {@code /help}, which lists the commands or explains one command. */
 public final class HelpCommand implements CommandHandler<AttemptSession> {
     /** The help topics for the tools and the predefined Java. Each has a Markdown file among the resources. */
     public static final List<String> TOPICS =
