@@ -23,10 +23,7 @@ import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.probe.TopicRecord;
 
-/**
- * The test scenarios for the learner's consumer. Each uses new topics and a new consumer group. A record is "parked" when the consumer
- * writes it to the dead-letter topic.
- */
+/** Scenarios for the learner's consumer, each with new topics and a new group. A "parked" record is in the dead-letter topic. */
 final class ConsumeScenarios implements KafkaFaults.Service {
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 8;
@@ -59,9 +56,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
     private int written;
     private volatile boolean crashed;
 
-    /**
-     * @param failures how often one valid record fails with a transient error. If above 0, one invalid record also fails once in this way.
-     */
+    /** @param failures how often one valid record fails with a transient error. If above 0, an invalid record also does so once. */
     ConsumeScenarios(Case run, int failures) throws Exception {
         this.run = run;
         this.topic = Topics.fresh(run, "case", PARTITIONS);
