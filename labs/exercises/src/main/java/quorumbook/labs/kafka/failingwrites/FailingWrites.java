@@ -29,7 +29,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.TopicService;
 import quorumbook.labs.kit.Topics;
 
-/** A troubleshooting exercise: a changed setting makes the broker refuse a producer's records, and the learner must repair that. */
+/** A troubleshooting exercise in which a changed setting makes the broker refuse a producer's records. */
 public final class FailingWrites extends Drill {
     private static final Duration RETENTION = Duration.ofDays(30);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
