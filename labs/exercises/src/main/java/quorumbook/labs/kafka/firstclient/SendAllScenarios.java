@@ -86,10 +86,7 @@ final class SendAllScenarios {
         }
     }
 
-    /**
-     * Returns the topic's records. Unless a request was delayed, first waits for them, because only a delayed request shows reliably that a
-     * program returns too early.
-     */
+    /** Returns the topic's records. Waits for them unless a request was delayed, since only a delay reliably exposes an early return. */
     private List<String> awaitRecords() throws Exception {
         run.bench()
                 .patience()
