@@ -2,10 +2,7 @@ package quorumbook.labs.kafka.idempotence;
 
 import java.time.Duration;
 
-/**
- * Decides for how long the proxy drops a producer's requests. Such an outage detects short timeouts in the code of the learner's program,
- * which no producer setting reveals.
- */
+/** Decides how long a producer's requests are dropped. This detects short timeouts in the learner's code, which no setting reveals. */
 final class Outage {
     static final Duration LENGTH = Duration.ofSeconds(11);
 
