@@ -71,10 +71,7 @@ final class MigrationLog {
         return List.copyOf(zooKeeperBrokers);
     }
 
-    /**
-     * Whether the state may change by itself: the controller has written nothing since its election, or is about to copy the metadata from
-     * ZooKeeper.
-     */
+    /** Whether the state may change by itself: the controller has not written since its election, or is about to copy the metadata. */
     boolean isChanging() {
         return !activated || (state == State.PRE_MIGRATION && zooKeeperBrokers.size() == KRaftMigration.BROKERS.size());
     }
