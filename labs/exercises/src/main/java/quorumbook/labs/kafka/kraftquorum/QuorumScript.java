@@ -115,10 +115,7 @@ final class QuorumScript {
         });
     }
 
-    /**
-     * Creates the topic, and returns false on a timeout. A request that timed out may still take effect, so an existing topic counts as
-     * success.
-     */
+    /** Creates the topic, or returns false on a timeout. A timed-out request may still take effect, so an existing topic is a success. */
     private boolean create(String topic) throws ExecutionException, InterruptedException {
         try {
             admin.createTopics(
