@@ -36,10 +36,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.observe.wire.BrokerConnection;
 
-/**
- * The exercise in which one of two brokers advertises the other broker's address, as if its configuration had been copied. Metadata
- * requests succeed, and half of the writes fail.
- */
+/** The exercise in which one of two brokers advertises the other's address: metadata requests succeed, but half of the writes fail. */
 public final class Listeners extends Exercise {
     private static final List<NodeId> BROKERS = List.of(NodeId.kafka(1), NodeId.kafka(2));
     private static final Note<List<String>> DOWN = Note.words("not running", ", ");
