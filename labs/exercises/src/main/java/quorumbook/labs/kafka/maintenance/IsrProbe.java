@@ -46,10 +46,7 @@ record IsrProbe(Bench bench) {
         return status == Status.IN_SYNC;
     }
 
-    /**
-     * Returns the status, and records it if it is new. Queries every broker, because a killed broker stays in the ISR until its session
-     * expires.
-     */
+    /** Returns the status, and records a change. Queries every broker, because a killed broker stays in the ISR until it is fenced. */
     Status sample() {
         Status status = allRun() ? askBrokers() : Status.BEHIND;
         if (!statusSinceLastAction(Evidence.of(bench.history())).equals(Optional.of(status))) {
