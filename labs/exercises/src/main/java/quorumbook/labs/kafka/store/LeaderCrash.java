@@ -21,10 +21,7 @@ final class LeaderCrash {
 
     private LeaderCrash() {}
 
-    /**
-     * Runs the writes with both followers paused, then kills and restarts the leader. Returns when another broker leads, and all three
-     * replicas are in sync again.
-     */
+    /** Runs the writes with both followers paused, kills and restarts the leader, and waits for a new leader and a full ISR. */
     static void after(Case run, String topic, Trial.Action writes) throws Exception {
         PartitionProbe partition = new PartitionProbe(run.bench(), topic);
         Event.PartitionSeen before = partition.awaitFullyReplicated();

@@ -142,10 +142,7 @@ final class StoreProject {
         return "r" + UUID.randomUUID().toString().substring(0, 8);
     }
 
-    /**
-     * Returns a key or value argument, which may have only letters and digits. A record that the program cannot parse would stay in its
-     * log.
-     */
+    /** Returns the argument if it has only letters and digits. A record that the program cannot parse would stay in its log. */
     private static String word(List<String> words, int index) {
         RunningSystem.require(
                 words.get(index).matches("[A-Za-z0-9]+"),

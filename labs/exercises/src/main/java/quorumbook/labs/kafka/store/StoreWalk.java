@@ -162,9 +162,7 @@ final class StoreWalk {
                 && instances.stream().filter(StoreInstance::isDelayed).count() < INSTANCES - 1;
     }
 
-    /**
-     * Whether a snapshot would delete records that the instance has not read. Its first missed write is already in the delayed fetch reply.
-     */
+    /** Whether a snapshot would delete records that the instance has not read. Its first missed write is in the delayed fetch reply. */
     private boolean wouldLoseUnreadRecords(StoreInstance instance) {
         int unread = firstMissedWrite.getOrDefault(instance, 0) + 1;
         return instance.lags() && writesBeforeSnapshot <= unread && unread < writes.count();
@@ -180,10 +178,7 @@ final class StoreWalk {
         instance.lag(writes.values());
     }
 
-    /**
-     * Workers are assigned to JVMs in turn. Replacing the oldest avoids two instances of one case in one JVM, which could exceed the
-     * sandbox's thread limit.
-     */
+    /** Workers get the JVMs in turn, so no JVM has two instances of one case, which could exceed the sandbox's thread limit. */
     private void replaceOldest() throws Exception {
         instances.get(replaced++ % INSTANCES).replace();
     }
