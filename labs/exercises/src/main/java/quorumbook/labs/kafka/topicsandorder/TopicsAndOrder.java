@@ -29,10 +29,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.probe.TopicProbe;
 
-/**
- * The exercise that shows that the key chooses the partition, that order exists only within a partition, and that adding partitions moves
- * some keys.
- */
+/** The exercise on keys: a key chooses the partition, order exists only within a partition, and adding partitions moves some keys. */
 public final class TopicsAndOrder extends Exercise {
     static final int REPLICAS = 3;
 
@@ -128,10 +125,7 @@ public final class TopicsAndOrder extends Exercise {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * Draws values until some keys move when partitions are added, some stay, and not all start in one partition. So no simple guess is
-     * right.
-     */
+    /** Draws until some keys move when partitions are added, some stay, and not all start in one partition, so that guessing fails. */
     private static Given.Drawing draw(Given.Drawing draw) {
         draw.word("topic", "orders-").number("partitions", 3, 5);
         while (true) {
