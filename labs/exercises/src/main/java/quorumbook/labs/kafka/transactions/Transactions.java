@@ -10,10 +10,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/**
- * The exercise in which a service must convert each record exactly once, despite crashes and a zombie (a replaced instance that still
- * runs).
- */
+/** The exercise in which each record must be converted exactly once, despite crashes and a zombie (a replaced, running instance). */
 public final class Transactions extends Exercise {
     static final Claim CONVERTED = Claim.of(
                     "records-are-converted", "while nothing fails, convert writes the results and commits the offsets")
