@@ -35,8 +35,8 @@ final class OfflineTopics {
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
     private static final NodeId LEADER = NodeId.kafka(1);
 
-    // kafka2 precedes kafka3 in the replica list and has fewer records, so its victory shows that the election does not
-    // compare logs.
+    // kafka2 precedes kafka3 in the replica list and has fewer records, so electing it shows that the controller does
+    // not compare logs.
     static final int ON_KAFKA2 = 4;
     private static final int ON_KAFKA3 = 8;
 
