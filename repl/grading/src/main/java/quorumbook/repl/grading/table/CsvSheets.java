@@ -16,8 +16,7 @@ final class CsvSheets {
     private CsvSheets() {}
 
     static List<Sheet> of(String text) {
-        // The comma has the lowest priority, because in a list with one column it is part of a name, as in "Lovelace,
-        // Ada".
+        // Try the comma last: in a one-column list it is part of a name, as in "Lovelace, Ada".
         return Stream.of("\t", ";", "|", ",")
                 .map(separator -> sheet(text, separator))
                 .toList();
@@ -41,8 +40,7 @@ final class CsvSheets {
         try {
             return rows(text, reader(separator).trimWhitespacesAroundQuotes(true));
         } catch (CsvParseException e) {
-            // Retry for a cell such as '"Autumn" class'. The library cannot enable this option together with the
-            // trimming option above.
+            // Retry for a cell such as '"Autumn" class'. The library cannot combine this option with trimming.
             return rows(text, reader(separator).allowExtraCharsAfterClosingQuote(true));
         }
     }

@@ -19,8 +19,6 @@ import quorumbook.lessons.text.LimitedInput;
  */
 public record Table<C>(Path file, String separator, List<String> header, Map<C, Integer> columns, List<Row> rows) {
     /**
-     * Reads the table in a file.
-     *
      * @param remarks receives a warning for each guess about the format, and for content that is skipped
      * @throws IOException if the file is neither text nor an Excel workbook, or is too large
      * @throws IllegalArgumentException if a row would be lost or its cells shifted; the message has the file, the line and what to do

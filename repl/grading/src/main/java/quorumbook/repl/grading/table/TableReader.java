@@ -93,10 +93,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
                 .filter(header -> !header.columns().isEmpty());
     }
 
-    /**
-     * The columns that this row names; empty if it is not a header. A row with an email address or an id and only one known heading is
-     * data, because that word can also be a value, such as the role "Student".
-     */
+    /** The columns that this row names; empty for a data row, such as an id beside one heading-like word (the role "Student"). */
     private Map<C, Integer> columns(Row row) {
         Map<C, Integer> columns = new HashMap<>();
         for (int i = row.cells().size() - 1; i >= 0; i--) {

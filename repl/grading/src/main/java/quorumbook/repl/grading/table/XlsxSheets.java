@@ -29,11 +29,7 @@ final class XlsxSheets {
 
     private XlsxSheets() {}
 
-    /**
-     * Reads all sheets, the visible sheets first.
-     *
-     * @param maxBytes limits the unpacked content
-     */
+    /** Reads all sheets, the visible sheets first. {@code maxBytes} limits the size of the unpacked content. */
     static List<Sheet> of(byte[] bytes, int maxBytes) throws IOException {
         try {
             if (unpacksWithin(bytes, maxBytes)) {
