@@ -10,10 +10,7 @@ import quorumbook.repl.grading.rubric.Score;
  * @param points empty if the grader's points apply
  */
 public record Mark(Optional<BigDecimal> points, String comment, Basis basis) {
-    /**
-     * The points and the quoted comment, such as {@code 7.5 “Close”}; empty if the mark only confirms the grader's points. Whitespace is
-     * normalised, so the result stays the same after a spreadsheet program has saved the overrides file.
-     */
+    /** The mark as text, such as {@code 7.5 “Close”}; empty if it only confirms the points. A spreadsheet's save does not change it. */
     public String quoted() {
         String words = comment.isEmpty() ? "" : " “" + comment.replaceAll("\\s+", " ") + "”";
         return (points.map(Score::plain).orElse("") + words).strip();

@@ -92,10 +92,7 @@ final class MarkMemory {
         add(line, fitsShown ? now.scaledTo(shown) : now);
     }
 
-    /**
-     * Whether the line was first read in the run in which the exercise's maximum changed. The old maximum was then assumed, although the
-     * teacher may have meant the new maximum.
-     */
+    /** Whether the line first appeared just when the exercise's maximum changed, so its points may be meant for either maximum. */
     boolean isMaximumAssumed(Line line) {
         BigDecimal assumed = assumedMaxima.get(line.digest());
         return assumed != null

@@ -66,8 +66,7 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         // Parsing the edited text ensures that the next run accepts the file.
         Map<List<String>, List<Line>> after = byKey(reader.lines(table(file, editor.text(), reader)), ofAssistants);
         for (Change change : changes) {
-            // Otherwise, an empty line that the teacher prepares later would get this line's snapshot and count as a
-            // confirmation of points.
+            // Otherwise, an empty line added later would get this snapshot and confirm the grader's points.
             before.getOrDefault(change.key(), List.of()).stream()
                     .filter(Line::isEmpty)
                     .forEach(memory::forget);

@@ -188,8 +188,7 @@ final class OverridesFile implements Layout<String> {
                 exercise,
                 number(pointsCell).map(Score::plain).orElse(""),
                 comment.replaceAll("\\s+", " ")));
-        // Check the points against the maximum at the time of marking. A mark then stays valid if the maximum is
-        // lowered, and can be rescaled.
+        // Use the maximum at the time of marking, so a mark stays valid and can be rescaled if the maximum drops.
         BigDecimal max = memory.basis(digest)
                 .map(Basis::max)
                 .filter(any -> number(pointsCell).isPresent())
