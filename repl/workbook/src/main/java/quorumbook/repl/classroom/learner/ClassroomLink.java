@@ -196,8 +196,7 @@ public final class ClassroomLink implements AutoCloseable {
     /** Whether the server had stored this text at its last response. Empty if no stored text is known for the exercise. */
     public Optional<Boolean> hasStored(String exercise, String text) {
         String unchecked = PromptVerdict.removedFrom(text);
-        // Up to 1.9.0, the digest included the comment lines that Quorumbook adds to a submission, so try variants with
-        // those lines too.
+        // Up to 1.9.0, the digest included Quorumbook's generated comment lines, so try such variants too.
         List<String> forms = List.of(
                 Submission.withoutNotes(text),
                 text,
@@ -234,8 +233,7 @@ public final class ClassroomLink implements AutoCloseable {
         if (storedExercises().contains(exercise) || isQueued(exercise)) {
             return true;
         }
-        // If the server has not listed its hand-ins (it is of an earlier release, or not connected), use the locally
-        // stored list.
+        // An old or disconnected server has not listed its hand-ins. Then use the locally stored list.
         String token = connection.membership().token();
         return !connection.listsHandIns()
                 && file.all().stream().anyMatch(each -> each.token().equals(token) && each.mayHaveHandedIn(exercise));
@@ -282,8 +280,7 @@ public final class ClassroomLink implements AutoCloseable {
         if (!screen.isAttended()) {
             return Outcome.refused(Texts.of("{0} The request is not confirmed.", problem));
         }
-        // Show this "pending" notice instead of returning it. A returned notice could be printed after the request's
-        // final outcome.
+        // Show the notice here: if it were returned, it could be printed after the request's final outcome.
         screen.show(Page.of(Span.warning(problem), Span.plain(Texts.of(" {0}", meanwhile))));
         showWhenDone(outcome);
         return new Outcome(true, Page.empty());

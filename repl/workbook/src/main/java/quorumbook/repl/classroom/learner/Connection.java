@@ -162,8 +162,7 @@ final class Connection {
     /** Queues the submissions for sending. They are saved first, so that the workbook's next start sends them if this run cannot. */
     CompletableFuture<Outcome> handIn(Map<String, String> submissions, Set<String> onlyIfNew) {
         update(current -> current.withQueued(submissions, onlyIfNew));
-        // Declared outside the request, so that both lists keep their entries if the request fails halfway and is
-        // retried.
+        // Declared outside the request, so both lists keep their entries if it fails halfway and is retried.
         List<String> stored = new ArrayList<>();
         List<Outcome> refusals = new ArrayList<>();
         return queue(client -> {

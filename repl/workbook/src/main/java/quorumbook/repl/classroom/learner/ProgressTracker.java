@@ -176,8 +176,7 @@ public final class ProgressTracker {
                     .filter(each -> each.verdict() instanceof Verdict.Fail)
                     .map(each -> each.check().id())
                     .toList();
-            // Send the digest only for a known mistake. With any other digest, the teacher could confirm a guess at
-            // what the learner typed.
+            // Only known mistakes: another digest would let the teacher confirm a guess at the typed text.
             Optional<String> mistake = Optional.of(MistakeDigest.of(judged)).filter(welcome.knownMistakes()::contains);
             return new CheckSummary(result, (int) achieved, failed, mistake);
         }

@@ -28,8 +28,7 @@ record SharedAnswer(LabQuestions lab, Given given, String question, String answe
                     ? FREE_TEXT
                     : SafeText.line(read(answer).orElse(FREE_TEXT), Limits.PREDICTION_LENGTH);
         } catch (RuntimeException e) {
-            // The answer parser is written by a course's author, and may throw on the nonsense word that
-            // acceptsFreeText() passes to it.
+            // A course author's answer parser may throw on the nonsense word of acceptsFreeText().
             return FREE_TEXT;
         }
     }
