@@ -80,7 +80,7 @@ public record Invitation(String host, int port, Pin pin, String joinCode) {
         return new Invitation(form.group(1), port, new Pin(pin), payload.substring(PIN_LENGTH));
     }
 
-    /** The host, and the port unless it is the default. */
+    /** The host, followed by the port unless the port is the default. */
     public String address() {
         return port == DEFAULT_PORT ? host : host + ":" + port;
     }

@@ -28,11 +28,7 @@ public final class SafeText {
         return length(text) > limit ? ForeignText.cut(text, limit - 1) : text;
     }
 
-    /**
-     * Validates a learner's name, and normalises its spaces.
-     *
-     * @throws IllegalArgumentException with a message for the learner
-     */
+    /** Validates a learner's name and normalises its spaces. Throws {@link IllegalArgumentException} with a message for the learner. */
     public static String name(String typed) {
         String name = Normalizer.normalize(typed, Normalizer.Form.NFC)
                 .replaceAll("\\p{Zs}+", " ")
@@ -46,11 +42,7 @@ public final class SafeText {
         return limited("A name", name, Limits.NAME_LENGTH);
     }
 
-    /**
-     * Sanitises a typed question or message. A text that is too long is rejected instead of shortened.
-     *
-     * @throws IllegalArgumentException with an explanation for the person who typed the text
-     */
+    /** Sanitises a typed question or message. Throws {@link IllegalArgumentException} with a user message if the text is too long. */
     public static String message(String typed) {
         return line(limited("A message", typed.strip(), Limits.MESSAGE_LENGTH), Limits.MESSAGE_LENGTH)
                 .strip();
