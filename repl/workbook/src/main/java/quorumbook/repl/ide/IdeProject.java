@@ -81,8 +81,7 @@ public record IdeProject(Path folder) {
         create(".gitignore", "gitignore", values);
         create("src/main/resources/simplelogger.properties", "simplelogger", values);
         create(WORKBOOK, "Workbook", values);
-        // Do not reuse the name Checks.java: an older project has that file, with different methods, and its tests
-        // still need it.
+        // Not named Checks.java: an older project's tests still use a file of that name, with other methods.
         create("src/test/java/quorumbook/CheckRun.java", "CheckRun", values);
         List<SolutionClass> solutions = solutions(content);
         int created = 0;

@@ -45,8 +45,7 @@ public enum PomUpdate {
     }
 
     private static String renewed(String before, String fresh) {
-        // Only the Quorumbook release without the H2 dependency wrote trimStackTrace=true. With H2, that value is the
-        // learner's choice.
+        // Only the release without H2 wrote trimStackTrace=true. With H2, that value is the learner's choice.
         String text = before.contains("com.h2database") ? before : withValue(before, "trimStackTrace", fresh);
         text = withValue(text, "quorumbook.lib", fresh);
         for (String id : PROFILES) {
