@@ -109,8 +109,7 @@ public record LessonPage(Location location, LessonId id, String title, List<Part
                 .map(each ->
                         new Option(markdown.inline(each.text()), each.isRight(), markdown.inline(each.explanation())))
                 .toList());
-        // Shuffle, because authors tend to write the right option first. The seed gives the same order in every build
-        // and language.
+        // Authors tend to put the right option first. The seed fixes the order for all builds and languages.
         Collections.shuffle(options, new Random(question.id().hashCode()));
         return new Quiz(markdown.html(question.text()), options);
     }

@@ -9,11 +9,7 @@ import quorumbook.repl.workbook.web.StageView;
 
 /** The page of a lesson's recorded run, in one language. */
 public record RunPage(Location location, String title, RecordedRun run, List<Caption> captions) {
-    /**
-     * A caption, which is shown until the next caption begins.
-     *
-     * @param from the id of the first frame (playback position) of the run at which it is shown
-     */
+    /** A caption, which is shown from the run's frame (playback position) with the id {@code from} until the next caption begins. */
     public record Caption(long from, String text) {}
 
     /**

@@ -65,8 +65,7 @@ public final class SiteRenderer {
         for (String name : names) {
             try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name))) {
                 String text = new String(in.readAllBytes(), UTF_8);
-                // A page at file:// cannot load modules. Wrapping the script in a strict-mode block keeps its names
-                // local, as in a module.
+                // A page at file:// cannot load modules. A strict-mode block keeps names local, as a module does.
                 files.put("assets/" + name, name.endsWith(".js") ? "'use strict';\n{\n" + text + "}\n" : text);
             }
         }
