@@ -35,9 +35,7 @@ public final class ExampleRecorder implements AutoCloseable {
     /** How long to wait for more output, because a watch fires after the input that caused it has returned. */
     private static final Duration QUIET_PERIOD = Duration.ofMillis(200);
 
-    /**
-     * Simulates the time to read a paragraph. A lesson may rely on what servers do meanwhile, such as deleting an empty container znode.
-     */
+    /** Simulates the time to read a paragraph. A lesson may rely on servers acting meanwhile, e.g. deleting an empty container znode. */
     private static final Duration READING_TIME = Duration.ofSeconds(1);
 
     private static final int MAX_QUIET_WAITS = 10;
