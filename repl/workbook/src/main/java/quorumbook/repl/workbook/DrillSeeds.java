@@ -6,10 +6,8 @@ import java.util.stream.LongStream;
 import quorumbook.labs.kit.Causes;
 
 /**
- * Chooses the seed for the next attempt at a drill: a troubleshooting exercise whose seed selects the cause of the problem. A cause that
+ * Chooses the seed for the next attempt at a drill, a troubleshooting exercise whose seed selects the cause of the problem. A cause that
  * the learner has solved recurs only after all other causes are solved.
- *
- * @param passed the seeds of the attempts that have passed
  */
 record DrillSeeds(Causes causes, Set<Long> passed) {
     /** Returns the seed, or a nearby one if the seed's cause is solved and another cause is not. */

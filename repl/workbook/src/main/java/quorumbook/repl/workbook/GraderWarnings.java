@@ -34,8 +34,7 @@ public final class GraderWarnings {
         Lab lab = content.lab(exercise).orElseThrow();
         int level = content.syllabus().javaLevel();
         if (level >= Runtime.version().feature()) {
-            // This JVM is not newer than the grader's Java, so the learner has already seen any too new syntax as a
-            // compile error.
+            // This JVM is not newer than the grader's, so newer syntax was already a compile error here.
             return Page.empty();
         }
 

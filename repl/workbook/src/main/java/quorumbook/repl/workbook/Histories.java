@@ -34,7 +34,6 @@ final class Histories {
         this.folder = folder;
     }
 
-    /** The histories in that folder, which need not exist. */
     static Histories in(Path folder) {
         return new Histories(folder);
     }

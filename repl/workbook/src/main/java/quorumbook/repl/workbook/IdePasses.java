@@ -27,14 +27,12 @@ public final class IdePasses {
                 ProgressSummary.of(journal.readFrom(0).entries()).hasOpenedAnswer(exercise.toString());
         String header =
                 Submission.header(lab, seed) + (hasOpenedAnswer ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
-        // If the source has marks that separate several files, line numbers count from each mark. Otherwise a header
-        // would shift them.
+        // A header would shift the line numbers, unless the source has file markers, which restart the count.
         String work = JavaSources.of(source).filter(JavaSources::isMarked).isPresent()
                 ? header + source
                 : source + "\n" + header;
         Solutions solutions = Solutions.in(Optional.of(journal.sibling("solutions")));
-        // Mark the stored solutions as this process's own, so that replacing one does not leave a numbered backup copy
-        // after each run.
+        // Treat the stored solutions as this process's own, or each run would back up the previous solution.
         solutions.adopt();
         solutions.save(exercise, work + new PromptVerdict(true, List.of(), List.of()).line());
         journal.append(ProgressSummary.entry("checked", exercise.toString(), JOURNAL_DETAILS));

@@ -29,7 +29,6 @@ public final class Journal {
         this.file = file;
     }
 
-    /** The journal in that file, which need not exist. */
     public static Journal at(Path file) {
         return new Journal(file);
     }

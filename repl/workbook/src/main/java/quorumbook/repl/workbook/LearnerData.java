@@ -39,8 +39,7 @@ record LearnerData(
         Screen screen = host.screen();
         LearnerProgress progress = LearnerProgress.of(journal, screen);
         Solutions solutions = Solutions.in(journal.map(each -> each.sibling("solutions")));
-        // The journal may lack a pass: copying another computer's data folder here replaces the journal, but keeps the
-        // stored solutions.
+        // The journal may lack passes: copying in another computer's data folder replaces it, but keeps solutions.
         content.syllabus().lessons().stream().filter(solutions::isStored).forEach(progress.summary()::markSolved);
         Optional<Path> folder = journal.map(each -> each.sibling(".").normalize());
         LessonDefinitions definitions = new LessonDefinitions(folder, content, host.interpreters(), screen);

@@ -38,9 +38,7 @@ final class LessonAutosave {
         savedInputs = 0;
     }
 
-    /**
-     * Saves the inputs followed by {@code line}, which states the last verdict. After a restart, they may be handed in without a new check.
-     */
+    /** Saves the inputs with {@code line}, which states the last verdict. After a restart they may be handed in without a restore. */
     void saveVerdict(String line) {
         if (!lesson.isSolved()
                 && lesson.program().isEmpty()

@@ -51,9 +51,7 @@ public final class LessonOffer {
         return needsServers() ? Optional.of("/task") : next;
     }
 
-    /**
-     * Whether the learner must still start the servers: all are down, and the task mentions {@code /start} (else a check may start them).
-     */
+    /** Whether the learner must still start the servers. Some checks start them, so the task must also mention {@code /start}. */
     private boolean needsServers() {
         AttemptSession session = lesson.session();
         boolean areAllDown = session.observation()
@@ -76,9 +74,7 @@ public final class LessonOffer {
         return wasOffered;
     }
 
-    /**
-     * The command to offer after an edit: {@code /check}, or {@code /check extended} if the learner has tried that and not yet passed it.
-     */
+    /** The command to offer after an edit: {@code /check}, or {@code /check extended} if that was requested and has not passed. */
     public String checkCommand() {
         return worksOnExtended ? "/check extended" : "/check";
     }

@@ -27,7 +27,6 @@ public final class ProgressSummary {
     private Optional<String> latest = Optional.empty();
     private boolean followsCorePath;
 
-    /** The progress in one lesson. */
     public record Lesson(int step, long seed, LessonStatus status, int tries, int hints) {
         private static Lesson untouched() {
             return new Lesson(0, 0, LessonStatus.OPENED, 0, 0);
@@ -48,7 +47,6 @@ public final class ProgressSummary {
         return progressSummary;
     }
 
-    /** The lesson that was open last. */
     public Optional<String> latest() {
         return latest;
     }
@@ -87,7 +85,6 @@ public final class ProgressSummary {
                         previous.hints));
     }
 
-    /** The seeds of the attempts that have passed. */
     Set<Long> passedSeeds(LessonId id) {
         return Set.copyOf(passedSeeds.getOrDefault(id.toString(), Set.of()));
     }

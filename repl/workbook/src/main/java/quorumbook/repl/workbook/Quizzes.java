@@ -31,10 +31,7 @@ public final class Quizzes {
         this.clock = clock;
     }
 
-    /**
-     * Whether the lesson's quiz is unlocked. Questions may reveal the solution, so an exercise must pass first. Other lessons must be
-     * opened.
-     */
+    /** Whether the quiz is unlocked: a lesson must be opened, and its exercise, if any, passed. Questions may reveal the solution. */
     public boolean isUnlocked(LessonId lesson) {
         return isUnlocked(lesson, data.progress().summary());
     }

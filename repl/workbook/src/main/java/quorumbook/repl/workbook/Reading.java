@@ -30,9 +30,7 @@ import quorumbook.repl.workbook.program.Examples;
  * once), and the input that is offered when the learner presses Enter.
  */
 public final class Reading {
-    /**
-     * After this many inputs other than the examples, the examples are no longer offered. One such input may be a variation of an example.
-     */
+    /** Examples are no longer offered after this many other inputs. A single other input may be a variation of an example. */
     private static final int INPUTS_TO_SKIP_EXAMPLES = 2;
 
     private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
@@ -232,9 +230,7 @@ public final class Reading {
                 : page;
     }
 
-    /**
-     * Whether to mention the quiz: at the last step of a lesson without an exercise. Other lessons mention it after the exercise passes.
-     */
+    /** Whether to mention the quiz: at the last step of a lesson without an exercise. With an exercise, a pass mentions it. */
     private boolean isTimeForQuiz() {
         boolean hasExercise = english.blocks().stream().anyMatch(Block.CheckHints.class::isInstance);
         return step == steps.size() - 1 && !hasExercise && !english.questions().isEmpty();

@@ -44,9 +44,7 @@ final class SubmissionInputs {
         return Stream.concat(before, typed.stream()).toList();
     }
 
-    /**
-     * Whether each {@code given("name")} in the definition has a value here. Otherwise it was written for another exercise, and would fail.
-     */
+    /** Whether each {@code given("name")} in the definition has a value. If not, it belongs to another exercise and would fail. */
     private static boolean fits(String definition, Map<String, String> given) {
         return GIVEN.matcher(definition).results().allMatch(asked -> given.containsKey(asked.group(1)));
     }

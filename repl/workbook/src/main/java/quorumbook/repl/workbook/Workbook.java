@@ -67,7 +67,6 @@ public final class Workbook implements AutoCloseable {
         this.navigator = new LessonNavigator(content, host, data, seeds);
     }
 
-    /** A workbook that stores nothing. */
     public static Workbook inMemory(AppContext app, CourseContent content, Screen screen, LongSupplier seeds) {
         return new Workbook(app, content, screen, Optional.empty(), seeds, app::clusters);
     }
