@@ -41,8 +41,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
-        // Unknown arguments in a script are ignored. But reject a misspelt "extended", or an ordinary pass would be
-        // taken for an extended pass.
+        // Scripts ignore unknown arguments. But a misspelt "extended" must not seem to pass the extended check.
         if (!asksForExtended(arguments) && arguments.all().stream().anyMatch(word -> word.matches("(?i)-*ex.*"))) {
             return Reply.refused(Message.of(
                     "/check does not take \"{0}\". Type /check, /check details or /check extended.", arguments.text()));
@@ -122,8 +121,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 .then(extendedAdvice(workbook, report))
                 .then(workbook.openProgram().map(LearnerProgram::editedNote).orElse(Page.empty()))
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
-        // The work can be empty: the learner may have solved the exercise with an external program, without typing
-        // anything here.
+        // The work is empty if the learner solved the exercise with an external program.
         Optional<String> work = repeats
                 ? Optional.empty()
                 : checkedWork.call().map(text -> lesson.handIn().noteVerdict(text, report));

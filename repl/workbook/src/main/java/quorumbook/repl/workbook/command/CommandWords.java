@@ -46,8 +46,7 @@ final class CommandWords {
             case TIMELINE -> "\\S+|--html .+";
             case WATCH -> "--extended( .+)?|" + FILE;
             case ASK, HELP, JOIN, PREDICT, SEARCH -> ".*";
-            // The handlers of these commands validate the arguments, because they know which servers, names or options
-            // exist.
+            // The handlers of these commands validate the arguments, since they know the valid values.
             case START, STOP, KILL, RESTART, PAUSE, RESUME, ISOLATE, REJOIN, WIPE -> ".*";
             case CONFIG, DROP, LANGUAGE, LOGS, PLAY, SYSTEM, WEB -> ".*";
         };

@@ -75,8 +75,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
         CourseContent content = workbook.content();
         Optional<String> solution = workbook.solutions().of(id);
         Optional<History> history = workbook.latestPass(lab);
-        // Only the answers of a drill (a troubleshooting exercise) depend on the seed, and a drill's stored solution
-        // always states the seed.
+        // Only the answers of a drill (troubleshooting exercise) depend on the seed. Its solution states the seed.
         long seed = solution.map(text -> Submission.answeredSeed(lab, text).orElse(0))
                 .or(() -> history.map(passed -> passed.given().seed()))
                 .orElse(0L);
@@ -117,9 +116,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 : InputReader.write(current).stripTrailing();
     }
 
-    /**
-     * The learner's own inputs: without failed inputs and the first run of each lesson example, except for declarations that are needed.
-     */
+    /** The learner's own inputs. Omits failed inputs and the first run of each lesson example, except for needed declarations. */
     private static List<String> ownWork(Lesson lesson, List<Typed> inputs) {
         List<String> examples = lesson.blocks().stream()
                 .flatMap(block -> block instanceof Block.Run run ? Stream.of(run.source()) : Stream.empty())

@@ -44,8 +44,7 @@ final class EditCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, CommandArguments arguments) throws InterruptedException {
-        // Start the session before the editor opens, because the learner is asked to confirm if starting it ends
-        // another attempt.
+        // Start the session before the editor opens: the learner must confirm if that ends another attempt.
         workbook.session().start();
         if (arguments.text().equals(STARTER)) {
             return restoreStarter(workbook);

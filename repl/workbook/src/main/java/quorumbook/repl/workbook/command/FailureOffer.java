@@ -20,9 +20,7 @@ final class FailureOffer {
 
     private FailureOffer() {}
 
-    /**
-     * Builds the offer; empty if the last check has no failure page. Without a desktop, writes the failure page to a file and links to it.
-     */
+    /** Builds the offer; empty if the last check has no failure page. Without a desktop, writes that page to a file. */
     static Page make(Workbook workbook, boolean hasDesktop) {
         Optional<FailurePage> failure = LastFailure.build(workbook.session());
         if (failure.isEmpty()) {

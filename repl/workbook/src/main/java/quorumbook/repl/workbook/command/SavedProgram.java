@@ -163,8 +163,7 @@ final class SavedProgram {
                     "A job cannot get the value of {0}. Declare a variable with the expression that made it.",
                     String.join(", ", variables.missingResults())));
         }
-        // Compile the call inside a method: directly in a class it would be an initializer, which must not loop
-        // forever.
+        // Compile the call in a method. Directly in a class it would be an initializer, which cannot loop forever.
         String asMethod = "void backgroundCall() throws Throwable {\n"
                 + ParsedInput.of(call).terminated() + "\n}";
         List<CompileProblem> errorsOfCall = program.errorsOfOtherFile("", variables.declarations() + asMethod);

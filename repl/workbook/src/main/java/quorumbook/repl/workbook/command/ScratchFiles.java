@@ -25,9 +25,7 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LessonDefinitions;
 import quorumbook.repl.workbook.program.SourceEdits;
 
-/**
- * Manages the file that {@code /edit} opens in a lesson without a program. The file holds Java definitions and code that did not compile.
- */
+/** Manages the file that {@code /edit} opens in a lesson without a program. The file has the definitions, and Java that did not compile. */
 final class ScratchFiles {
     /** The session's definitions when each file was last run. */
     private final Map<Path, List<String>> known = new HashMap<>();

@@ -58,9 +58,7 @@ final class StrayInput {
                 : Optional.of(generalAdvice());
     }
 
-    /**
-     * Whether the text may answer a prediction question: words or numbers that are neither Java nor a command, such as {@code yes yes no}.
-     */
+    /** Whether the text may answer a prediction: words or numbers that are neither Java nor a command, such as {@code yes yes no}. */
     static boolean mayBeAnAnswer(String text, Predicate<String> isDeclared) {
         String line = text.replaceAll("[,，、]", ", ").strip();
         return line.matches("\\d+[, ][\\d, ]+")
