@@ -119,10 +119,7 @@ public final class Attempt implements AutoCloseable {
         }
     }
 
-    /**
-     * Calls {@link Lab#beforeAction}, then runs the learner's action on servers, such as a kill, and records the evidence that it took
-     * effect.
-     */
+    /** Calls {@link Lab#beforeAction}, runs the learner's action on servers (such as a kill), and records the proofs of its effect. */
     public List<Proof> act(Supplier<List<Proof>> action) {
         lab.beforeAction(bench);
         Instant begun = bench.clock().instant();

@@ -11,10 +11,7 @@ import quorumbook.labs.history.Note;
  * been given in place of the earlier answers, so the learner need not repeat the experiment for a check that demands an answer before it.
  */
 public final class Corrections {
-    /**
-     * Marks a prediction as a correction, in its {@code situation} map. Histories of 1.3.0 and earlier lack the flag, and so keep their
-     * verdicts.
-     */
+    /** Marks a correction in a prediction's {@code situation}. Histories of 1.3.0 and earlier lack it, and so keep their verdicts. */
     static final Note<Boolean> CORRECTS = Note.flag("corrects an earlier answer");
 
     private Corrections() {}

@@ -34,10 +34,7 @@ public final class ExtendedCheck {
         return isIn(history) ? history.untilLast(BEGUN.name()) : history;
     }
 
-    /**
-     * Makes unknown verdicts advise {@code /check extended}. A check does not know which command ran it, so its own advice names
-     * {@code /check}.
-     */
+    /** Makes unknown verdicts advise {@code /check extended}. A check cannot know which command ran it, and advises {@code /check}. */
     static Report withExtendedAdvice(Report report) {
         List<Report.Judged> judged = report.judged().stream()
                 .map(each -> new Report.Judged(each.check(), withExtendedAdvice(each.verdict())))

@@ -25,9 +25,7 @@ public interface LabAdvice {
         return Optional.empty();
     }
 
-    /**
-     * Why the prompt refuses to run this Kafka tool command now, and what to do first. Empty to run it. A submission's lines always run.
-     */
+    /** Why the prompt refuses this Kafka tool command now, and what to do first. Empty to run it. A submission is never refused. */
     default Optional<String> reasonToRefuseTool(Bench bench, String line) {
         return Optional.empty();
     }

@@ -56,9 +56,7 @@ public interface LabCommands {
         return Settling.isOver(members, seen);
     }
 
-    /**
-     * An extra condition for {@code /await}. After the servers have settled, {@code /await} waits up to 20 s more until this returns true.
-     */
+    /** An extra condition for {@code /await}, which waits up to 20 s for it to become true after the servers have settled. */
     default boolean isAtRest(Bench bench) throws Exception {
         return true;
     }

@@ -49,9 +49,7 @@ public interface LabQuestions {
         return List.of();
     }
 
-    /**
-     * Whether the learner has run the experiment that answers the question. The prompt shows no ✓ for an answer that is given afterwards.
-     */
+    /** Whether the learner has run the experiment that answers the question. An answer after that gets no ✓ at the prompt. */
     default boolean isExperimentDone(Bench bench, String question) throws Exception {
         return false;
     }

@@ -4,9 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import quorumbook.labs.search.FailedCase;
 
-/**
- * Receives the progress of a fault search, to show it to a waiting learner. It is called on the trial's thread. A grader sets no listener.
- */
+/** Receives the progress of a fault search, for a waiting learner. It is called on the trial's thread. Grading has no listener. */
 public interface SearchListener {
     SearchListener NONE = new SearchListener() {};
 
@@ -25,9 +23,7 @@ public interface SearchListener {
      */
     default void lastFailurePasses(boolean faultHappened) {}
 
-    /**
-     * For an author: extends each search that uses random walks (cases with random faults), so that it runs the walks up to this number.
-     */
+    /** For an author: each search that uses random walks (cases with random faults) also runs the walks up to this number. */
     default int walks() {
         return 0;
     }

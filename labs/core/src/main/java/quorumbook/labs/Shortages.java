@@ -37,9 +37,7 @@ final class Shortages {
                 .or(() -> machine.findShortage(Resource.DISK, lab.diskMegabytes()));
     }
 
-    /**
-     * Finds the shortage that explains a trial that did not pass. A fail needs evidence: a server crash or an error that names the limit.
-     */
+    /** Finds a shortage that explains the result. A low limit excuses a failure only if it crashed a server or an error names it. */
     Optional<Shortage> after(Report report) {
         if (report.outcome() == Verdict.Outcome.PASS) {
             return Optional.empty();
