@@ -20,9 +20,7 @@ public final class Pace {
     private static final long SAMPLE_CPU_NANOS = Duration.ofMillis(20).toNanos();
 
     private static final long MAX_SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
-    /**
-     * One sample accounts for at most this much elapsed time. In a longer gap the machine may have been suspended, as when a laptop sleeps.
-     */
+    /** One sample accounts for at most this much time. In a longer gap the machine may have been suspended, as when a laptop sleeps. */
     private static final long MAX_COVERED_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** All waits share the latest sample. Otherwise the samples of a search's many cases would take CPU time from the program. */
@@ -76,9 +74,7 @@ public final class Pace {
         }
     }
 
-    /**
-     * Adds the spare CPU time since this wait's last sample. Reuses a recent sample of another wait if possible, and otherwise measures.
-     */
+    /** Adds the spare CPU time since this wait's last sample. Reuses a recent sample of another wait, or else measures anew. */
     public void sample() {
         Sample sample = sharedOrNew();
         spareCpuNanos += sample.share() * Math.min(sample.ended() - lastSampleNanos, MAX_COVERED_NANOS);
