@@ -37,9 +37,7 @@ public interface Backend {
         }
     }
 
-    /**
-     * Stops pulling images in advance for later exercises. Use it in a command that runs one exercise, whose exit would cancel such pulls.
-     */
+    /** Stops pulling images for later exercises. Use it in a command that runs one exercise, whose exit would cancel such pulls. */
     default void disableBackgroundPulls() {}
 
     /** Whether this backend can start servers of this software on this system now, without a download. */

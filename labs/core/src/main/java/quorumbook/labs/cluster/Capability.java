@@ -18,9 +18,7 @@ public enum Capability {
     CUT_KAFKA_LINK,
     /** Delay the traffic between two ZooKeeper servers. */
     DELAY_ZOOKEEPER_LINK,
-    /**
-     * Freeze the learner's program. No backend lists this capability, because it depends on where the program runs, and not on the servers.
-     */
+    /** Freeze the learner's program. No backend lists this, because it depends on where the program runs, and not on the servers. */
     PAUSE_PROGRAM;
 
     /** The capabilities in {@code demanded} that are not in {@code supported}. {@link #PAUSE_PROGRAM} never counts as missing. */

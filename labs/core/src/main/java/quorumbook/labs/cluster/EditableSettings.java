@@ -64,10 +64,7 @@ public record EditableSettings(Map<String, String> patterns) {
         patterns = Map.copyOf(patterns);
     }
 
-    /**
-     * Returns a copy that also allows this key, with the values that match the pattern. Add no key that names a class, a file or an
-     * address.
-     */
+    /** Returns a copy that also allows this key, with values that match the pattern. Add no key that names a class, file or address. */
     public EditableSettings with(String key, String valuePattern) {
         Map<String, String> all = new HashMap<>(patterns);
         all.put(key, valuePattern);

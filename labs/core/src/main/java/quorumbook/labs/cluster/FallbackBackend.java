@@ -22,10 +22,7 @@ final class FallbackBackend implements Backend {
     private final Consumer<String> onFallback;
     private final State state;
 
-    /**
-     * Shared with the backend that {@link #onStandardPorts} returns, so that the playground and the lessons switch to the fallback
-     * together.
-     */
+    /** Shared with the backend from {@link #onStandardPorts}, so that the playground and the lessons switch to the fallback together. */
     private static final class State {
         final Set<Software> pulling = ConcurrentHashMap.newKeySet();
         final Set<Software> failed = ConcurrentHashMap.newKeySet();

@@ -8,10 +8,7 @@ package quorumbook.labs.cluster;
  * @param remedy what the user can do about it; empty if there is nothing to do
  */
 public record Finding(Level level, String subject, String found, String remedy) {
-    /**
-     * {@code GOOD} needs no attention, {@code NOTE} is harmless but worth knowing, and {@code BAD} prevents exercises from running this
-     * way.
-     */
+    /** {@code GOOD} needs no attention, {@code NOTE} is worth knowing, and {@code BAD} means that exercises cannot run as configured. */
     public enum Level {
         GOOD,
         NOTE,

@@ -11,9 +11,7 @@ import quorumbook.labs.text.Texts;
 public enum PortRange {
     /** For a server that can use any free port. */
     ANY(10_000, 11_000),
-    /**
-     * For ports that are drawn from the seed and named in a lesson. Learners' saved answers contain them, so this range must not change.
-     */
+    /** For ports that are drawn from the seed and named in a lesson. Saved answers contain them, so this range must not change. */
     GIVEN(21_000, 9_000);
 
     private final int first;
