@@ -61,9 +61,7 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
                 node.equals(writer(software)) ? new ContainerSpec.Archive.Write(volume(image)) : of(image);
     }
 
-    /**
-     * Does the training run: starts the cluster, waits until it is ready, and gracefully stops the node that writes the archive on exit.
-     */
+    /** Does the training run: starts the cluster, waits until it is ready, and gracefully stops the node that writes the archive. */
     void create(Software software, ImageStore.LocalImage image, ContainerLaunch launch) {
         removeVolume(volume(image));
         engine.call(

@@ -54,10 +54,7 @@ final class ContainerConditions {
                         ContainerNode::id, node -> listed(node, states.getOrDefault(node.container(), ""))));
     }
 
-    /**
-     * The condition for a state from Docker's container list. That list lags, so an unexpected state is checked by inspecting the
-     * container.
-     */
+    /** Converts a state from Docker's container list. That list lags, so an unexpected state is checked by inspecting the container. */
     private Condition listed(ContainerNode node, String state) {
         boolean expectedDown = down.contains(node.id());
         return switch (state) {

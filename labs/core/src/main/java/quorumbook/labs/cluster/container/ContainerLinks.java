@@ -49,7 +49,7 @@ final class ContainerLinks implements LinkDriver {
     @Override
     public List<String> cut(NodeId one, NodeId other) {
         if (!resources.node(other).isRunning()) {
-            // A stopped node has no address, so restore() sets the routes when it starts.
+            // A stopped node has no address, so reapplyCuts() sets the routes when the node starts.
             cuts.put(Set.of(one, other), Map.of());
             return List.of(Texts.of("{0} is not running, and the link stays cut when it starts", other));
         }

@@ -38,9 +38,7 @@ public record Labels(String home, String run) {
         return new Labels(home(run.state().resolve("containers-home")), run.id());
     }
 
-    /**
-     * The labels for resources that end with the run. They include Testcontainers' labels, so that its clean-up container Ryuk finds them.
-     */
+    /** The labels for resources that end with the run. They include Testcontainers' labels, for its clean-up container Ryuk. */
     public Map<String, String> ofRun() {
         Map<String, String> labels = new LinkedHashMap<>(DockerClientFactory.DEFAULT_LABELS);
         labels.put(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, DockerClientFactory.SESSION_ID);
