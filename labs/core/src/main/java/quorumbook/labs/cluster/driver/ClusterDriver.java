@@ -83,9 +83,7 @@ public interface ClusterDriver extends AutoCloseable {
 
     boolean isClosed();
 
-    /**
-     * Shuts down every server and removes everything that was created. It does not wait for the cluster's lock, and may be called again.
-     */
+    /** Shuts down every server and removes all that was created. It does not wait for the cluster's lock, and may be called again. */
     @Override
     void close();
 }

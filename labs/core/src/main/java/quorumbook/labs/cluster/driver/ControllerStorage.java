@@ -21,9 +21,7 @@ import quorumbook.labs.text.Texts;
 final class ControllerStorage {
     private ControllerStorage() {}
 
-    /**
-     * Formats the node, and returns a sentence that says so. Empty if the node is not the migration's controller, or is already formatted.
-     */
+    /** Formats the node, and returns a sentence that says so. Empty if it is not the migration's controller, or is already formatted. */
     static List<String> formatIfNeeded(ClusterDriver driver, NodeId id) throws IOException {
         NodeSpec node = driver.spec().node(id);
         if (!node.equals(KafkaOnZooKeeper.KRAFT_CONTROLLER)
