@@ -26,9 +26,7 @@ final class AnswerChooser {
     private final List<String> remarks = new ArrayList<>();
     private final Map<String, Handed> handed = new LinkedHashMap<>();
 
-    /**
-     * How well a file's name and folder match an exercise, from best to worst. An id such as {@code zookeeper/tree} begins with its track.
-     */
+    /** How well a file's name and folder match an exercise, from best to worst. A track is the first part of an exercise's id. */
     private enum Rank {
         IN_ITS_TRACK,
         EXACT_NAME,
@@ -101,10 +99,7 @@ final class AnswerChooser {
                                 "No exercise has the name of {0}. Rename it if it is an answer.", names(unnamed)))));
     }
 
-    /**
-     * The files that are not named after an exercise but may be answers. If the submission has code that is named after an exercise, only
-     * files with ".jsh" in their name count.
-     */
+    /** The possible answers that are not named after an exercise. If other code has such a name, only ".jsh" files count. */
     private List<Found> unnamed() {
         boolean hasAnswers = !inventory.exercises().isEmpty();
         List<Found> all = inventory.files().stream()

@@ -52,7 +52,7 @@ final class Downloads {
         this.entries = entries;
     }
 
-    /** Reads the entries of a folder or archive as a download. Empty unless at least half of the names follow one site's pattern. */
+    /** Reads a folder's entries as a download. Empty unless at least half of the names follow one site's pattern. */
     static Optional<Download> in(List<Item> entries) {
         return new Downloads(entries).read();
     }
@@ -106,10 +106,7 @@ final class Downloads {
                 remarks));
     }
 
-    /**
-     * Uses the learner's name as the key, because Moodle's participant number differs in each assignment. The number is added only for
-     * learners who are anonymous or have the same name.
-     */
+    /** Uses the name as the key, as Moodle's number differs in each assignment. Only anonymous or duplicate names get the number. */
     private List<Upload> moodle() {
         Map<Item, Matcher> names = matching(MOODLE);
         Map<String, Set<String>> numbers = names.values().stream()
@@ -162,9 +159,7 @@ final class Downloads {
         return uploads;
     }
 
-    /**
-     * Blackboard's names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, a text file that gives the user's full name.
-     */
+    /** The names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, a text file with the user's full name. */
     private List<Upload> blackboard() {
         Map<String, TreeMap<String, List<Item>>> attempts = new TreeMap<>();
         Map<Item, Matcher> names = matching(BLACKBOARD);
@@ -217,7 +212,7 @@ final class Downloads {
         }
     }
 
-    /** Extracts USER from TITLE_USER. Both parts may contain underscores, so the title is found as the common prefix of all names. */
+    /** Extracts USER from TITLE_USER. Both may contain underscores, so the title is found as the common prefix of all names. */
     private static String withoutTitle(String prefix, Set<String> all) {
         int end = prefix.lastIndexOf('_');
         while (end > 0) {

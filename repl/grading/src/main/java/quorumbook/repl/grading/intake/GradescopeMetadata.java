@@ -21,10 +21,7 @@ public record GradescopeMetadata(JsonNode root) {
     /** The name of the copied file. It cannot clash with a learner's folder, whose name never begins with a dot. */
     public static final String FILE = ".submission_metadata.json";
 
-    /**
-     * Reads {@link #FILE}; empty if the folder has no such file. A file that is not JSON is ignored, because the verdicts must still be
-     * written.
-     */
+    /** Reads {@link #FILE} if it exists. A file that is not JSON is ignored, because the verdicts must still be written. */
     public static Optional<GradescopeMetadata> in(Path formatFolder) throws IOException {
         Path file = formatFolder.resolve(FILE);
         try {
@@ -37,9 +34,7 @@ public record GradescopeMetadata(JsonNode root) {
         }
     }
 
-    /**
-     * Returns a copy of the intake with the submission's time and its first author, so that a deadline extension for that author can apply.
-     */
+    /** Returns a copy with the submission's time and first author, so that a deadline extension for that author can apply. */
     public Intake describe(Intake intake) {
         JsonNode user = root.path("users").path(0);
         Identity author = new Identity(
@@ -50,7 +45,7 @@ public record GradescopeMetadata(JsonNode root) {
         return intake.with(author, intake.revisions()).with(new SiteUpload("", time(root.path("created_at"))));
     }
 
-    /** The due time of the assignment, followed by each author's due time, which differs if the author has an extension on Gradescope. */
+    /** The assignment's due time, and then each author's due time, which differs if the author has an extension on Gradescope. */
     public List<Arrival> dueTimes() {
         return Stream.concat(Stream.of(root), root.path("users").valueStream())
                 .map(each -> time(each.path("assignment").path("due_date")))

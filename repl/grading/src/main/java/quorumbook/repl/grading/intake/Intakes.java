@@ -71,9 +71,7 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
                 .toList();
     }
 
-    /**
-     * The general remarks, and then each learner's remarks after the learner's key. Learners with work that cannot be graded come first.
-     */
+    /** The general remarks, then each learner's remarks with the learner's key. Learners with ungradable work come first. */
     public List<String> allRemarks() {
         return Stream.concat(
                         remarks.stream(),

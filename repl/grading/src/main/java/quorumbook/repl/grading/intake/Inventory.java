@@ -89,7 +89,7 @@ final class Inventory {
         return allNames;
     }
 
-    /** One reason for each part of the submission that could not be searched. Such a part may contain an answer to any exercise. */
+    /** A reason for each part of the submission that could not be searched, and so may contain an answer to any exercise. */
     List<Handed> obstacles() {
         return obstacles;
     }
@@ -208,7 +208,7 @@ final class Inventory {
         });
     }
 
-    /** If the item is a text that the learner typed into a course site, adds the answers in it. Returns whether any answer was added. */
+    /** If the item is a text typed into a course site, adds the answers in it. Returns whether any answer was added. */
     private boolean addOnlineText(List<String> path, Item item) {
         if (item.kind() != Item.Kind.FILE || !OnlineText.isFileName(item.name())) {
             return false;

@@ -18,9 +18,7 @@ final class OnlineText {
         return file.equals("onlinetext.html") || file.equals("text.html");
     }
 
-    /**
-     * The answers by exercise. Each begins with the header comment that {@code /submit} writes. Other text may be a message to the teacher.
-     */
+    /** The answers by exercise. Each begins with the header that {@code /submit} writes. Other text may be a note to the teacher. */
     static Map<String, String> answers(String html, Collection<String> known) {
         List<String> exercises = List.copyOf(known);
         Map<String, String> answers = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** One version of a learner's answer to an exercise. A later version may have replaced it. */
 public record Revision(String exercise, Handed.Text text, Arrival arrival) {
 
-    /** Decodes a file from the classroom server like any other submission, so that it gives the same text. Empty if it is not an answer. */
+    /** Decodes a classroom's file like any other submission, so that it gives the same text. Empty if it is not an answer. */
     public static Optional<Revision> of(String exercise, byte[] file, Arrival arrival) {
         List<Item> items = new ArrayList<>();
         Tar.visit(exercise + ".jsh", Item.Kind.FILE, new ByteArrayInputStream(file), (path, item) -> items.add(item));

@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Message;
 
 /** Reads a 7z archive in memory. Its files are compressed as one stream, so it is read in order and with the limits of a {@link Tar}. */
 final class SevenZip {
-    /** The memory limit for unpacking. 7-Zip shrinks its dictionary to the size of the content, but other programs declare up to 64 MiB. */
+    /** The memory limit. 7-Zip shrinks its dictionary to the size of the content, but other programs declare up to 64 MiB. */
     private static final int MEMORY_KIB = 80 * 1024;
 
     private SevenZip() {}

@@ -20,7 +20,7 @@ record SubmissionDetector(Collection<String> known) {
                 : Set.of();
     }
 
-    /** Whether two items contain answers to the same exercise. That indicates two learners, and not one learner's weekly folders. */
+    /** Whether two items have answers to the same exercise. That indicates two learners, not one learner's weekly folders. */
     boolean shareAnExercise(List<Item> items) {
         Set<String> seen = new HashSet<>();
         return items.stream().flatMap(item -> exercisesIn(item).stream()).anyMatch(exercise -> !seen.add(exercise));
