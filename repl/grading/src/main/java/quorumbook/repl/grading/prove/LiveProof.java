@@ -47,7 +47,7 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
 
     private static final Duration TIME_PER_WALK = Duration.ofSeconds(5);
 
-    /** With at least this many answers, building the JVM's class data sharing (CDS) archives saves more start-up time than it takes. */
+    /** With at least this many answers, building the class data sharing (CDS) archives saves more start-up time than it takes. */
     private static final int ANSWERS_WORTH_ARCHIVES = 20;
 
     private static final int TRANSCRIPT_LINES = 30;
