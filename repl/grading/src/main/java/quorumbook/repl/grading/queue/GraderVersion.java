@@ -32,7 +32,7 @@ public record GraderVersion(String program, String course) {
                 Sha256.of(course.toString()).substring(0, DIGEST_LENGTH));
     }
 
-    /** The reason why a worker with this version refuses the jobs of a run with the given version; empty if the worker accepts them. */
+    /** Why a worker with this version refuses the jobs of a run with the given version; empty if the worker accepts them. */
     public Optional<String> refusal(GraderVersion run) {
         if (!program.equals(run.program)) {
             return Optional.of("the worker has Quorumbook %s, and the run has %s. Install the same version on both."

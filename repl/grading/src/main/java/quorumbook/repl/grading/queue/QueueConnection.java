@@ -36,9 +36,7 @@ public final class QueueConnection {
         return bootstrap;
     }
 
-    /**
-     * The message for a queue that does not answer. It mentions TLS, because a client without TLS gets no specific error from the broker.
-     */
+    /** The message for a queue that does not answer. It mentions TLS, because a client without TLS gets no specific error. */
     public String unreachableMessage() {
         return "The queue at " + bootstrap + " does not answer."
                 + (settings.containsKey(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)

@@ -39,7 +39,7 @@ public record RunTopics(GraderVersion version, String folder, long started) {
                         new GraderVersion(name.group(1), name.group(2)), name.group(3), Long.parseLong(name.group(4))));
     }
 
-    /** The jobs topic's only partition. With several, the share group would divide the workers among them and leave some workers idle. */
+    /** The only partition for jobs. With several, the share group would divide the workers among them and leave some idle. */
     public TopicPartition jobs() {
         return new TopicPartition(JOBS_PREFIX + suffix(), 0);
     }
