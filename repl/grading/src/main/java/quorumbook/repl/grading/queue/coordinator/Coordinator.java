@@ -108,9 +108,7 @@ public final class Coordinator {
         }
     }
 
-    /**
-     * Reads and deletes the topics of earlier runs. Workers continue without their coordinator, so the topics may hold hours of results.
-     */
+    /** Reads and deletes earlier runs' topics. Workers continue without a coordinator, so the topics may hold hours of results. */
     private void takeOverEarlierTopics(QueueAdmin admin) throws IOException, InterruptedException {
         for (RunTopics run : ofThisFolder(admin.runsWithResults())) {
             try (ResultReader reader = new ResultReader(

@@ -12,7 +12,6 @@ public interface CoordinatorListener {
     /** Called when the receipt of this result has been written to disk. */
     void recorded(AttemptResult result);
 
-    /** Reports a normal event. */
     void info(String sentence);
 
     /** Reports a problem that may need the teacher's attention. */
