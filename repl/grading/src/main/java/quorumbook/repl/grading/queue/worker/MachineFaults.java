@@ -10,7 +10,7 @@ import quorumbook.repl.grading.run.GradedRun;
 final class MachineFaults {
     private static final int MAX_FAILED_JOBS_IN_A_ROW = 3;
 
-    /** Once a job has been delivered this many times, an infrastructure failure becomes its result, so that the teacher sees the reason. */
+    /** From this delivery count on, an infrastructure failure becomes the job's result, so that the teacher sees the reason. */
     private static final int LAST_DELIVERY = 3;
 
     private final Set<String> failed = new HashSet<>();

@@ -22,9 +22,7 @@ import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.GradedRun;
 
-/**
- * Judges queue jobs one at a time. Each slot has its own consumer, since a consumer that renews a job's lock fetches no more (KAFKA-21760).
- */
+/** Judges queue jobs one at a time. Each slot has its own consumer, since a consumer that renews a lock cannot fetch (KAFKA-21760). */
 final class Slot {
     private static final Logger LOG = LoggerFactory.getLogger(Slot.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);

@@ -11,7 +11,6 @@ public interface WorkerListener {
     /** Called when the broker has stored this result. */
     void judged(Job job, AttemptResult result);
 
-    /** Reports a normal event. */
     void info(String sentence);
 
     /** Reports a problem that may need the attention of the worker's operator. */
