@@ -76,10 +76,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
         return results.flatMap(result -> gradebook.scored(result.learner(), exercise).stream());
     }
 
-    /**
-     * The review list: the submissions whose points a teacher should confirm, except for the {@link #openCases} and {@link #changed}
-     * results.
-     */
+    /** The review list: submissions whose points a teacher should confirm, without {@link #openCases} and {@link #changed}. */
     public List<Group> toReview() {
         return groups().stream()
                 .map(group -> new Group(

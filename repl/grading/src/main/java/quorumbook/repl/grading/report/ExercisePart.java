@@ -28,7 +28,7 @@ import quorumbook.repl.page.timeline.Timeline;
 public final class ExercisePart {
     /** If a timeline has more moments (numbered entries) than this, consecutive acknowledged operations are merged. */
     private static final int MERGE_THRESHOLD = 200;
-    /** A timeline with more moments than this after merging is not drawn, because it would be unreadable and slow in a browser. */
+    /** A timeline with more moments even after merging is not drawn, because it would be unreadable and slow in a browser. */
     private static final int MAX_MOMENTS = 800;
 
     private static final int MAX_LINKS = 5;

@@ -34,9 +34,7 @@ public final class FileName {
         return stem.replaceAll("-$", "") + "--" + Sha256.of(name).substring(0, DIGITS);
     }
 
-    /**
-     * Maps each learner's key to a file name: the key if it is safe, else the learner's name in any alphabet. A hash resolves collisions.
-     */
+    /** Maps each learner's key to a file name: the key if it is safe, else the name in any alphabet. A hash resolves collisions. */
     public static Map<String, String> readable(Collection<String> keys, UnaryOperator<String> names) {
         Map<String, String> files = new HashMap<>();
         keys.stream()

@@ -47,9 +47,7 @@ public final class Gradebook {
         }
     }
 
-    /**
-     * Of two results for one learner and exercise, the later result counts. Exercises that are not in the course come last, sorted by id.
-     */
+    /** Of two results for a learner and exercise, the later result counts. Exercises outside the course come last, sorted by id. */
     Gradebook(Collection<Scored> results, ClassInfo info) {
         this.info = info;
         List<String> order = info.order();
@@ -93,7 +91,6 @@ public final class Gradebook {
         return learnersWithName.getOrDefault(name(learner), 0L) > 1;
     }
 
-    /** The file name of the learner's page. */
     String file(String learner) {
         return files.get(learner) + ".html";
     }

@@ -53,9 +53,7 @@ public record MarkingScreen(
         return work(shown).byGrader();
     }
 
-    /**
-     * The learner's latest submitted texts that do not count, such as a late text that earns fewer points than the text that was on time.
-     */
+    /** The learner's latest texts that do not count, such as a late text that earns less than the text that was on time. */
     public List<String> otherVersions() {
         return work(shown).latest().stream()
                 .filter(each -> !each.submitted().equals(shown.result().submitted()))
@@ -110,9 +108,7 @@ public record MarkingScreen(
                 .get(Math.floorMod(position() + places, group.members().size())));
     }
 
-    /**
-     * The link to open after saving: the next submission to review if this submission was on the review list, else the group's next member.
-     */
+    /** The link to open after saving: the next submission to review if this one was on the review list, else the next in its group. */
     public String afterSaving() {
         if (shown.is(Adjustment.Flag.CHANGED)) {
             return page.changed().stream()

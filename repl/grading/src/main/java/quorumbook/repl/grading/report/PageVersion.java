@@ -53,7 +53,6 @@ public final class PageVersion {
         return Sha256.of(content.toString());
     }
 
-    /** Inserts the version into the page's HTML head. */
     static String stamp(String page, String version) {
         return page.replaceFirst("<title>", element(version) + "\n<title>");
     }

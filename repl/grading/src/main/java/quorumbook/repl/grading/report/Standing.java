@@ -5,9 +5,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/**
- * A learner's status in one exercise. Each status has a symbol and a word besides its colour, so that colour is never the only indication.
- */
+/** A learner's status in one exercise. Each status has a symbol and a word, so that its colour is never the only indication. */
 public enum Standing {
     PASS("✓", Texts.of("pass"), "all claims hold"),
     FAIL("✗", Texts.of("fail"), "a claim does not hold"),
