@@ -18,9 +18,7 @@ public final class ResultJson {
 
     private static final String LEFT_OUT_CODE = "leftOutCode";
 
-    /**
-     * Results up to version 1.11.0 have this note instead of the field {@code leftOutCode}. Do not change it when the message is reworded.
-     */
+    /** Results up to version 1.11.0 have this note instead of {@code leftOutCode}. It must stay if the message is reworded. */
     private static final String LEFT_OUT_NOTE_OF_1_11 =
             "The check does not run this code, which changes a variable of your program:";
 
