@@ -29,7 +29,7 @@ public enum Column {
     EMAIL("email", "emailaddress", "emailadresse", "邮箱", "电子邮箱", "电子邮件"),
     SECTION("section"),
     ROLE("role"),
-    /** A column that the teacher adds, to assign submissions to a student. It lists the submissions' keys (their names in the results). */
+    /** A column that the teacher adds, to assign submissions to a student by their keys (their names in the results). */
     KEYS("quorumbook"),
     GRADE("grade", "bewertung"),
     MAXIMUM_GRADE("maximumgrade", "bestwertung"),
@@ -49,9 +49,7 @@ public enum Column {
         this.headings = Set.of(headings);
     }
 
-    /**
-     * The column with this heading. Case, accents, spaces and punctuation are ignored. For a heading such as 学号/工号, either part may match.
-     */
+    /** The column with this heading, ignoring case, accents, spaces and punctuation. Either part of a heading like 学号/工号 may match. */
     static Optional<Column> withHeading(String heading) {
         return Stream.concat(Stream.of(heading), PARTS.splitAsStream(heading))
                 .map(Spelling::letters)

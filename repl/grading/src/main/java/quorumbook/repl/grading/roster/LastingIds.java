@@ -21,10 +21,7 @@ public final class LastingIds {
                                 .add(person)));
     }
 
-    /**
-     * The ids to store for a person: their submissions' keys and the digests of their name and ids. Ids that several people share are
-     * omitted.
-     */
+    /** The ids to store for a person: submission keys, and digests of the name and ids. Ids that several people share are omitted. */
     public List<String> of(Person person) {
         return all(person).filter(this::isUnique).toList();
     }

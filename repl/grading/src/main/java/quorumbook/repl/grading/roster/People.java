@@ -18,9 +18,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 
-/**
- * The people of a class, and the keys that name their submissions. The classroom, gradebooks, extensions and overrides all use this lookup.
- */
+/** The people of a class, and the keys that name their submissions. The classroom, gradebooks, extensions and overrides use it. */
 public final class People {
     private final List<Person> all = new ArrayList<>();
     private final Map<String, Person> byKey = new HashMap<>();

@@ -126,7 +126,7 @@ final class RosterFile {
         if (STAFF.contains(Spelling.letters(student.cell(Column.ROLE)))) {
             return Optional.of("staff is left out");
         }
-        // Two rows with the same name and nothing else may be two students; two with the same id are one.
+        // Two rows with the same name and no id may be two students. Two equal rows with an id are the same student.
         return hasId(student) && !seen.add(student.cells())
                 ? Optional.of("a student who is listed again counts once")
                 : Optional.empty();
@@ -197,8 +197,8 @@ final class RosterFile {
                 participant.matches() && (id.startsWith("Participant") || cells.containsKey(Column.GRADE_MODIFIED));
         boolean isCanvas = isCanvas(table);
         if (!isMoodle) {
-            // Drop these columns, because other lists repeat a student for each of their groups, and those rows must be
-            // equal to count once.
+            // Drop these columns: a list may repeat a student for each group, and the repeated rows must be equal to
+            // count as one student.
             cells.keySet().removeAll(Set.of(Column.STATUS, Column.GROUP, Column.DUE));
         }
         if (!isMoodle && !isCanvas) {

@@ -14,7 +14,7 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Learners;
 
 /**
- * Distinguishes the work of a student who has left the course from work that was never matched, which may belong to any student.
+ * Uses earlier rosters to distinguish the work of a student who has left the course from work that was never matched to any student.
  *
  * @param students see {@link Learners#students}
  */
@@ -48,7 +48,7 @@ public record RosterHistory(Map<String, List<String>> students) {
         return new Matching(now.roster(), now.matched(), unmatched, List.copyOf(left), ofChangedRows);
     }
 
-    /** The history to store for the next run. A new student is not stored as known while unmatched work may be theirs. */
+    /** The history to store for the next run. A new student is not stored while an unmatched submission may belong to that student. */
     public Map<String, List<String>> after(Matching now) {
         Map<String, List<String>> next = new HashMap<>();
         students.forEach((student, keys) -> next.put(student, new ArrayList<>(keys)));
@@ -62,7 +62,7 @@ public record RosterHistory(Map<String, List<String>> students) {
         return next;
     }
 
-    /** A corrected row keeps its name or an id. If a row has only one such value, a correction cannot be ruled out. */
+    /** Whether the new row may be a correction of the former row: the rows share a name or an id, or a row has only one such value. */
     private static boolean mayBeSame(String former, String newcomer) {
         List<String> old = List.of(former.split(" "));
         List<String> present = List.of(newcomer.split(" "));

@@ -22,12 +22,12 @@ public final class Spelling {
 
     private Spelling() {}
 
-    /** {@code Zoé O'Neil} gives {@code zoeoneil}. */
+    /** Removes case, accents, spaces and punctuation: {@code Zoé O'Neil} gives {@code zoeoneil}. */
     public static String letters(String text) {
         return String.join("", words(text));
     }
 
-    /** The name's letters, once for each rotation of its words, since the family name may be first or last. */
+    /** The {@link #letters} of the name for each rotation of its words, since the family name may be first or last. */
     static Set<String> rotations(String name) {
         List<String> words = new ArrayList<>(words(name));
         Set<String> rotations = new HashSet<>();

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Arrival;
 
 /**
- * One row of a roster. What the roster does not say is empty.
+ * One row of a roster. A value that the roster does not have is an empty string.
  *
- * @param line in the file
+ * @param line the row's line number in the roster file
  * @param canvasId Canvas's own user id
  * @param participant Moodle's number for this student in one assignment
  */
@@ -64,14 +64,14 @@ public record Student(long line, String name, String canvasId, String participan
         return groupOf(cell(Column.GROUP));
     }
 
-    /** @param folder its name in the download, where {@code &} has become {@code amp;} */
+    /** @param folder the group's folder name in Moodle's download, where {@code &} has become {@code amp;} */
     public static String groupOf(String folder) {
         return SPECIAL_CHARACTERS
                 .matcher(Normalizer.normalize(folder, Normalizer.Form.NFC))
                 .replaceAll("");
     }
 
-    /** Whether it is a row of a worksheet for anonymous marking. */
+    /** Whether this row comes from a Moodle worksheet for anonymous marking. */
     public boolean isAnonymous() {
         return !participant.isEmpty() && label().equals(cell(Column.ID));
     }
@@ -89,7 +89,7 @@ public record Student(long line, String name, String canvasId, String participan
                 .orElse("");
     }
 
-    /** The learner keys that the teacher has assigned to this student. */
+    /** The keys (names in the results) of the submissions that the teacher has assigned to this student. */
     List<String> keys() {
         return Stream.of(cell(Column.KEYS).split("[\\s,;]+", -1))
                 .filter(key -> !key.isEmpty())
