@@ -9,11 +9,11 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 
 /**
- * The flags, notes and comment that the late rule and the teacher's marks add to a result. They are not stored in the receipt.
+ * The flags, notes and comment that the late penalty and the teacher's marks add to a result. They are not stored in the receipt.
  *
  * @param notes whole sentences, which the learner may read
  * @param comment the teacher's own words; may be empty
- * @param source the file and line of the override, for the teacher only; empty if there is none
+ * @param source the file and line of the teacher's mark, shown only to the teacher; empty if there is no mark
  * @param changes the notes that say what has changed since the mark was given; a subset of {@code notes}
  */
 public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, String source, List<Sentence> changes) {

@@ -13,7 +13,7 @@ import quorumbook.labs.LabChecks;
  *
  * @param checks the ids of the checks, in the exercise's order
  * @param safety the ids of the safety checks, which pass even before the learner has done anything
- * @param hasExtended whether there is an extended check, which is not among {@code checks}
+ * @param hasExtended whether there is an optional extended check, which runs after a pass and is not among {@code checks}
  */
 public record DeclaredChecks(List<String> checks, Set<String> safety, boolean hasExtended) {
     public DeclaredChecks {
@@ -39,7 +39,7 @@ public record DeclaredChecks(List<String> checks, Set<String> safety, boolean ha
                 : checks;
     }
 
-    /** The default share of a check, which applies if the rubric does not mention the check. */
+    /** The default share of a check in the exercise's points, which applies if the rubric does not mention the check. */
     ExerciseRubric.Share share(String check) {
         if (!checks.contains(check)) {
             return ExerciseRubric.Share.NONE;

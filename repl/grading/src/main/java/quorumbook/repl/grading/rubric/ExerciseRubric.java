@@ -7,7 +7,7 @@ import java.util.Optional;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.repl.grading.result.CheckResult;
 
-/** The rubric's settings for one exercise: its points, and the shares of individual checks. */
+/** The rubric's settings for one exercise: its points, and each check's share (weight) in those points. */
 record ExerciseRubric(BigDecimal points, Map<String, Share> checks, boolean hasExtended, boolean setsShares) {
     static final BigDecimal DEFAULT_POINTS = BigDecimal.TEN;
 
@@ -19,12 +19,11 @@ record ExerciseRubric(BigDecimal points, Map<String, Share> checks, boolean hasE
         this(points, checks, false, !checks.isEmpty());
     }
 
-    /** The settings of an exercise for which the rubric gives only the points. */
     static ExerciseRubric of(BigDecimal points, DeclaredChecks declared) {
         return of(points, declared, Map.of());
     }
 
-    /** The settings of an exercise, in which {@code overrides} overrides the default shares of individual checks. */
+    /** The settings of an exercise, where {@code overrides} replaces the default shares of individual checks. */
     static ExerciseRubric of(BigDecimal points, DeclaredChecks declared, Map<String, Share> overrides) {
         Map<String, Share> checks = new HashMap<>();
         declared.safety().forEach(check -> checks.put(check, Share.SAFETY));
@@ -32,7 +31,7 @@ record ExerciseRubric(BigDecimal points, Map<String, Share> checks, boolean hasE
         return new ExerciseRubric(points, checks, declared.hasExtended(), false);
     }
 
-    /** The extended check's share; empty unless the rubric asks for that check. */
+    /** The share of the optional extended check; empty unless the rubric enables that check. */
     Optional<Share> extended() {
         return Optional.ofNullable(checks.get(ExtendedCheck.ID)).filter(any -> hasExtended);
     }
@@ -50,8 +49,8 @@ record ExerciseRubric(BigDecimal points, Map<String, Share> checks, boolean hasE
     }
 
     /**
-     * Whether a failure of the check caps the exercise. A safety check whose result has shares of its own costs only those shares, unless
-     * the rubric sets the shares of this exercise.
+     * Whether a failure of the check limits the points of the whole exercise. If the result gives a safety check its own shares, its
+     * failure costs only those shares, unless the rubric sets the shares of this exercise.
      */
     boolean caps(CheckResult check) {
         boolean hasOwnShare = !setsShares && check.shares().orElse(0) > 0;

@@ -10,8 +10,8 @@ import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
 /**
- * A stored result, adapted to the current rubric, which may treat the extended check differently from the rubric of the run. If the
- * extended check gives no points, it is replaced by a note, so that it neither fails the exercise nor keeps its points open.
+ * A stored result, adapted to the current rubric's setting for the optional extended check. That setting may have changed since the run. If
+ * the extended check gives no points, a note replaces it, so that it neither fails the exercise nor leaves the points undecided.
  */
 record ExtendedResult(AttemptResult result, Adjustment note) {
     static ExtendedResult of(AttemptResult stored, ExerciseRubric rubric) {

@@ -13,7 +13,7 @@ import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/** Computes the points of one result. {@link Rubric} describes the formula. */
+/** Computes the points of one result. {@link Rubric} describes the formula, and each check's shares (its weight). */
 final class Formula {
     private static final BigDecimal ZERO = new BigDecimal("0.00");
 
@@ -150,8 +150,8 @@ final class Formula {
     private boolean isSkippedForAFail(CheckResult check, Set<String> seen) {
         Optional<CheckResult> unmet = result.unmetPrerequisite(check);
         if (unmet.isEmpty()) {
-            // The trial ended early. Any check can be the cause, even a later one, so an unknown check leaves the cause
-            // unclear.
+            // The trial ended early. Any check, even a later one, may have caused that. So blame a failure only if no
+            // check is unknown.
             return result.has(Outcome.FAIL)
                     && !result.has(Outcome.UNKNOWN)
                     && result.trouble().isEmpty();

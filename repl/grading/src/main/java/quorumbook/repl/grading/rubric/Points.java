@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
  * @param max the maximum of the exercise, whatever the result is
  * @param open the points that could not be judged; they must never be shown as if the learner had earned zero
  * @param checks the points of each check, in the result's order
- * @param beforeLateRule {@code checks} without the late penalty, which learners are shown separately
+ * @param beforeLateRule {@code checks} without the late penalty; learners see the penalty separately
  * @param rest the part of {@code max} for checks that are missing from the result; it is never earned
  * @param capped a sentence that explains why the passed checks earned less than they are worth
  */
@@ -74,7 +74,7 @@ public record Points(
         return new Points(points.setScale(2), max, zero, entries, entries, zero, Optional.empty());
     }
 
-    /** Such as "0 of 2.5 points". Empty if the check has no share, or is open. */
+    /** The check's points as text, such as "0 of 2.5 points". Empty if the check is worth no points, or could not be judged. */
     public Optional<String> sentenceFor(String check) {
         return beforeLateRule.stream()
                 .filter(each -> each.id().equals(check) && each.max().signum() > 0 && !each.open())

@@ -78,7 +78,7 @@ public final class Rubric {
         return scored(result).points();
     }
 
-    /** The result with its points. It contains the extended check only if that check can change the points. */
+    /** The result with its points. The returned result includes the optional extended check only if that check affects the points. */
     public Scored scored(AttemptResult result) {
         ExerciseRubric exerciseRubric = forExercise(result.exercise());
         ExtendedResult adapted = ExtendedResult.of(result, exerciseRubric);
@@ -89,7 +89,7 @@ public final class Rubric {
         return forExercise(exercise).extended().isPresent();
     }
 
-    /** Whether full points need the extended check. */
+    /** Whether the extended check must pass for full points. */
     public boolean countsExtended(String exercise) {
         return ExtendedResult.counts(forExercise(exercise));
     }

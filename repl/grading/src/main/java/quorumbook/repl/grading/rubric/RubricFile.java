@@ -110,7 +110,7 @@ final class RubricFile {
         return keys.containsKey("points") ? keys.get("points").number(BigDecimal.ZERO, MAX_POINTS) : otherwise;
     }
 
-    /** Parses the entry of one check. {@code otherwise} has the exercise's defaults for the keys that are missing. */
+    /** Parses the entry of one check. {@code otherwise} supplies the values for keys that the entry does not have. */
     private static ExerciseRubric.Share share(YamlValue value, ExerciseRubric.Share otherwise) {
         if (value.isScalar()) {
             return new ExerciseRubric.Share(

@@ -6,8 +6,8 @@ import java.util.List;
 import quorumbook.labs.text.Texts;
 
 /**
- * The points of one result, or the total of several. While the teacher still has to review a part, no text shows a plain number, because a
- * reader would take it as final.
+ * The points of one result, or the total of several results. While the teacher still has to review some of the points, the texts never show
+ * only a number, because a reader would take that number as final.
  */
 public record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean needsReview) {
     private static final Score ZERO =

@@ -33,8 +33,8 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
     }
 
     /**
-     * Whether the teacher must review the points. Either something could not be judged, or all judged checks passed and the learner is to
-     * blame that the others were not judged.
+     * Whether the teacher must review the points. Either something could not be judged, or the learner earned points although the other
+     * checks were not judged through the learner's own fault.
      */
     public boolean needsReview() {
         if (is(Adjustment.Flag.OVERRIDDEN)) {
@@ -45,7 +45,7 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
                 || result.verdict() == Outcome.SKIPPED && points.earned().signum() > 0;
     }
 
-    /** Why a check earns other points than its verdict suggests; empty if it does not. */
+    /** A sentence on why the check's points differ from what its verdict suggests; empty if they do not differ. */
     public Optional<String> whyThesePoints(String id) {
         if (points.sentenceFor(id).isEmpty()) {
             return Optional.empty();

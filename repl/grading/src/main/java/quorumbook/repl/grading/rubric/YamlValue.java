@@ -71,7 +71,7 @@ public record YamlValue(String file, int line, Node node) {
         }
         Map<String, YamlValue> entries = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
-            // The line of the key, even if its value begins on a later one.
+            // Use the line of the key, even if its value begins on a later line.
             int at = lineOf(tuple.getKeyNode());
             YamlValue value = new YamlValue(file, at, tuple.getValueNode());
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
