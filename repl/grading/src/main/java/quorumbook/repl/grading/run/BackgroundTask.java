@@ -20,7 +20,7 @@ record BackgroundTask<T>(FutureTask<T> result, Thread thread) {
         return call(name, Executors.callable(work));
     }
 
-    /** A timeout does not stop the work. */
+    /** Waits for the result. A timeout does not stop the work. */
     T await(Duration timeout) throws InterruptedException, ExecutionException, TimeoutException {
         return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -7,7 +7,7 @@ package quorumbook.repl.grading.run;
 final class BackgroundWriter implements AutoCloseable {
     private Thread last = new Thread();
 
-    /** Waits for the previous write to finish, and starts this one. */
+    /** Waits for the previous write to finish, and starts the given write. */
     void submit(Runnable write) throws InterruptedException {
         last.join();
         last = new Thread(write, "quorumbook-keeper");

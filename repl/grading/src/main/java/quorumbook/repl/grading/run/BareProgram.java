@@ -19,7 +19,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ScriptClass;
 import quorumbook.repl.input.SubmittedProgram;
 
-/** A program file that was handed in directly. It lacks what {@code /submit} adds: helpers and predictions. */
+/** A program file that a learner handed in without {@code /submit}, which would have added helper definitions and predictions. */
 public record BareProgram(CourseContent content, LessonId exercise, String text) {
     private static final int MAX_NAMES_SHOWN = 5;
 
@@ -33,7 +33,7 @@ public record BareProgram(CourseContent content, LessonId exercise, String text)
         return isBare ? Optional.of(new BareProgram(content, exercise, text)) : Optional.empty();
     }
 
-    /** The text to run. The program's lines keep their numbers. */
+    /** The program with the definitions that it uses from the lessons' examples. The program's lines keep their numbers. */
     String withLessonHelpers(Map<String, String> given) {
         List<String> helpers = new LessonHelpers(content, exercise, given).usedBy(text);
         SubmittedProgram parts = SubmittedProgram.of(text);
@@ -43,7 +43,7 @@ public record BareProgram(CourseContent content, LessonId exercise, String text)
                         .text();
     }
 
-    /** Tells the learner what the file lacked in a run that failed. */
+    /** Sentences that tell the learner what the file lacked in a run that failed. */
     public List<Sentence> missing(AttemptResult result, History history) {
         List<Sentence> notes = new ArrayList<>();
         List<String> unanswered = content.lab(exercise).orElseThrow().questions().keySet().stream()

@@ -11,7 +11,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/** How a grader's result differs from the {@link PromptVerdict} of the same work. The extended check is not compared. */
+/** How the grader's result differs from the verdict that the learner saw at the prompt. The optional extended check is not compared. */
 public enum Disagreement {
     LOST_PASS("This work passed /check at the prompt, and fails in the grader. Ask your teacher to look at it."),
     WORSE("Some checks that passed at the prompt fail in the grader. Ask your teacher to look at it."),
@@ -64,7 +64,7 @@ public enum Disagreement {
         });
     }
 
-    /** If the verdicts differ, the note on the first input that failed only in the grader. */
+    /** If the verdicts differ, a message that quotes the first input that failed only in the grader. */
     public static Optional<String> firstFailure(String submission, RunEvidence evidence) {
         return of(submission, evidence.report())
                 .flatMap(any -> evidence.failed().values().stream().findFirst())

@@ -12,30 +12,31 @@ import quorumbook.repl.grading.store.RunRecord;
 /**
  * The run that counts for a submission: its stored record, and the details that are known only to the process that ran it.
  *
- * @param spent includes the time of a discarded run
+ * @param spent the time of each stage, including the time of a discarded run
  */
 public record GradedRun(RunRecord record, RunResult outcome, StageTimes spent) {
     public AttemptResult result() {
         return record.result();
     }
 
-    /** Even a failed run is retried if a check is unknown, because the same cause may have made the other check fail. */
+    /** Whether anything is undecided. Even a failed run is then retried, because one cause may explain the unknown and the failed check. */
     boolean needsRetry() {
         return result().verdict() == Outcome.UNKNOWN || result().hasUndecidedCheck();
     }
 
     /**
-     * Chooses between this retry and the first run. An unknown retry does not replace a verdict, unless the infrastructure failed. In that
-     * case the next {@code grade} command tries again.
+     * Chooses between this retry and the first run. A retry with an unknown verdict does not replace a known verdict, unless the
+     * infrastructure failed during the retry. In that case the next {@code grade} command tries again.
      */
     GradedRun after(GradedRun first) {
         boolean knowsLess = result().verdict() == Outcome.UNKNOWN
                 && result().blame() != Blame.INFRASTRUCTURE
                 && first.result().verdict() != Outcome.UNKNOWN;
-        // If the retry was for the extended check, the learner must not lose the pass of the ordinary checks.
+        // If only the optional extended check needed the retry, the learner must not lose the pass of the ordinary
+        // checks.
         boolean losesPass = first.hasReachedExtended() && !hasReachedExtended();
-        // If the retry was for the scoring run, the verdict must remain a fail, and the learner must not lose a passed
-        // check.
+        // If the first run had failed and went on to find partial credit, the retry must also fail and pass at least
+        // the same checks.
         boolean losesPoints = first.record.history().filter(ScoringRun::isIn).isPresent() && !confirms(first);
         return knowsLess || losesPass || losesPoints ? first.insteadOf(this) : insteadOf(first);
     }

@@ -29,7 +29,7 @@ public final class Grading {
     private final Duration timeout;
     private final ProgressListener listener;
     private final AtomicInteger working = new AtomicInteger();
-    /** Released when everything is judged, or when grading is stopped. */
+    /** Released when every task is judged, or when grading is stopped. */
     private final CountDownLatch done = new CountDownLatch(1);
 
     private volatile boolean stopped;
@@ -59,7 +59,6 @@ public final class Grading {
 
     /** Receives the progress once a second, and whenever a task starts or finishes. */
     public interface ProgressListener {
-        /** For a caller that shows no progress. */
         ProgressListener NONE = new ProgressListener() {};
 
         default void onProgress(GradingProgress progress) {}

@@ -6,10 +6,10 @@ import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.reset.Reset;
 
 /**
- * How many submissions of a class are graded in parallel.
+ * How many submissions of a class are graded in parallel. A job grades one submission at a time, on its own cluster.
  *
  * @param all the maximum number of jobs, for any exercise
- * @param haveSpares whether each job has a spare cluster
+ * @param haveSpares whether each job starts a spare cluster in advance, for its next submission
  */
 public record Jobs(int all, boolean haveSpares) {
     /** The memory of one job: the largest cluster, the learner's programs, and the job's share of the grader's own memory. */
@@ -22,12 +22,12 @@ public record Jobs(int all, boolean haveSpares) {
         return byDefault(tasks, processors(), jobsThatFitInMemory());
     }
 
-    /** A job for each processor finishes a class soonest, even though the jobs then wait for their spare clusters. */
+    /** Uses one job for each processor. That finishes a class soonest, even though the jobs then wait for their spare clusters. */
     static Jobs byDefault(int tasks, int processors, long jobsThatFit) {
         return requested(onePerProcessor(processors, jobsThatFit), tasks, jobsThatFit);
     }
 
-    /** The jobs for a number that the user has requested, for any exercise. */
+    /** Uses the number of jobs that the user has requested. */
     public static Jobs requested(int jobs, int tasks) {
         return requested(jobs, tasks, jobsThatFitInMemory());
     }

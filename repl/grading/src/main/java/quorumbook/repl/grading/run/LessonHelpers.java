@@ -16,7 +16,8 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ScriptClass;
 
 /**
- * Finds the definitions from the lessons' examples that a program uses. At the prompt, they exist because the learner has run the examples.
+ * Finds the definitions from the lessons' examples that a program uses. At the prompt, the learner had defined them by running the
+ * examples.
  */
 record LessonHelpers(CourseContent content, LessonId exercise, Map<String, String> given) {
     /** Limits the work, because each name is searched for in all lessons. */
@@ -24,7 +25,7 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
 
     private static final Set<String> NO_HELPERS = Set.of("this", "super", "java", "javax", "org", "com", "quorumbook");
 
-    /** The helpers in an order in which they can be defined. A method that the task asks for is never among them. */
+    /** The definitions that the program needs, with dependencies first. A method that the learner must write is never included. */
     List<String> usedBy(String program) {
         List<String> helpers = new ArrayList<>();
         ScriptClass script = new ScriptClass(program);
@@ -43,7 +44,7 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
         }
     }
 
-    /** The names that are neither declared, imported nor predefined. Inherited members and the labels of a switch are among them. */
+    /** The names that are neither declared, imported nor predefined. The list includes inherited members and the labels of a switch. */
     static List<String> unresolved(ScriptClass script) {
         List<String> imports = Stream.of(script.imports(), Predefined.allImports(), List.of("import java.lang.*;"))
                 .flatMap(List::stream)
@@ -72,7 +73,7 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
                 : required.contains(word(name));
     }
 
-    /** The exercise's own lesson comes first. Within a lesson, the last definition counts. */
+    /** Finds the definition of a name, searching the exercise's own lesson first. Within a lesson, the last definition counts. */
     private Optional<String> definition(String name) {
         return Stream.concat(Stream.of(exercise), content.syllabus().lessons().stream())
                 .distinct()

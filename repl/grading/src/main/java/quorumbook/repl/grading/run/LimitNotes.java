@@ -38,8 +38,8 @@ public final class LimitNotes {
     }
 
     /**
-     * Makes a stored note translatable. A stored note has lost its template, so this builds all notes that the submission could get, and
-     * returns the one that equals it. If none does, it returns the stored note.
+     * Makes a stored note translatable. A stored note has lost its message template, so this builds all notes that the submission could
+     * get, and returns the note with the same text. If no note matches, it returns the stored note.
      */
     public static String translatable(String stored, String submission, Limits limits) {
         Stream<String> notes = JavaLevelNotes.isJavaLevelNote(stored)

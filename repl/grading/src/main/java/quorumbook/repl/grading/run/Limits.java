@@ -11,7 +11,6 @@ import quorumbook.repl.grading.store.Receipt;
  * @param retainedOutput how many characters are retained from the beginning of the output, and also from its end
  */
 public record Limits(Duration totalTime, long output, int retainedOutput) {
-    /** Five minutes, eight million characters. */
     public static Limits defaults() {
         return new Limits(Duration.ofMinutes(5), 8_000_000, 32_000);
     }

@@ -34,7 +34,10 @@ public record ReceiptResultStore(
         this(store, content, sandbox, timeLimit, Optional.empty());
     }
 
-    /** An infrastructure failure is not reused, because a Docker engine that was down may be up again. Nor are most unknown results. */
+    /**
+     * The stored result for the task, if it can be reused. Infrastructure failures and most unknown results are not reused: for example, a
+     * Docker engine that was down may be up again.
+     */
     @Override
     public Optional<AttemptResult> finished(GradingTask gradingTask) {
         AttemptKey attemptKey = new AttemptKey(
@@ -60,7 +63,7 @@ public record ReceiptResultStore(
 
     /**
      * Whether the submission itself causes the unknown verdict, for example by stopping all servers. This is assumed if two runs of
-     * {@code grade} give exactly the same reasons, and none is an overloaded machine. Reasons are stored only as English text, so this
+     * {@code grade} give exactly the same reasons, and no reason is an overloaded machine. Reasons are stored only as English text, so this
      * looks for "busy", the word that all built-in checks use for overload.
      */
     private boolean isPermanentlyUnknown(AttemptKey attemptKey, GradingTask gradingTask) {
@@ -86,12 +89,12 @@ public record ReceiptResultStore(
                         .isPresent();
     }
 
-    /** A submission that has not passed the ordinary check would not reach the extended one in another run either. */
+    /** Whether the extended check is unknown, or has not run although the ordinary checks passed. Only a pass reaches that check. */
     private static boolean lacksExtendedVerdict(AttemptResult result) {
         return result.verdict() == (result.check(ExtendedCheck.ID).isPresent() ? Outcome.UNKNOWN : Outcome.PASS);
     }
 
-    /** Like {@link #finished}, but accepts any sandbox, for a run whose queue workers each choose their own. */
+    /** Like {@link #finished}, but accepts any sandbox, because each worker of a queue chooses its own sandbox. */
     public Optional<AttemptResult> finishedInAnySandbox(GradingTask gradingTask) {
         return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
                 .flatMap(each -> new ReceiptResultStore(store, content, each, timeLimit, rejudgingVersion)

@@ -11,7 +11,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/** Compares a stored result with the report of a new judgement. */
+/** Compares a stored result with the report from judging its history again. */
 public final class Replay {
     private Replay() {}
 

@@ -56,7 +56,7 @@ public final class Results {
         return content.lab(task.exercise()).orElseThrow();
     }
 
-    /** Blames the infrastructure for every run that was not judged. */
+    /** Converts a run to its result. If the run was not judged, the result blames the infrastructure. */
     GradedRun of(GradingTask task, RunResult run, boolean isRetry) {
         AttemptResult result = run instanceof RunResult.NotJudged failure
                 ? infrastructureFailure(task, failure.reason(), isRetry)
@@ -113,7 +113,7 @@ public final class Results {
         return of(task, new RunResult.Crashed(why), graded.result().again());
     }
 
-    /** A template for the results that have no run. Empty if the course has no such exercise. */
+    /** An empty result to copy for submissions that are not run. Empty if the course has no such exercise. */
     public Optional<AttemptResult> template(LessonId exercise) {
         return templates.computeIfAbsent(
                 exercise,
@@ -148,15 +148,15 @@ public final class Results {
                 false);
     }
 
-    /** The extended check counts only where it has run. */
+    /** The number of the exercise's checks. The optional extended check counts only if it is in {@code checks}. */
     private static int declared(LabChecks lab, List<CheckResult> checks) {
         boolean extended = checks.stream().anyMatch(check -> check.id().equals(ExtendedCheck.ID));
         return (extended ? lab.checksWithExtended() : lab.checks()).size();
     }
 
     /**
-     * Maps each check's result to an equal one that can be translated and has a translated hint. A stored result has lost its templates, so
-     * this judges its history again. A stored check whose text differs is not among the keys, and is shown as it was stored.
+     * Maps each check's result to a copy that can be translated and has a translated hint. A stored result has lost its message templates,
+     * so this judges its history again. A stored check whose text differs is not among the keys, and is shown as it was stored.
      */
     public static Map<CheckResult, CheckResult> translatable(
             CourseContent content, LessonId exercise, History history) {
@@ -178,7 +178,7 @@ public final class Results {
         Verdict verdict = judged.verdict();
         Optional<Verdict.Fail> fail =
                 Optional.of(verdict).filter(Verdict.Fail.class::isInstance).map(Verdict.Fail.class::cast);
-        // The lesson's hints are about what a program does, and do not help with one that did not run.
+        // The lesson's hints are about what a program does, and do not help with a program that did not run.
         boolean isNotCallable = report.evidence(judged).stream().anyMatch(Checks::saysNotCallable);
         return new CheckResult(
                 judged.check().id(),

@@ -26,14 +26,14 @@ import quorumbook.labs.text.Texts;
 public final class RetryingGrader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RetryingGrader.class);
 
-    /** For starting servers and running the checks, on top of the submission's own time. */
+    /** The time allowed for starting servers and running the checks, on top of the submission's own time limit. */
     private static final Duration OVERHEAD = Duration.ofMinutes(10);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration OUTAGE_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration OUTAGE_POLL = Duration.ofSeconds(1);
 
-    /** An exercise that compares timings takes the write lock, to run alone in this process. The lock is fair, so it is not starved. */
+    /** An exercise that compares timings takes the write lock, to run alone in this process. Fairness prevents its starvation. */
     private static final ReadWriteLock MACHINE_LOCK = new ReentrantReadWriteLock(true);
 
     private final Results results;
@@ -57,15 +57,15 @@ public final class RetryingGrader implements AutoCloseable {
         this.stopped = stopped;
     }
 
-    /** A timeout that no working runner reaches, for submissions with that time limit. */
+    /** The timeout for one try of a submission with this time limit. Only a runner that hangs reaches the timeout. */
     public static Duration timeoutFor(Duration limit) {
         return limit.plus(OVERHEAD);
     }
 
     /** @throws InterruptedException if the thread is interrupted, or the caller or the JVM began to stop during the run */
     public GradedRun judge(GradingTask task) throws InterruptedException {
-        // Lock for the first try too. If another job's load made it fail, there would be no retry, because a fail is
-        // final.
+        // Lock for the first try too: if another job's load caused a fail verdict, that verdict would be final, without
+        // a retry.
         Lock lock = results.lab(task).comparesTimings() ? MACHINE_LOCK.writeLock() : MACHINE_LOCK.readLock();
         lock.lockInterruptibly();
         try {
@@ -119,7 +119,8 @@ public final class RetryingGrader implements AutoCloseable {
     private RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
         Runner current = runner();
         if (servers == Runner.Servers.NEW) {
-            // Otherwise a short outage would use up both tries of many submissions. If it lasts, the run reports it.
+            // Wait until servers can start, or a short outage would use up both tries of many submissions. The run
+            // reports a longer outage.
             Eventually.look(OUTAGE_TIMEOUT, OUTAGE_POLL, current::canStartServers, Boolean::booleanValue);
         }
         return current.run(task, servers);

@@ -17,7 +17,7 @@ import quorumbook.repl.engine.program.TrialLine;
  * @param transcript the beginning and the end of the output that the learner would have seen
  * @param failed the inputs that reported an error, by their number, counted from 1
  * @param limits a sentence for each limit that the submission has reached; each begins with {@code limit:}
- * @param trialLines the lines of the program that no worker has run
+ * @param trialLines the lines of the learner's program that no worker has run
  * @param took the time from a ready cluster to the verdict
  * @param spent the time of each stage, including the stages before and after {@code took}
  * @param serverLogs the end of each server's log since the attempt began, by server name; empty after a pass
@@ -44,7 +44,7 @@ public record RunEvidence(
                 .toList();
     }
 
-    /** Whether the check has left out code of that submission which changes a variable of the program. */
+    /** Whether the grader skipped code in the submission that changes a variable of the program. */
     boolean hasLeftOutCode(String submission, Lab lab) {
         return lab.programs() > 0
                 && !LeftOutCode.changes(submission, trialLines, List.of()).isEmpty();

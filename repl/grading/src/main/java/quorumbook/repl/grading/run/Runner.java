@@ -7,7 +7,7 @@ import quorumbook.lessons.LessonId;
 /** Runs one submission at a time. {@link SubmissionRunner} does it on real servers; tests and benchmarks simulate it. */
 public interface Runner extends AutoCloseable {
     enum Servers {
-        /** The last submission's servers if they can be verified as clean, or else new ones. */
+        /** The previous submission's servers if they can be verified as clean, or else new servers. */
         REUSED,
         NEW
     }
@@ -15,9 +15,9 @@ public interface Runner extends AutoCloseable {
     RunResult run(GradingTask task, Servers servers) throws InterruptedException;
 
     /**
-     * For callers that make no second try.
+     * Runs a submission without a retry.
      *
-     * @throws ClusterException if there is no verdict that counts
+     * @throws ClusterException if the run was not judged
      */
     default RunEvidence runOnce(LessonId exercise, String submission, long seed) throws InterruptedException {
         return runOnce(GradingTask.of("", exercise, submission, seed));

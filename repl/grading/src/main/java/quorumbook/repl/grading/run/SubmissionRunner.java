@@ -49,7 +49,7 @@ import quorumbook.repl.runtime.Clusters;
 public final class SubmissionRunner implements Runner {
     private static final Logger LOG = LoggerFactory.getLogger(SubmissionRunner.class);
 
-    /** How long a submission may take to stop at its time limit. The compiler ignores interrupts. */
+    /** How long to wait for a submission to stop after its time limit. The compiler ignores interrupts. */
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
@@ -94,7 +94,7 @@ public final class SubmissionRunner implements Runner {
         return this;
     }
 
-    /** Whether a failure is followed by the exercise's scoring run, which tries the other checks. */
+    /** Sets whether a failed trial is followed by the exercise's scoring run, which tries the remaining checks for partial credit. */
     public SubmissionRunner givingPoints(boolean wanted) {
         givesPoints = wanted;
         return this;
@@ -105,7 +105,7 @@ public final class SubmissionRunner implements Runner {
         fileName = String.valueOf(file.getFileName());
     }
 
-    /** Sets the listener of fault searches. Not for grading: if it supplies an earlier failure, a report may skip checks with points. */
+    /** Sets the listener of fault searches. Not for grading: if the listener supplies an earlier failure, checks may be skipped. */
     public void followSearches(SearchListener listener) {
         searchListener = listener;
     }
@@ -127,7 +127,7 @@ public final class SubmissionRunner implements Runner {
         if (servers == Servers.NEW) {
             clusters.close();
         }
-        // Start no spare cluster during a second try, because the first may have failed on a busy machine.
+        // Start no spare cluster during a retry, because the first try may have failed on a busy machine.
         clusters.lookAhead(keepsSpare && servers == Servers.REUSED);
         StageTimer timer = new StageTimer();
         AtomicReference<Runnable> onOutputLimit = new AtomicReference<>(() -> {});
@@ -284,7 +284,7 @@ public final class SubmissionRunner implements Runner {
         return logs;
     }
 
-    /** In an inconclusive run, an unreadable log must not hide the first failure. */
+    /** The node's log since the attempt began. In an inconclusive run, a read error is not thrown, as it would hide the first failure. */
     private static List<String> log(Attempt attempt, NodeId node, boolean inconclusive) {
         try {
             return ServerLog.since(attempt.bench().begun(), attempt.cluster().serverLog(node, LOG_LINES));

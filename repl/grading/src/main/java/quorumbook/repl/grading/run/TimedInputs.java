@@ -19,8 +19,8 @@ import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.InputRunner;
 
 /**
- * Runs a submission's inputs under a timeout for each and a timeout for all. An input that is starved of CPU gets up to
- * four times as long. If it is still starved then, the timeout is inconclusive.
+ * Runs a submission's inputs, with a timeout for each input and a total timeout. An input that is starved of CPU gets up to four times as
+ * long. If the input is still starved then, its timeout is inconclusive: it does not count against the learner.
  */
 final class TimedInputs {
     static final int MAX_TIMEOUT_FACTOR = 4;
@@ -39,7 +39,7 @@ final class TimedInputs {
     private boolean ended;
     private Optional<Patience> measurement = Optional.empty();
     private Optional<String> inconclusiveReason = Optional.empty();
-    /** Why an input's timeout was extended. The later inputs then have less of the total time, so its timeout is inconclusive too. */
+    /** Why an input's timeout was extended. Later inputs then have less time, so reaching the total timeout is inconclusive too. */
     private Optional<String> extensionReason = Optional.empty();
 
     /** @param cpuMeter starts to measure the CPU time that is available to an input */
@@ -115,8 +115,8 @@ final class TimedInputs {
     }
 
     /**
-     * Interrupts an input after the time at which the learner interrupted it at the prompt. If it was starved of CPU, it gets more time,
-     * because it may not have got as far as it did at the prompt.
+     * Interrupts an input after the same time as the learner did at the prompt. An input that was starved of CPU gets more time, because it
+     * may not have got as far as it did at the prompt.
      */
     private synchronized void stopAsTyped(int number, Duration after, int times) {
         if (current == number && !ended) {
@@ -152,7 +152,7 @@ final class TimedInputs {
         }
     }
 
-    /** Why the running input had too little CPU for that limit, if so. Call it on the clock's thread. */
+    /** The reason if the running input had too little CPU time for this limit to be fair. Call it on the scheduler's thread. */
     private Optional<String> starvationReason(Duration limit) {
         return measurement.map(Patience::waited).flatMap(waited -> waited.doubt(limit));
     }
@@ -175,7 +175,7 @@ final class TimedInputs {
         failed.put(number, input);
     }
 
-    /** The inputs that reported an error here and not at the prompt, by their number, counted from 1. */
+    /** The inputs that failed in this run but not at the learner's prompt, by their number, counted from 1. */
     synchronized SortedMap<Integer, String> failed() {
         return new TreeMap<>(failed);
     }

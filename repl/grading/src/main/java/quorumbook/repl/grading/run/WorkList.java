@@ -17,8 +17,8 @@ import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.repl.course.CourseContent;
 
 /**
- * The waiting grading tasks, grouped by the kind of cluster that they need. A worker gets tasks for its current cluster as long as there
- * are any. Thread-safe.
+ * The waiting grading tasks, grouped by the kind of cluster that they need. A worker, which is a grading thread, gets the tasks for its
+ * current kind of cluster until no such task is left. Thread-safe.
  */
 public final class WorkList {
     private final Map<ClusterKind, Deque<GradingTask>> waiting = new LinkedHashMap<>();
@@ -33,7 +33,8 @@ public final class WorkList {
     public record ClusterKind(String description, int maxWorkers) {
         static ClusterKind of(ClusterSpec cluster, Jobs jobs) {
             if (cluster instanceof HandInstalled) {
-                // Two ensembles that learners install manually may use the same ports.
+                // In such an exercise the learner starts the servers and chooses their ports, so two submissions may
+                // use the same ports.
                 return new ClusterKind(cluster.toString(), 1);
             }
             return new ClusterKind(cluster.toString(), jobs.all());
@@ -45,7 +46,6 @@ public final class WorkList {
     public interface ClusterKinds {
         ClusterKind of(GradingTask task);
 
-        /** Uses the clusters that the course's exercises declare. */
         static ClusterKinds of(CourseContent content, Jobs jobs) {
             return task ->
                     ClusterKind.of(content.lab(task.exercise()).orElseThrow().cluster(), jobs);
@@ -60,7 +60,7 @@ public final class WorkList {
                 .add(task));
     }
 
-    /** The next task for the worker; empty if no task is waiting, or none may run in parallel with those of the other workers. */
+    /** The next task for the worker; empty if no task is waiting, or each waiting kind already has its maximum of workers. */
     synchronized Optional<GradingTask> next(int worker) {
         Optional<ClusterKind> own = Optional.ofNullable(kindByWorker.remove(worker));
         Optional<ClusterKind> kind = own.filter(waiting::containsKey).or(this::chooseKind);
