@@ -15,7 +15,7 @@ final class FileName {
                 : Optional.empty();
     }
 
-    /** Different texts give different names, and no name has a special meaning such as {@code ..} has. */
+    /** Encodes the text. Different texts give different names, and no result is a special name such as {@code ..}. */
     static String of(String text) {
         StringBuilder name = new StringBuilder();
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {

@@ -39,7 +39,7 @@ final class Index {
     /**
      * One attempt.
      *
-     * @param submitted SHA-256 of the text that was run; empty if none was
+     * @param submitted SHA-256 of the text that was run; empty if no text was run
      * @param receipt the receipt's folder, relative to the store's folder, with forward slashes
      * @param sha256 the hash of the receipt's {@code receipt.json}
      */
@@ -56,7 +56,6 @@ final class Index {
         static final Comparator<Line> BY_TIME =
                 Comparator.comparing(Line::gradedAt).thenComparing(Line::attempt);
 
-        /** Whether this attempt ran a submission of that learner for that exercise. */
         boolean ranSubmissionOf(String learner, String exercise) {
             return this.learner.equals(learner) && this.exercise.equals(exercise) && !submitted.isEmpty();
         }

@@ -17,12 +17,12 @@ import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The content of {@code receipt.json}, which describes a receipt. It is read first and written last.
+ * The content of {@code receipt.json}, which describes a receipt. It is read before the receipt's other files, and written after them.
  *
  * @param format always {@link #FORMAT}
  * @param shape the description of the cluster
- * @param submitted SHA-256 of the text that was run; empty if none was
- * @param timeLimit how long the submission was allowed to run; empty in receipts of the first versions
+ * @param submitted SHA-256 of the text that was run; empty if no text was run
+ * @param timeLimit how long the submission was allowed to run; empty in receipts of Quorumbook's first versions
  * @param files SHA-256 of each other file of the receipt, by its relative path with forward slashes
  */
 record Manifest(
@@ -92,7 +92,7 @@ record Manifest(
         }
     }
 
-    /** Whether a result is the one that this receipt was written for. */
+    /** Whether this manifest was written for the given result. */
     boolean matches(AttemptResult result) {
         return equals(of(result, shape, timeLimit, files));
     }

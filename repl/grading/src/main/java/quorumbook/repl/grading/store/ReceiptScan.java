@@ -137,7 +137,7 @@ final class ReceiptScan {
     }
 
     private List<String> receiptPaths() throws IOException {
-        int depth = 4; // learner, track, name, attempt
+        int depth = 4; // The folder levels are learner, track, exercise name and attempt.
         try (Stream<Path> all = Files.walk(Store.receipts(out), depth)) {
             return all.filter(each -> Store.receipts(out).relativize(each).getNameCount() == depth)
                     .filter(Files::isDirectory)

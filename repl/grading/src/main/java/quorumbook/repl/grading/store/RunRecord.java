@@ -7,11 +7,11 @@ import quorumbook.labs.history.History;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /**
- * One run of a submission, as a runner produces it, the queue carries it and a receipt stores it.
+ * One run of a submission. A runner produces this record, the queue carries it, and a receipt stores it.
  *
- * @param history what the checks saw, if they ran
- * @param serverLogs by the name of the server; a receipt keeps the end of each
- * @param discarded the run that does not count, if there were two
+ * @param history the history that the checks judged, if they ran
+ * @param serverLogs by the name of the server; a receipt stores only the end of each log
+ * @param discarded the run that does not count, if the submission ran twice
  */
 public record RunRecord(
         AttemptResult result,
@@ -30,7 +30,6 @@ public record RunRecord(
         return new RunRecord(result, history, serverLogs, Optional.of(other));
     }
 
-    /** The same with another {@link AttemptResult#gradedAt}. */
     public RunRecord at(Instant time) {
         return new RunRecord(result.at(time), history, serverLogs, discarded);
     }

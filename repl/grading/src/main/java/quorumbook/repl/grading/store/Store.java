@@ -25,8 +25,8 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
 
 /**
- * The output folder of grading, which one run at a time locks. Storing is atomic: an attempt is either complete, verified and synced to the
- * disk, or absent. Thread-safe.
+ * The output folder of grading, which only one run can lock at a time. Storing is atomic: an attempt is either complete, verified and
+ * synced to the disk, or absent. Thread-safe.
  */
 public final class Store implements AutoCloseable {
     private final Path out;
@@ -52,7 +52,6 @@ public final class Store implements AutoCloseable {
         scan.intact().forEach(this::putLast);
     }
 
-    /** The same as {@link #open(Path, Progress)}, for a caller that shows no progress. */
     public static Store open(Path out) throws StoreException {
         return open(out, Progress.NONE);
     }
@@ -125,13 +124,13 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The newest intact attempt at this task, whatever its verdict is. */
+    /** The result of the newest intact attempt with this key, whatever its verdict is. */
     public synchronized Optional<AttemptResult> finished(AttemptKey attemptKey) {
         return newest(
                 attemptKey.learner(), attemptKey.exercise(), each -> each.task().equals(attemptKey));
     }
 
-    /** All intact attempts at this task, the newest first. */
+    /** The results of all intact attempts with this key, the newest first. */
     public synchronized List<AttemptResult> attemptsAt(AttemptKey attemptKey) {
         return attempts(attemptKey.learner(), attemptKey.exercise()).stream()
                 .filter(each -> each.task().equals(attemptKey))
@@ -227,7 +226,7 @@ public final class Store implements AutoCloseable {
                 : Optional.of(Receipt.read(out.resolve(found.line().receipt())));
     }
 
-    /** The submitted text of a stored result. This reads only one file, whereas {@link #receipt} reads and verifies all. */
+    /** The submitted text of a stored result. This reads only one file, whereas {@link #receipt} reads and verifies all files. */
     public Optional<String> submission(AttemptResult result) throws IOException {
         StoredAttempt found;
         synchronized (this) {
@@ -260,7 +259,7 @@ public final class Store implements AutoCloseable {
         try (Closeable leftovers = () -> Folders.delete(draft)) {
             Files.createDirectory(draft);
             String sum = Receipt.write(draft, run, input);
-            // Read back, so that this run shows exactly what later runs will.
+            // Read the result back from its file, so that this run shows exactly what later runs will show.
             AttemptResult stored = ResultJson.read(StoredFile.text(draft.resolve(Manifest.RESULT)));
             return commit(
                     draft,
@@ -299,7 +298,6 @@ public final class Store implements AutoCloseable {
                 .toList();
     }
 
-    /** Releases the lock on the folder. */
     @Override
     public void close() {
         lock.close();

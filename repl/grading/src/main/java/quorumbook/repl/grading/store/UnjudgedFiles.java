@@ -47,7 +47,7 @@ final class UnjudgedFiles {
         this.receipts = receipts;
     }
 
-    /** Reads a learner's file, if there is one. The file has no verdicts, so a damaged file is only reported and skipped. */
+    /** Reads a learner's file, if it exists. The file has no verdicts, so a damaged file is only reported and skipped. */
     void read(String learner, Consumer<String> remarks) {
         Path file = file(learner);
         if (!Files.exists(file)) {

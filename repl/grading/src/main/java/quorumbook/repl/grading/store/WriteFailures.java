@@ -30,7 +30,7 @@ public final class WriteFailures {
             messages.remove(output);
             return true;
         } catch (IOException e) {
-            // Name only the target of a failed move, because the exception's message also has our temporary file.
+            // Name only the target of a failed move, because the exception's message also names the temporary file.
             String why = e instanceof FileSystemException move && move.getOtherFile() != null
                     ? move.getOtherFile()
                     : Disk.describe(e);
