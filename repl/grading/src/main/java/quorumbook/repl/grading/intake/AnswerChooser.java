@@ -99,7 +99,10 @@ final class AnswerChooser {
                                 "No exercise has the name of {0}. Rename it if it is an answer.", names(unnamed)))));
     }
 
-    /** The possible answers that are not named after an exercise. If other code has such a name, only ".jsh" files count. */
+    /**
+     * The files that may be answers but are not named after an exercise. If the submission has code that is named after an exercise, only
+     * files with ".jsh" in their name count.
+     */
     private List<Found> unnamed() {
         boolean hasAnswers = !inventory.exercises().isEmpty();
         List<Found> all = inventory.files().stream()
