@@ -66,7 +66,7 @@ public final class KnownMistakes {
             return answer.toLowerCase(Locale.ROOT).replaceAll("(zk|kafka)(?=\\d)", "");
         }
 
-        /** Whether a learner might make this mistake. The answers w1 to w8 only test the grader, such as with endless output. */
+        /** Whether a learner might write this answer. The answers w1 to w8 only test the grader, with an empty file or endless output. */
         public boolean isRealistic() {
             return !name.matches("w\\d+-.*|starter-unchanged|only-.*-the-lesson.*");
         }
