@@ -22,7 +22,7 @@ public record Jobs(int all, boolean haveSpares) {
         return byDefault(tasks, processors(), jobsThatFitInMemory());
     }
 
-    /** Uses one job for each processor. That finishes a class soonest, even though the jobs then wait for their spare clusters. */
+    /** One job for each processor, if memory allows. That finishes a class soonest, although jobs then wait for spare clusters. */
     static Jobs byDefault(int tasks, int processors, long jobsThatFit) {
         return requested(onePerProcessor(processors, jobsThatFit), tasks, jobsThatFit);
     }
