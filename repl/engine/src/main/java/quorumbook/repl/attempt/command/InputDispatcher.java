@@ -49,7 +49,7 @@ public final class InputDispatcher implements InputRunner {
                 && commands.session().interpreters().isUnfinished(java));
     }
 
-    /** In a file, a final {@code &} continues an expression. */
+    /** The Java without its final {@code &}, if it is typed as a background job. In a file, a final {@code &} is an operator. */
     private Optional<String> backgroundCall(String java) {
         return BackgroundCall.of(java).filter(any -> isTyped());
     }
@@ -78,7 +78,7 @@ public final class InputDispatcher implements InputRunner {
         return session.hasLab() && session.lab().programs() > 0 ? reader.inputsOfProgram(text) : reader.inputs(text);
     }
 
-    /** Runs each input of the text until one is interrupted. Returns {@code FAILED} if any failed. */
+    /** Runs the text's inputs in order, and stops after an interrupt. Returns {@code FAILED} if any input failed. */
     public Turn submitAll(String text) {
         return submitEach(text, this::submit);
     }
@@ -141,8 +141,8 @@ public final class InputDispatcher implements InputRunner {
             return failed(Span.bad(Resources.withShortage(String.valueOf(e.getMessage()))));
         } catch (Exception e) {
             String message = Unexpected.report(e);
-            // Stopping an input at a limit can make its I/O throw. That is not an infrastructure failure: the limit
-            // decides whose fault it is.
+            // Stopping an input at a limit, such as a timeout, can make its I/O throw. That is not an infrastructure
+            // failure: who is at fault depends on which limit was hit.
             if (interrupts.get() == interruptsBefore) {
                 session.infrastructureFailed(message);
             }
@@ -242,7 +242,7 @@ public final class InputDispatcher implements InputRunner {
         return reply.scripts().isPresent() ? runAll(reply.scripts().get()) : reply.turn();
     }
 
-    /** Every command passes through here, so this is where its scope is enforced. */
+    /** Runs the command if it is allowed here. Every command passes through this method, so no other place checks that. */
     private Reply run(AttemptSession session, Command command, String input) throws Exception {
         Optional<String> refusal = commands.refusal(command);
         if (refusal.isPresent()) {
@@ -299,7 +299,7 @@ public final class InputDispatcher implements InputRunner {
                 scripts.interrupted();
             }
             scripts.ended(turn);
-            // The script's last input has cleared this field, but the wait for the next script must be interruptible.
+            // The script's last input has cleared busyThread, but the wait for the next script must be interruptible.
             busyThread = Optional.of(Thread.currentThread());
             next = turn == Turn.LEAVE ? Optional.empty() : scripts.next();
         }
@@ -314,7 +314,7 @@ public final class InputDispatcher implements InputRunner {
         Optional<ShellAssignment> assignment =
                 ShellAssignment.of(input).filter(each -> !Predefined.NAMES.contains(each.name()));
         if (assignment.isPresent()) {
-            // The variable may be one of a program that is not loaded yet.
+            // The assigned variable may belong to a program that is not loaded yet.
             if (!session.prepareFor(input)) {
                 return Turn.FAILED;
             }
@@ -328,7 +328,7 @@ public final class InputDispatcher implements InputRunner {
                 : runClient(session, () -> java(session, input));
     }
 
-    /** If the job cannot start, the Java is not run in the foreground instead, because it might never end. */
+    /** Starts the Java as a job. If that is not possible, the Java is not run in the foreground, because it might never end. */
     private Turn startJob(AttemptSession session, String java) throws InterruptedException {
         if (!isTypedForProgram()) {
             return failed(Span.bad("To run Java in the background here, put it in a file and type /open FILE &"));
@@ -373,7 +373,8 @@ public final class InputDispatcher implements InputRunner {
         List<OptionalLong> zkSessions = session.interpreters().sessions();
         boolean isPrepared = false;
         try {
-            // Waiting for the servers does not count towards the time after which the input was stopped.
+            // Wait for the servers first, so that the wait is not part of the run time that is recorded for a stopped
+            // input.
             isPrepared = session.prepareFor(input);
         } finally {
             if (!isPrepared) {
@@ -391,7 +392,8 @@ public final class InputDispatcher implements InputRunner {
         Evaluation evaluation = runAndRecordStop(
                 session, () -> isTypedForProgram() ? JobHint.evaluate(session, input) : session.java(input));
         ScratchFacts.noteResults(session, evaluation);
-        // Keep an input without effect if it opened the session of zk, because that transaction can decide an election.
+        // Drop an input without effect, unless it opened the session of the client zk: that transaction can decide an
+        // election.
         if (interrupts.get() == before
                 && evaluation.hadNoEffect()
                 && zkSessions.equals(session.interpreters().sessions())) {

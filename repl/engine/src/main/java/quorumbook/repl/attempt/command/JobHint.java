@@ -10,7 +10,7 @@ import quorumbook.repl.input.BackgroundCall;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Mentions {@code &} when a call of the task's methods keeps the prompt busy. */
+/** Runs Java, and suggests a background job ({@code &}) if a call of one of the task's methods keeps the prompt busy. */
 final class JobHint {
     private static final long DELAY_SECONDS = 4;
 

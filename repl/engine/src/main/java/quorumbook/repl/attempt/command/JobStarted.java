@@ -5,7 +5,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Tells the learner that a job has begun. */
+/** The message that tells the learner that a background job has started. */
 public final class JobStarted {
     private JobStarted() {}
 
@@ -13,7 +13,7 @@ public final class JobStarted {
         return Page.of(Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number)));
     }
 
-    /** Adds a warning in an exercise, where a learner might think that the job is part of the solution. */
+    /** Like {@link #page(int)}, plus a warning in an exercise, where a learner might think that the job is part of the solution. */
     public static Page page(AttemptSession session, int number) {
         Page started = page(number);
         return session.hasExercise()

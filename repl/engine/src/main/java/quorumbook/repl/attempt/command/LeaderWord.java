@@ -27,7 +27,7 @@ final class LeaderWord {
         if (!namesRole || cluster.connectString().isEmpty()) {
             return words;
         }
-        // Refuse it in an exercise, because finding the leader is part of several tasks.
+        // Refuse role names in an exercise, because finding the leader is part of several tasks.
         if (session.hasExercise()) {
             throw new ClusterException(
                     Message.of("In an exercise, use the server's name. /cluster shows which server leads."));

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
 
-/** Selects the part of a log that {@code /logs} shows. It begins with the first line of an entry, never inside a stack trace. */
+/** Selects the part of a log that {@code /logs} shows. The part begins with the first line of an entry, not inside a stack trace. */
 final class LogExcerpt {
     private static final Pattern ENTRY = Pattern.compile("\\[?(?:\\d{4}-\\d\\d-\\d\\d[ T])?\\d\\d:\\d\\d:\\d\\d");
     private static final Pattern ERROR = Pattern.compile(ENTRY.pattern() + ".{0,30}?\\b(?:ERROR|FATAL)\\b");
     private static final Pattern FRAME = Pattern.compile("\\s+(?:at |\\.\\.\\. \\d+ )");
 
-    /** A server that exits logs its reason, and then a few more errors about the exit. */
+    /** The largest gap within one group of errors. An exiting server logs its reason, and then a few more errors about the exit. */
     private static final int LINES_BETWEEN_ERRORS = 10;
 
     private LogExcerpt() {}

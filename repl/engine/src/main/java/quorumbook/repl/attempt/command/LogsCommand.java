@@ -15,7 +15,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 
-/** Shows the log of a server, a drill's application or a worker, or sends it through filters such as {@code grep}. */
+/** Implements {@code /logs}: shows the log of a server, a worker or the exercise's application, optionally through filters like grep. */
 final class LogsCommand implements CommandHandler<AttemptSession> {
     /** {@code /logs tool} shows the last stack trace of a Kafka tool. */
     private static final String TOOL = "tool";

@@ -20,7 +20,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Columns;
 
-/** The figures that an exercise measured at a check, and the results of its experiments. */
+/** Formats the figures that an exercise measured during a check, and the results of the exercise's experiments. */
 public final class Measurements {
     private Measurements() {}
 
@@ -53,7 +53,7 @@ public final class Measurements {
                 .distinct();
     }
 
-    /** The results to show with a wrong answer. None while a question is unanswered, because a result could reveal its answer. */
+    /** The results to show with a wrong answer. Empty while any question is unanswered, because a result could reveal its answer. */
     private static Stream<ExperimentResult> besideWrongAnswer(LabQuestions lab, Report report) {
         History history = report.history();
         boolean hasWrongAnswer = report.judged().stream().anyMatch(each -> isWrongAnswer(report, each));
@@ -76,7 +76,7 @@ public final class Measurements {
         return report.evidence(judged).stream().anyMatch(Event.Predicted.class::isInstance);
     }
 
-    /** The experiments' results. Omitted if a check fails for another reason than a wrong answer, which needs the space. */
+    /** The experiments' results. Empty if a check fails for a reason other than a wrong answer, as that failure needs the space. */
     private static Page results(LabQuestions lab, Report report) {
         boolean hasRoom = report.judged().stream()
                 .allMatch(each -> !(each.verdict() instanceof Verdict.Fail) || isWrongAnswer(report, each));

@@ -10,7 +10,7 @@ import quorumbook.repl.page.Span;
  * Chooses the command that the last line of a verdict suggests.
  *
  * @param needsReset whether the attempt can no longer pass, so that no hint would help
- * @param hasNextButton whether the learner is in the live page
+ * @param hasNextButton whether the learner works in the browser, where a button replaces {@code /next}
  */
 public record NextSteps(boolean needsReset, boolean hasNextButton) {
     public static final NextSteps DEFAULT = new NextSteps(false, false);

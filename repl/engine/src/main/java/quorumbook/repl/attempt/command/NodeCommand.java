@@ -59,7 +59,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
             page.indented(2, Span.strong(ApplicationControl.apply(command, application.get())));
         }
         if (command == Command.STOP && !nodes.isEmpty()) {
-            // Stop them all at once, so that they hold no election in between.
+            // Stop all the nodes at once, so that they hold no election between the stops.
             attempt.act(() -> cluster.stop(nodes)).forEach(proof -> show(proof, page));
             return Reply.done(page.build());
         }
@@ -127,7 +127,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
                 Span.faint(Message.of("  {0}", Texts.join("; ", evidence))));
     }
 
-    /** Such evidence stays in the history but is not shown, because a learner would mistake it for an error. */
+    /** Evidence of a closed port stays in the history but is not shown, because a learner would mistake it for an error. */
     private static boolean isAboutClosedPort(String evidence) {
         return Texts.sourceOf(evidence)
                 .filter(source -> source.template().equals(Proof.PORT_IS_CLOSED))

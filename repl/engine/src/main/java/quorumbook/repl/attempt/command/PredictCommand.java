@@ -12,7 +12,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Locks in an answer before the experiment. */
+/** Implements {@code /predict}, which records ("locks in") the learner's answer to a question before the experiment runs. */
 public final class PredictCommand implements CommandHandler<AttemptSession> {
     @Override
     public List<String> choices(AttemptSession session, CommandArguments before) {
@@ -60,7 +60,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                 .then(Page.of(Span.faint("To go on without an answer, type /next.")));
     }
 
-    /** The answer in whole English words, so that a saved attempt also runs where the language is not installed. */
+    /** The answer in English, with "y" and "n" written out, so that a saved attempt also runs without the learner's language. */
     public static String inFullEnglish(AttemptSession session, String nameOrNumber, String answer) {
         String question = question(session.lab(), nameOrNumber);
         String whole = answer.replaceAll("(?i)\\by\\b", "yes").replaceAll("(?i)\\bn\\b", "no");
@@ -75,14 +75,14 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                         .isReadable(session.given(), question, session.given().fill(answer));
     }
 
-    /** A number stands for the question at that place in the list. */
+    /** The id of the question that {@code typed} names. A number means the question at that position in the list. */
     private static String question(LabQuestions lab, String typed) {
         List<String> ids = List.copyOf(lab.questions().keySet());
         int number = typed.matches("\\d{1,3}") ? Integer.parseInt(typed) : 0;
         return number >= 1 && number <= ids.size() ? ids.get(number - 1) : typed;
     }
 
-    /** Repeats the question, and shows the form of an answer. */
+    /** The page for an answer that cannot be parsed. It repeats the question, and shows the form of a valid answer. */
     public static Page unreadable(AttemptSession session, String question, String answer) {
         Page.Builder page = Page.builder()
                 .line(Span.warning(Message.of("'{0}' cannot be read as an answer, so it is not locked in.", answer)))

@@ -13,7 +13,10 @@ import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Asks before a step after which a missing prediction would be too late, and throws {@link StartDeclinedException} on "no". */
+/**
+ * Asks the learner for confirmation before an input that would make it too late to give a missing prediction. Throws
+ * {@link StartDeclinedException} if the learner declines.
+ */
 final class PredictionGuard {
     /** A learner who has chosen to continue is not asked again in that attempt. */
     private Optional<Attempt> confirmedIn = Optional.empty();
@@ -31,7 +34,7 @@ final class PredictionGuard {
         confirm(session, due);
     }
 
-    /** A fault that {@code /try} injects may reveal the result of any experiment, and the learner has not chosen to cause it. */
+    /** Requires all predictions before {@code /try} injects a fault, which the learner did not choose and which may reveal any result. */
     private static void requireAllAnswers(Attempt attempt) {
         List<String> open = attempt.lab().questions().keySet().stream()
                 .filter(id -> attempt.lockedIn(id).isEmpty())

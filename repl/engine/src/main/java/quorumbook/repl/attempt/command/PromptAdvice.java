@@ -6,8 +6,9 @@ import java.util.stream.Stream;
 import quorumbook.repl.i18n.Translator;
 
 /**
- * Removes the advice that needs a prompt, for {@code check} and graded pages. Commands that belong in a submission, such as
- * {@code /predict}, stay. It works on text, because stored results and the checks of teachers' courses have nothing else.
+ * Removes advice that needs a prompt from the output of {@code quorumbook check} and from graded pages. Commands that belong in a
+ * submission, such as {@code /predict}, stay. This class works on text, because stored results and the checks of teachers' courses provide
+ * their advice only as text.
  */
 public final class PromptAdvice {
     private static final Pattern COMMAND = Pattern.compile("(?<![^\\s`])/([a-z]+)(?![\\w/-])");
@@ -15,12 +16,12 @@ public final class PromptAdvice {
 
     private PromptAdvice() {}
 
-    /** Filters a failure's {@code see} command: empty if it needs a prompt. */
+    /** Returns the command that a failure suggests, or an empty string if that command needs a prompt. */
     public static String see(String command) {
         return command.startsWith("/") && needsPrompt(command) ? "" : command;
     }
 
-    /** Filters the advice of an unknown verdict. */
+    /** Returns the advice of an unknown verdict, or general advice if the original needs a prompt. */
     public static String next(String advice) {
         return needsPrompt(advice) ? "run the check again" : advice;
     }

@@ -20,7 +20,7 @@ import quorumbook.repl.page.Span;
 final class ReplicasPage {
     private static final Duration BUDGET = Duration.ofSeconds(10);
     private static final int MAX_PARTITIONS = 6;
-    /** The part of 80 columns that remains beside the names, the states and the high watermark. */
+    /** The columns left for records, out of 80, after the server names, the states and the high watermark. */
     private static final int RECORDS_WIDTH = 57;
 
     private ReplicasPage() {}
@@ -33,7 +33,7 @@ final class ReplicasPage {
                 .toList();
     }
 
-    /** An unknown name only gives a warning, because hand-ins may have extra words after /cluster. */
+    /** The page for a topic or partition. An unknown name gives only a warning, as submissions may have extra words after /cluster. */
     static Page read(AttemptSession session, String name) {
         if (!session.replicas().showsRecords()) {
             return Page.of(Span.warning("A drill does not show records. /cluster alone shows each replica's offsets."));

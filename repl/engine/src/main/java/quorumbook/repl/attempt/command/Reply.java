@@ -13,7 +13,7 @@ import quorumbook.repl.page.Span;
 
 /** The result of a command: a page to show, an outcome (done, failed or exit), and optionally scripts to run as if they were typed. */
 public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
-    /** A sequence of scripts. Each is requested when the previous one has ended. */
+    /** A sequence of scripts. Each script is requested when the previous script has ended. */
     @FunctionalInterface
     public interface Scripts {
         /** Waits for the next script. Empty if there are no more. */
@@ -24,7 +24,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
             return Optional.empty();
         }
 
-        /** See {@link AttemptSession#isTrying}. */
+        /** Whether these scripts are the lesson's lines that {@code /try} runs; see {@link AttemptSession#isTrying}. */
         default boolean triesProgram() {
             return false;
         }
@@ -32,7 +32,6 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         /** Called before {@link #ended} if the current script was stopped. Its last input may still have succeeded. */
         default void interrupted() {}
 
-        /** Called with the outcome of the current script. */
         default void ended(Turn turn) throws Exception {}
 
         /** Wraps the execution of each input of a script. It is not called for the inputs that remain after Ctrl-C. */
@@ -63,7 +62,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         return new Reply(page, Turn.LEAVE, Optional.empty());
     }
 
-    /** Runs the script next. Its outcome becomes the command's outcome. */
+    /** A reply that runs the script. The script's outcome becomes the command's outcome. */
     public static Reply run(String script) {
         return run(script, (input, run) -> run.get(), () -> {});
     }
@@ -89,7 +88,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         });
     }
 
-    /** Runs the scripts next. The outcome of the last one becomes the command's outcome. */
+    /** A reply that runs the scripts. The last script's outcome becomes the command's outcome. */
     public static Reply runAll(Scripts scripts) {
         return new Reply(Page.empty(), Turn.DONE, Optional.of(scripts));
     }

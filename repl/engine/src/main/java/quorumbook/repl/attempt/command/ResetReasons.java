@@ -9,7 +9,7 @@ import quorumbook.labs.observe.Observation;
 public final class ResetReasons {
     private ResetReasons() {}
 
-    /** An exception from the exercise's code is only logged, because it must not fail the learner's command. */
+    /** The reason, if there is any. An exception from the exercise's code is only logged: it must not fail the learner's command. */
     public static Optional<String> of(Attempt attempt, Optional<Observation> settled) {
         try {
             return attempt.lab().reasonToReset(attempt.history(), settled);

@@ -45,12 +45,12 @@ public final class ScreenVerdict {
     }
 
     /**
-     * @param moments the numbers of the timeline's moments at which a claim was violated
+     * @param moments maps a check to the numbers of the timeline entries at which its claim was violated
      * @param above the other output of this check, which is shown above the verdict
      */
     public static Page of(Report report, Function<Judged, List<Integer>> moments, NextSteps next, Page above) {
         ScreenVerdict verdict = new ScreenVerdict(report, moments, next);
-        // One more row follows a failed extended check, and says where the repair is taught.
+        // After a failed extended check, reserve one more row, which says where the course teaches the fix.
         int room = ROWS - rows(above) - (report.extended().isPresent() ? 1 : 0);
         Page list = verdict.everyCheck();
         return verdict.first
@@ -67,7 +67,7 @@ public final class ScreenVerdict {
         return new PageWriter(DisplayMode.plain()).rows(page, COLUMNS).size();
     }
 
-    /** Lists all checks, and explains the first problem. The others get one line each, and skipped ones are only counted. */
+    /** Lists all checks, and explains the first problem. Other checks get one line each, and skipped checks are only counted. */
     private Page everyCheck() {
         Page.Builder page = Page.builder();
         int skipped = 0;
@@ -97,7 +97,10 @@ public final class ScreenVerdict {
                 .build();
     }
 
-    /** Shows only this failure. Rows go first to its reasons and the causing line of code, then to the steps, then to more code. */
+    /**
+     * Shows only this failure. The rows are used first for its reasons and the code line that caused it, then for the steps of the failing
+     * run, and then for more code lines.
+     */
     private Page onlyFailure(Judged failed, int room) {
         Page closing = closing(failed);
         ExampleText shortest = Verdicts.example(report, failed, MIN_STEP_ROWS);
@@ -125,7 +128,7 @@ public final class ScreenVerdict {
         return page.page(closing).build();
     }
 
-    /** The code lines to quote. Stops at a line that the failure's details already show, since the later ones matter less. */
+    /** The code lines to quote. Stops at a line that the failure's details already show, since later lines matter less. */
     private List<ExampleText.Quote> quotes(ExampleText example) {
         return example.quotes().stream()
                 .takeWhile(quote -> details.rows().stream()

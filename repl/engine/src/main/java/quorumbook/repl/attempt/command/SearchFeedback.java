@@ -13,7 +13,7 @@ import quorumbook.repl.attempt.CheckProgress;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Shows the learner what a running search has found. Findings that the verdict repeats or may contradict are shown only as progress. */
+/** Shows the learner what a running fault search has found. Findings that the verdict repeats or may contradict appear only as progress. */
 public final class SearchFeedback implements SearchListener {
     private final Consumer<Page> output;
     private final Consumer<String> progress;
@@ -24,7 +24,7 @@ public final class SearchFeedback implements SearchListener {
 
     /**
      * @param output shows a page that stays above the verdict
-     * @param progress shows a line until the next one replaces it
+     * @param progress shows a line until the next progress line replaces it
      * @param failureStore stores the case that the next check of this exercise tries first
      */
     public SearchFeedback(
@@ -79,7 +79,8 @@ public final class SearchFeedback implements SearchListener {
     @Override
     public void confirming(Supplier<Report> provisional) {
         Report report = provisional.get();
-        // A wrong prediction may have failed another check before the search began.
+        // Select a failure with a counterexample, because a wrong prediction may have failed another check before the
+        // search.
         report.judged().stream()
                 .filter(each -> each.verdict() instanceof Verdict.Fail fail
                         && Counterexample.at(report.history(), fail.events()).isPresent())

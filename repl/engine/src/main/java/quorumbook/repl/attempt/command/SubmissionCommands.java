@@ -10,7 +10,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** The commands of a submission. A command can run only if its scope allows that and it has a handler here. */
+/** The commands that a submission can run. A command must be allowed in submissions, and have a handler here. */
 public record SubmissionCommands(AttemptSession session) implements CommandSet {
     /** The prompt uses these handlers too. */
     public static final Map<Command, CommandHandler<AttemptSession>> HANDLERS = Map.ofEntries(

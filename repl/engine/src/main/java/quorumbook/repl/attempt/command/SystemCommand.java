@@ -13,7 +13,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.OutputText;
 
-/** Implements {@code /system}, with which the learner runs a project's program through the sub-commands that the project defines. */
+/** Implements {@code /system}, which runs the program that the learner writes for a {@link Project}, with that project's sub-commands. */
 public final class SystemCommand implements CommandHandler<AttemptSession> {
     private static final int CELL_WIDTH = 60;
 
@@ -23,7 +23,7 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
             return actions(session).stream().map(Project.Action::name).toList();
         }
         boolean takesWorker = find(session, before)
-                // Released courses call this parameter COPY.
+                // Released courses use the name COPY for the parameter INSTANCE.
                 .filter(action -> Math.max(
                                 action.words().indexOf("INSTANCE"),
                                 action.words().indexOf("COPY"))

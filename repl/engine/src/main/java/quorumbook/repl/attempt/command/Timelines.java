@@ -24,7 +24,7 @@ public final class Timelines {
         }
     }
 
-    /** The events to point the learner to. Predictions are omitted if the check caused the faults, since their moment shows nothing. */
+    /** The events to point the learner to. If the check injected the faults, omits predictions: the timeline shows nothing useful there. */
     public static List<Event> eventsToShow(Report report, Report.Judged judged) {
         boolean hasFaults = report.history()
                 .sinceLast(History.TRIAL)

@@ -15,7 +15,7 @@ import quorumbook.repl.page.Span;
 
 /** Runs a line of ZooKeeper's shell or of a tool, and records it if it can affect a verdict. */
 record ToolLines(AttemptSession session, boolean isSubmission) {
-    /** This input is not recorded, because a tool's line is recorded together with the content of the file that it reads. */
+    /** Runs an input that writes a file. It is not recorded, because a tool's line is recorded with the content of its input file. */
     Turn writeFile(String input) throws InterruptedException {
         Pipeline line = parse(input);
         String text = String.join("\n", line.input().orElseThrow());
@@ -40,7 +40,7 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         return Turn.DONE;
     }
 
-    /** A line that only reads is left out of a submission. */
+    /** Runs a command on ZooKeeper's data files. The command is recorded for the submission only if it changes a file. */
     Turn zkFiles(String input) throws InterruptedException {
         session.attempt();
         Pipeline line = parse(input);

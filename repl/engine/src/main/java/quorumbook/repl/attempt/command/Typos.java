@@ -33,7 +33,10 @@ final class Typos {
 
     private Typos() {}
 
-    /** @param typed the name without the slash */
+    /**
+     * @param shown the command as it appears in the message
+     * @param typed the name without the slash
+     */
     static String unknown(String shown, String typed) {
         if (JSHELL_ADVICE.containsKey(typed)) {
             return JSHELL_ADVICE.get(typed);

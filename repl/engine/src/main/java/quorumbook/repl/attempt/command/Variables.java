@@ -14,7 +14,7 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Replaces {@code $name} in a command with the given value, or else the Java variable, of that name. */
+/** Replaces {@code $name} in a command with the exercise's given value of that name, or else with the Java variable's value. */
 final class Variables {
     private static final Pattern NAME = Pattern.compile("\\$\\{?[A-Za-z]");
 
@@ -64,7 +64,6 @@ final class Variables {
                         "$" + name));
     }
 
-    /** The types of the learner's variables, by variable name. */
     static Map<String, String> types(AttemptSession session) throws InterruptedException {
         session.awaitReady();
         Map<String, String> types = new HashMap<>();

@@ -36,7 +36,7 @@ public final class Verdicts {
         return page(report, judged -> List.of(), NextSteps.DEFAULT);
     }
 
-    /** @param moments the numbers of the timeline's moments at which a claim was violated */
+    /** @param moments maps a check to the numbers of the timeline entries at which its claim was violated */
     static Page page(Report report, Function<Judged, List<Integer>> moments, NextSteps next) {
         return Page.builder()
                 .page(claims(report, (judged, details) -> seeAtPrompt(judged, details, moments.apply(judged))))
@@ -72,7 +72,7 @@ public final class Verdicts {
     /** @param advised returns the verdict with the advice that suits the place where the page is shown */
     private static Page claims(Report report, BiFunction<Judged, FailureDetails, Verdict> advised) {
         Page.Builder page = Page.builder();
-        // List the skipped checks only if no check is failed or unknown, because then nothing else explains why they
+        // List skipped checks only if no check has failed or is unknown, because then nothing else explains why they
         // were skipped.
         List<Judged> all = report.judged().stream()
                 .filter(each ->
@@ -97,14 +97,14 @@ public final class Verdicts {
                 .build();
     }
 
-    /** A note before a failed extended check, which would otherwise seem to contradict the passed checks above it. Else empty. */
+    /** A note if {@code next} is a failed extended check, which would seem to contradict the passed checks above. Otherwise empty. */
     static Page extendedCheckNote(Report report, Judged next) {
         return next.verdict() instanceof Verdict.Fail && report.extended().equals(Optional.of(next))
                 ? Page.of(Span.faint("The checks above had only the task's faults. The extended check adds more:"))
                 : Page.empty();
     }
 
-    /** Adds the moment of the failure and the worker's log to the commands that show it. */
+    /** Returns the verdict with more suggested commands: {@code /timeline} at the failure, and {@code /logs} for the worker. */
     static Verdict seeAtPrompt(Judged judged, FailureDetails details, List<Integer> moments) {
         if (!(judged.verdict() instanceof Verdict.Fail fail)) {
             return judged.verdict();
@@ -280,7 +280,6 @@ public final class Verdicts {
                         : "The extended check did not run, because the ordinary check must pass first."));
     }
 
-    /** The ids of the checks that failed. */
     public static List<String> failed(Report report) {
         return report.judged().stream()
                 .filter(judged -> judged.verdict() instanceof Verdict.Fail)

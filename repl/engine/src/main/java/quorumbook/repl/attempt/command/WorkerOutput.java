@@ -11,7 +11,7 @@ import quorumbook.labs.kit.RunningSystem;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.timeline.OutputText;
 
-/** The part of {@code /logs} that shows the output and exceptions of the workers of the last check and of {@code /system}. */
+/** The part of {@code /logs} that shows the output and exceptions of workers, which the last check or {@code /system} started. */
 final class WorkerOutput {
     private WorkerOutput() {}
 

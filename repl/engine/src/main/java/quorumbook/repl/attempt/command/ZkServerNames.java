@@ -12,7 +12,7 @@ import quorumbook.labs.text.Texts;
 
 /** Finds the server that an argument of {@code zkServer.sh} means. It reads no file, so it is safe for a submission. */
 final class ZkServerNames {
-    /** The file of a tutorial with one server. It does not say which server of an ensemble is meant. */
+    /** The config file name in tutorials with one server. It does not identify a server of an ensemble. */
     private static final Pattern DEFAULT_FILE = Pattern.compile("(?:\\./)?zoo\\.cfg|(?:.*/)?conf/zoo\\.cfg");
 
     private static final Pattern NUMBERED =
@@ -28,9 +28,9 @@ final class ZkServerNames {
     }
 
     /**
-     * The servers that the word may mean: one, or all for a plain {@code zoo.cfg}.
+     * The servers that the word may mean: one server, or all servers for a plain {@code zoo.cfg}.
      *
-     * @throws IllegalArgumentException if it means none; the message is for the learner
+     * @throws IllegalArgumentException if the word names no server; the message is for the learner
      */
     static List<NodeId> meantBy(String word, ClusterSpec spec) {
         List<NodeId> all = all(spec);

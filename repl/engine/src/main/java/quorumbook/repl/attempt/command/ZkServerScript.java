@@ -14,8 +14,8 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * Emulates {@code zkServer.sh} for the attempt's servers. To start, stop or restart one, it runs the prompt command of that name, so the
- * history and a submission contain {@code /stop zk2} whichever of the two was typed.
+ * Emulates {@code zkServer.sh} for the attempt's servers. To start, stop or restart a server, it runs the prompt command of that name. So
+ * the history and a submission contain {@code /stop zk2}, even if the learner typed {@code zkServer.sh stop zk2}.
  */
 public final class ZkServerScript {
     public static final List<String> ACTIONS = List.of("status", "start", "stop", "restart");
@@ -40,7 +40,8 @@ public final class ZkServerScript {
     }
 
     /**
-     * Unlike in the real script, {@code status} always succeeds, because a server that is down must not end a piped script.
+     * Runs the line. Unlike the real {@code zkServer.sh}, {@code status} always succeeds, because a server that is down must not end a
+     * script that is piped to the prompt.
      *
      * @throws IllegalArgumentException if the line cannot be run; the message is for the learner
      */
@@ -68,7 +69,7 @@ public final class ZkServerScript {
         return OUTPUT.getOrDefault(action, List.of());
     }
 
-    /** The servers that the line is about: exactly one, unless it asks for the status. */
+    /** The servers that the line applies to: exactly one server, unless the action is {@code status}. */
     static List<NodeId> servers(ZkServerLine line, ClusterSpec spec) {
         List<NodeId> all = ZkServerNames.all(spec);
         if (all.isEmpty()) {

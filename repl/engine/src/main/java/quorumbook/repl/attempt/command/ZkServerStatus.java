@@ -56,7 +56,8 @@ record ZkServerStatus(List<String> lines, List<String> notes) {
         Endpoint client = cluster.client(server);
         String port =
                 "Client port found: %d. Client address: %s. Client SSL: false.".formatted(client.port(), client.host());
-        // The learner's own zoo.cfg may name a different port from the one that was queried.
+        // The learner's own zoo.cfg may name a port other than the queried port. So print the port only if the server
+        // answered there.
         boolean isKnown = !(cluster.spec() instanceof HandInstalled) || answers.containsKey(server);
         return new ZkServerStatus(isKnown ? List.of(port, result) : List.of(result), notes);
     }

@@ -1,4 +1,4 @@
-/** Input dispatch, the table of all commands, and the handlers of those that a submission may use. */
+/** Input dispatch, the table of all commands, and the handlers of the commands that a submission may use. */
 @NullMarked
 package quorumbook.repl.attempt.command;
 
