@@ -3,7 +3,7 @@ package quorumbook.labs.sandbox;
 import java.util.Locale;
 import quorumbook.labs.text.Texts;
 
-/** A resource of which an untrusted program may use only a limited amount, or nothing. */
+/** A resource whose use by an untrusted program is limited or forbidden. */
 public enum ResourceLimit {
     PROCESSES("started more processes and threads than it may"),
     MEMORY("took more memory than it may"),
@@ -30,7 +30,7 @@ public enum ResourceLimit {
         return description;
     }
 
-    /** The limit, followed by what the program did. */
+    /** Returns {@link #toString()}, followed by the description in parentheses. */
     public String note() {
         return Texts.of("{0} ({1})", this, description);
     }

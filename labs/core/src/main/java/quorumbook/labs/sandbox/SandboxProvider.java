@@ -17,13 +17,17 @@ public interface SandboxProvider {
     Optional<String> unavailableReason();
 
     /**
-     * Pulls the sandbox image if it is missing. The first use of a sandbox also does that, but shows no progress.
+     * Pulls the sandbox image if it is missing. The first use of a sandbox also pulls the image, but shows no progress.
      *
      * @throws ClusterException if the pull fails
      */
     void pull(Progress progress);
 
-    /** The Java release that runs in a sandbox. The first call may take a second. */
+    /**
+     * The Java release that runs in a sandbox. The first call may take a second.
+     *
+     * @param run the current run of Quorumbook, which owns the containers that are created
+     */
     int javaRelease(Run run);
 
     /**
@@ -33,7 +37,7 @@ public interface SandboxProvider {
     SandboxedJvm open(SandboxSpec spec, Run run);
 
     /**
-     * Creates an empty folder that sandboxes opened later can share. In them, it has the path that it would have on this machine.
+     * Creates an empty folder that sandboxes opened later can share. Inside a sandbox, the folder has the given path.
      *
      * @throws ClusterException if the folder cannot be created
      */

@@ -8,7 +8,7 @@ import quorumbook.labs.cell.Shelf;
 /**
  * The program to run in a sandbox, and its resources.
  *
- * @param jars the class path: jars on this machine, with distinct file names. They are copied for the sandbox only once.
+ * @param jars the class path: jars on this machine, with distinct file names. Sandboxes with the same jars share one copy of them.
  * @param options the options of {@code java}, without the class path
  * @param heapMegabytes the heap limit. The sandbox's memory limit is higher, because a JVM also needs memory outside its heap.
  * @param sharedFolder the folder that this sandbox shares with other sandboxes

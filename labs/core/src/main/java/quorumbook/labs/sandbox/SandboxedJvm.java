@@ -43,7 +43,7 @@ public interface SandboxedJvm {
      *
      * @param status the exit status, which is 128 + n if signal n terminated the JVM
      * @param limit the resource limit that the JVM exceeded, if the sandbox can determine that
-     * @param observed whether the sandbox observed an exit of the JVM itself. If false, an outside cause may have stopped it, for which the
+     * @param observed whether the sandbox observed an exit of the JVM itself. If false, an outside cause may have stopped the JVM, and the
      *     program is not to blame.
      */
     record End(int status, Optional<ResourceLimit> limit, boolean observed) {}

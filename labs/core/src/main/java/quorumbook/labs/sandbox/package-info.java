@@ -1,6 +1,6 @@
 /**
- * The interface of the sandbox: JVMs for untrusted code, which can be paused and killed, and which report why they exited. It does not
- * depend on the code that runs in them, or on Docker.
+ * The interface of the sandbox: JVMs for untrusted code, which can be paused and killed, and which report why they exited. This package
+ * does not depend on Docker, or on the code that runs in the JVMs.
  */
 @NullMarked
 package quorumbook.labs.sandbox;
