@@ -103,8 +103,8 @@ final class ContainerJvm implements SandboxedJvm {
     }
 
     /**
-     * Waits for the container to exit. Untrusted code can exit with the same status as a killed process. So that status counts as a kill
-     * only if the engine reports that memory ran out, or if the kernel has killed some process for lack of memory in the meantime.
+     * Waits for the container to exit. Untrusted code can itself exit with the status {@link #KILLED}. So that status is attributed to a
+     * lack of memory only if Docker reports an out-of-memory kill, or if the kernel's count of such kills has risen in the meantime.
      */
     private End await(SandboxContainer container, long killsBefore) throws InterruptedException {
         ContainerState state = container.awaitEnd();
@@ -186,8 +186,8 @@ final class ContainerJvm implements SandboxedJvm {
     }
 
     /**
-     * Kills the container, with retries because a busy engine may answer late. If the engine keeps refusing or does not answer, the JVM is
-     * marked as killed anyway, so that threads that wait for its exit are not blocked.
+     * Kills the container, with retries because a busy Docker engine may answer late. If the engine keeps refusing or does not answer, the
+     * JVM is marked as killed anyway, so that threads that wait for its exit are not blocked.
      */
     private void killNow(SandboxContainer container) {
         for (int attempt = 0; attempt < ATTEMPTS && isAlive(); attempt++) {

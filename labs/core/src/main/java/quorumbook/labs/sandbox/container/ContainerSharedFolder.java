@@ -63,7 +63,10 @@ record ContainerSharedFolder(Engine engine, String id, String folder) implements
         }
     }
 
-    /** The path at which a sandboxed program finds the folder. A Windows path is relative there, so it is below the working directory. */
+    /**
+     * The path at which a sandboxed program finds the folder. In the Linux container, a Windows path is a relative path, so it is resolved
+     * against the working directory.
+     */
     private static String inSandbox(Path folder) {
         String path = folder.toString().replace('\\', '/');
         return path.startsWith("/") ? path : SandboxImage.HOME + "/" + path;

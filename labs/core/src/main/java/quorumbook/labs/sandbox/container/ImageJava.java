@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The Java of a sandbox's image. Its architecture and C library need not be this machine's. */
+/** The Java runtime in a sandbox's image. Its CPU architecture and C library may differ from this machine's. */
 record ImageJava(int release, NativeLibraries natives) {
     /** Makes HotSpot print one line, such as {@code OpenJDK 64-Bit Server VM (17.0.15+6) for linux-amd64-musl JRE (…)}. */
     static final String VERSION_OPTION = "-Xinternalversion";

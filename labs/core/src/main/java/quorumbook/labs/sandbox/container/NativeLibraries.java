@@ -14,10 +14,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The native libraries in a sandbox's jars, such as the compression codecs. They would unpack themselves into the temporary
- * folder, where nothing can be executed. So they are put beside the jars, and the JVM is told to look there.
+ * The native libraries in a sandbox's jars, such as the compression codecs. By default, they are unpacked into the temporary folder, where
+ * a sandbox cannot execute files. So this class extracts them next to the jars, and has the JVM options that load them from there.
  *
- * @param architecture of the image, as its Java names it
+ * @param architecture the image's CPU architecture, as the image's JVM reports it
  * @param musl whether the image's C library is musl
  */
 record NativeLibraries(String architecture, boolean musl) {

@@ -45,7 +45,10 @@ record SandboxContainer(Engine engine, String id) {
         }
     }
 
-    /** Repeats the request without standard input to get the engine's error message, which docker-java drops otherwise. */
+    /**
+     * Throws the engine's reason for refusing to attach. It repeats the request without standard input, because docker-java drops the
+     * engine's error message from a request with standard input.
+     */
     private void throwRefusalToAttach() {
         SandboxStreams.Attached unused = new SandboxStreams().new Attached();
         try {

@@ -33,7 +33,8 @@ record SandboxImage(String image, String jars, Labels labels) {
     private static final long MAX_OPEN_FILES = 1024;
     private static final long MAX_FILE_BYTES = 32 * MEGABYTE;
     /**
-     * The file size limit with a shared folder. Its reader must read every file completely, and even a sparse file can have this length.
+     * The file size limit in a sandbox with a shared folder. It is lower because Quorumbook must read every shared file completely, and a
+     * sparse file can reach the limit while it takes almost no space.
      */
     private static final long MAX_SHARED_FILE_BYTES = MEGABYTE;
 

@@ -27,8 +27,9 @@ import quorumbook.labs.cluster.container.Labels;
 import quorumbook.labs.cluster.container.Tar;
 
 /**
- * A read-only volume with the class path of a sandbox and its native libraries. It is created once for the same jars, and later
- * runs reuse it. A mounted host folder would have to be world-readable, and would reveal its path.
+ * Creates the read-only Docker volume with the class path of a sandbox and its native libraries. The volume is created once for the same
+ * jars, and later runs reuse it. A host folder is not mounted instead, because it would have to be world-readable, and would reveal its
+ * path.
  */
 final class SandboxJars {
     private static final String LABEL = "quorumbook.cell";

@@ -92,7 +92,10 @@ final class SandboxStreams {
             super.onError(failure);
         }
 
-        /** Completes when the streams are connected. Unlike {@link #awaitStarted}, it also completes when the engine refuses. */
+        /**
+         * Completes when the streams are connected. Unlike {@link #awaitStarted}, it also completes, exceptionally, if Docker refuses to
+         * attach.
+         */
         Future<?> connected() {
             return connected;
         }
