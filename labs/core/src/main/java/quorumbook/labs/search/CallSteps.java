@@ -20,13 +20,16 @@ import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** Creates the counterexample steps for a program's calls of its Kafka clients, and for their results and callbacks. */
+/**
+ * Converts a program's calls of its Kafka clients, and their results and callbacks, into steps of the timeline that explains a failing
+ * case.
+ */
 final class CallSteps {
     private static final Duration LONG_WAIT = Duration.ofSeconds(3);
 
     private CallSteps() {}
 
-    /** A call has a step where it begins, and another where it fails. */
+    /** Returns the steps in time order. A call can have one step at its start, and a second step at the time when it fails. */
     static List<Step> of(List<Event.ClientCalled> calls, Instant end) {
         List<Step> steps = new ArrayList<>();
         Set<List<String>> created = new HashSet<>();
@@ -60,7 +63,8 @@ final class CallSteps {
     }
 
     /**
-     * An empty poll gets a step only if the program stopped polling after it, or if empty polls continued for a long time until the end.
+     * Whether an empty poll is shown as a step. It is shown if the worker closed its consumer without polling again, or if the worker
+     * neither polled nor closed afterwards and the poll began more than {@link #LONG_WAIT} before {@code end}.
      */
     private static boolean isLastPoll(Event.ClientCalled empty, List<Event.ClientCalled> calls, Instant end) {
         return calls.stream()
@@ -72,7 +76,10 @@ final class CallSteps {
                 .orElseGet(() -> empty.at().plus(LONG_WAIT).isBefore(end));
     }
 
-    /** Calls without a step of their own are already shown by their request or report, or concern no partition. */
+    /**
+     * False for a failed or unfinished poll, for a call that another step already shows (as a request or as a worker's report), and for a
+     * call with an empty list of partitions.
+     */
     private static boolean hasOwnStep(ClientCall call) {
         return call.is("poll")
                 ? call.state() == ClientCall.State.OK
@@ -116,8 +123,8 @@ final class CallSteps {
     }
 
     /**
-     * Formats a poll's offsets, such as {@code p0@3-5 p1@0}. An entry that merges several polls is shown at the time when the first poll
-     * returned, so it lists only the records of that poll.
+     * Formats a poll's offsets, such as {@code p0@3-5 p1@0}. One {@code ClientCall} may stand for several merged polls. It is shown at the
+     * time when the first of them returned, so only the records of that first poll are listed.
      */
     private static String offsets(ClientCall poll) {
         Map<Integer, LongSummaryStatistics> byPartition = poll.records().stream()

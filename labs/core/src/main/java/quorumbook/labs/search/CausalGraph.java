@@ -16,7 +16,10 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 
-/** The happens-before relation between the events and writes of one case. Its topological sort otherwise keeps the recorded order. */
+/**
+ * The happens-before relation between the events and ZooKeeper writes of one case. Its topological sort keeps the recorded order wherever
+ * the relation allows that.
+ */
 final class CausalGraph {
     /** In the recorded order. */
     private final List<Node> nodes = new ArrayList<>();
@@ -119,7 +122,7 @@ final class CausalGraph {
         }
     }
 
-    /** A poll follows the records that it returns, and the requests that have written them. */
+    /** Orders each poll after the produce requests that wrote the records that the poll returns. */
     private void addPolls(List<Event.ClientCalled> calls, List<Event.Requested> requests) {
         Map<ClientCall.Item, Node> writers = new HashMap<>();
         for (Event.ClientCalled send : calls) {
@@ -202,7 +205,7 @@ final class CausalGraph {
         }
     }
 
-    /** Whether the request may have reached the server before the other step, although it may be recorded later. */
+    /** Whether {@code request} may have reached the server before {@code other} happened, even if {@code request} was recorded later. */
     private boolean mayOverlap(Node request, Node other) {
         return request.at.isBefore(other.at)
                 || (other.item instanceof Event
@@ -225,7 +228,11 @@ final class CausalGraph {
         return byItem.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().at));
     }
 
-    /** @param first all nodes before this index are sorted */
+    /**
+     * Appends the node to {@link #sorted}, after the nodes that must precede it.
+     *
+     * @param first all nodes before this index are already sorted
+     */
     private void visit(Node node, int first) {
         if (node.isVisited) {
             return;

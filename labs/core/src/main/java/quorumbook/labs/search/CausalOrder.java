@@ -10,7 +10,8 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Write;
 
 /**
- * The times at which every view shows the events and writes of failing cases. No check reads them.
+ * Adjusts the times of the events and ZooKeeper writes of failing cases, so that causes are displayed before their effects. The adjusted
+ * times are only for display: no check reads them.
  *
  * <p>A request is recorded when its reply arrives, and a watch event or another client's read may arrive earlier. So a write is moved back
  * in time, together with the earlier requests of its client, until it precedes every event that shows its effect. Nothing is moved to a

@@ -1,6 +1,6 @@
 package quorumbook.labs.search;
 
-/** The templates of the notes that explain why a case failed. Exercises can declare a headline for each of these templates. */
+/** The message templates that explain why a case of a fault search failed. Exercises can declare a headline for each of these templates. */
 public final class Causes {
     public static final String COMMIT_PAST_UNFINISHED = "this commits past {0} (p{1}@{2}), which is not finished";
     public static final String AUTO_COMMIT_PAST_UNFINISHED =
