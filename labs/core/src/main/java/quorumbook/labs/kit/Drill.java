@@ -17,7 +17,7 @@ public abstract class Drill extends Exercise {
     /** A few sentences of Markdown on what happened and how to prevent it. The learner sees them after passing. */
     public abstract String debrief(String cause);
 
-    /** Always true, because a submission repairs only the cause that was drawn for the learner's own attempt, and so fits no other seed. */
+    /** Always true: a submission is graded with the learner's own seed, because a repair fits only the cause that this seed selected. */
     @Override
     public final boolean isForOneDraw() {
         return true;

@@ -15,11 +15,11 @@ import quorumbook.labs.search.Commit;
 import quorumbook.labs.search.inject.Injector;
 
 /**
- * The extended check's searches for a consumer on one broker. After the fault, the member must continue or throw. If it throws, its worker
- * stays alive with whatever it has left open, and a replacement must be able to finish the work. If it continues, it gets a second
- * exception or eviction.
+ * Fault searches for a Kafka consumer on one broker, for the extended check (an optional, harder check). After the fault, the group member
+ * must continue or throw. If it throws, its worker stays alive with its open resources, and a replacement member must be able to finish the
+ * work. If the member continues, it gets a second exception or eviction.
  *
- * <p>Give the topic several partitions, unless the task promises one. The service is asked to append records up to five times.
+ * <p>Give the topic several partitions, unless the task promises only one. {@link Service#append} is called up to five times.
  */
 public final class KafkaFaults {
     static final String REJOINS_OR_THROWS = "the evicted member joins again, or its method throws";
@@ -32,7 +32,7 @@ public final class KafkaFaults {
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
-    /** The topics, the group and the invariants of one case. {@link ReportingGroup} is a ready-made one. */
+    /** The topics, the group and the invariants of one case. {@link ReportingGroup} is an implementation. */
     public interface Service {
         WorkerGroup group();
 
@@ -46,7 +46,7 @@ public final class KafkaFaults {
         void append() throws Exception;
 
         /**
-         * Waits until the records so far have taken effect, and checks the exercise's invariants. Returns early if {@code excused} is true.
+         * Waits until the records so far are processed, and checks the exercise's invariants. Returns early once {@code excused} is true.
          */
         void awaitDone(BooleanSupplier excused) throws Exception;
 
@@ -88,7 +88,7 @@ public final class KafkaFaults {
         this.first = service.first();
     }
 
-    /** All three searches. */
+    /** The searches {@link #processingThrows}, {@link #eviction} and {@link #takeOver}. */
     public static Search[] searches(Scenario... scenarios) {
         return new Search[] {processingThrows(MANY_FAILURES, scenarios), eviction(scenarios), takeOver(scenarios)};
     }
@@ -102,8 +102,8 @@ public final class KafkaFaults {
     }
 
     /**
-     * The coordinator removes the member in the middle of a batch, or before a commit arrives. No other member takes its partitions. That
-     * record or commit then takes 3.5 s.
+     * The coordinator removes the member in the middle of a batch, or before a commit arrives. No other member takes its partitions. The
+     * current record or commit is then held for 3.5 s, so that the client notices the eviction.
      */
     public static Search eviction(Scenario... scenarios) {
         return search("a member is evicted", 3, KafkaFaults::evictAlone, scenarios);
@@ -227,7 +227,7 @@ public final class KafkaFaults {
         expectRecovery(beforeMoreRecords);
     }
 
-    /** Returns false if the first records were finished without a fault. */
+    /** Starts the first member and waits for the fault. Returns false if the member finished the first records without a fault. */
     private boolean runUntilTheFault() throws Exception {
         service.append();
         first.start(service.call(first, "a"));
@@ -238,7 +238,7 @@ public final class KafkaFaults {
         return run.wasDisturbed();
     }
 
-    /** An evicted consumer can still fetch, so new records alone would not show that it has recovered. */
+    /** Waits until the member has rejoined. An evicted consumer can still fetch, so new records alone would not show its recovery. */
     private void awaitRejoin() throws Exception {
         run.await(
                 Worker.CALL_TIMEOUT,

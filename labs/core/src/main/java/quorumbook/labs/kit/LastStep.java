@@ -11,7 +11,7 @@ public interface LastStep {
     /** Performs the step for the learner. Returns false if there was nothing to do. */
     boolean take(Bench bench) throws Exception;
 
-    /** Starts, resumes and reconnects the servers that are out of service. The trial must wait for them. */
+    /** Starts, resumes and reconnects the servers that are out of service. It does not wait until they are ready. */
     static boolean startServers(Bench bench) {
         boolean someAreDown = !Replication.nodesDown(bench).isEmpty();
         Ensembles.repair(bench.cluster());

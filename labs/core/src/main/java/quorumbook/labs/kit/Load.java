@@ -38,7 +38,7 @@ public final class Load implements AutoCloseable {
     @FunctionalInterface
     public interface Write {
         /**
-         * Returns once the write is acknowledged, or throws within a few seconds. It is then called again with the same number.
+         * Returns once the write is acknowledged, or throws within a few seconds. A failed write is retried with the same number.
          *
          * @param number 1 for the first write
          */
@@ -98,7 +98,7 @@ public final class Load implements AutoCloseable {
                 WRITES.event(at, acknowledged.get()), LONGEST_GAP_MILLIS.event(at, longestGap.get() / 1_000_000));
     }
 
-    /** A line for {@code Lab.measurements}; none if the totals were not recorded. */
+    /** Describes the totals in one line, for {@code Lab.measurements}. The list is empty if the totals were not recorded. */
     public static List<String> describe(History history) {
         return WRITES.in(history).stream()
                 .map(writes -> Message.of(

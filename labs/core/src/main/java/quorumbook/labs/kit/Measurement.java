@@ -73,7 +73,7 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
         return lines;
     }
 
-    /** The label remains a separate template argument, so that it can be translated and padded again. */
+    /** Formats a row. The label stays a separate template argument, so that it can be translated and padded again. */
     private static String row(String label, String figures) {
         String padding = " ".repeat(Math.max(0, LABEL_WIDTH - label.length()));
         return Texts.join("", List.of(Texts.of("{0}{1}", label, padding), figures));

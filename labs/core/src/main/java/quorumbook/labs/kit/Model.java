@@ -83,7 +83,7 @@ public final class Model {
                 .commit();
     }
 
-    /** Lets the walk create, set and delete these znodes. It uses only three values, so that earlier states recur. */
+    /** Lets the random walk create, set and delete these znodes. The walk uses only three values, so that earlier states recur. */
     public void declareChanges(Walk walk, String... names) {
         for (String name : names) {
             String parent = name.substring(0, Math.max(0, name.lastIndexOf('/')));

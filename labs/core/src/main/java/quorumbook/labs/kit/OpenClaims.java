@@ -7,7 +7,10 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.search.run.Strategy;
 
-/** The claims that a scoring run still has to decide. Thread-safe, because the threads of the run's cases read it. */
+/**
+ * The claims that are still undecided in a scoring run, the grader's extra run after a failed trial that awards partial points.
+ * Thread-safe, because the threads of the run's cases read it.
+ */
 final class OpenClaims {
     private final PartialCredit credit;
     private final Set<String> open = ConcurrentHashMap.newKeySet();
@@ -43,7 +46,7 @@ final class OpenClaims {
         return open.contains(claim);
     }
 
-    /** Whether the claim is open, and would earn its share if it held. */
+    /** Whether the claim is undecided, and would earn points if it held. */
     boolean isWorthTrying(String claim) {
         return isOpen(claim) && credit.conditionsOf(claim).stream().noneMatch(each -> failed.containsAll(each.anyOf()));
     }

@@ -20,12 +20,11 @@ import quorumbook.labs.cluster.NodeId;
  * does a scoring run: it runs the searches that the failure prevented, and ignores {@link Claim#after} for their claims.
  * docs/teaching/grading.md has the rules.
  *
- * <p>The points are divided into shares. A program exercise passes its claims to these methods, and the other forms pass the ids of their
- * checks.
+ * <p>The points are divided into shares. A program exercise passes its claims to these methods, and other exercises pass check ids.
  *
- * <p>In the scoring run, a case is excused if its failure is charged to a claim that is already decided. A disturbed case is also excused
- * if it ends with an exception that has already made a claim fail, unless that is a connection error. A claim holds if no case fails it,
- * and one of its scenarios has more passed than excused cases.
+ * <p>In the scoring run, a failed case is excused (not counted as a failure) if its failure belongs to a claim that is already decided. A
+ * case with an injected fault is also excused if it ends with an exception that has already made a claim fail, unless that is a connection
+ * error. A claim holds if no case fails it, and one of its scenarios has more passed than excused cases.
  */
 public final class PartialCredit {
     final Map<String, Integer> shares = new HashMap<>();
@@ -49,7 +48,7 @@ public final class PartialCredit {
 
     record Work(String missing, Predicate<Evidence> isDone) {}
 
-    /** The check earns its share only if at least one of the others holds. */
+    /** The check earns its share only if at least one check in {@code anyOf} passes. */
     record Condition(String check, List<String> anyOf) {}
 
     record Script(Exercise.Step<Trial> steps, List<Claim> claims) {}
@@ -86,7 +85,7 @@ public final class PartialCredit {
         return this;
     }
 
-    /** For a check that also passes if the learner does nothing: it earns its share only if at least one of the others passes. */
+    /** For a check that also passes if the learner does nothing: it earns its share only if a check in {@code anyOf} passes. */
     public PartialCredit onlyWith(String check, String... anyOf) {
         if (anyOf.length == 0) {
             throw new IllegalArgumentException("onlyWith(%s) needs at least one other check.".formatted(check));
@@ -119,7 +118,7 @@ public final class PartialCredit {
         return this;
     }
 
-    /** Adds a script that runs if the trial has decided none of these claims. Their own judges see only the events of this script. */
+    /** Adds a script to the scoring run. It runs if none of these claims is decided yet, and their judges see only its events. */
     public PartialCredit script(Exercise.Step<Trial> steps, Claim... claims) {
         scripts.add(new Script(steps, List.of(claims)));
         return this;
@@ -135,8 +134,8 @@ public final class PartialCredit {
     }
 
     /**
-     * Gives no share to a check that only tests whether questions were answered, or answered in time. A missing answer costs the share of
-     * its own prediction instead.
+     * Gives no share to a check that only tests whether questions were answered, or answered in time. A missing answer then costs only the
+     * share of the check that judges that answer.
      */
     public PartialCredit withoutShare(String check) {
         shares.put(check, 0);
@@ -167,8 +166,8 @@ public final class PartialCredit {
     }
 
     /**
-     * Adds a step that earns an equal part of the check's share if the check does not pass. The predicate must be false before the learner
-     * has done anything. If all parts are right, the mistake that failed the check counts as one more part.
+     * Adds a step of the task that earns an equal part of the check's share if the check does not pass. The predicate must be false before
+     * the learner has done anything. If all parts are right, the mistake that failed the check counts as one more, wrong part.
      */
     public PartialCredit part(String check, Predicate<Evidence> isDone) {
         parts.computeIfAbsent(check, any -> new ArrayList<>()).add(when(isDone));
@@ -188,7 +187,7 @@ public final class PartialCredit {
     }
 
     /**
-     * For a check that also passes if the learner does nothing: it earns its share only if the history shows this work.
+     * For a check that also passes if the learner does nothing: it earns its share only if {@code isDone} is true for the history.
      *
      * @param missing completes "it earns no points, because …"
      */
@@ -209,8 +208,8 @@ public final class PartialCredit {
     }
 
     /**
-     * Begins a new revision. Declarations after this call do not apply to scoring runs that were stored under an earlier revision, so their
-     * receipts keep their verdicts. Changes to shares and parts need no new revision, because a result stores them.
+     * Begins a new revision of these declarations. Later declarations do not apply to scoring runs that were stored under an earlier
+     * revision, so their receipts keep their verdicts. Changes to shares and parts need no new revision, because each result stores those.
      */
     public PartialCredit revised() {
         PartialCredit before = new PartialCredit();

@@ -15,7 +15,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 import quorumbook.labs.io.Unexpected;
 
-/** Computes the partial share that each failed or skipped check earns for the parts of the work that are right. */
+/** Computes the fraction of its points that each failed or skipped check earns for the parts of the learner's work that are right. */
 final class PartialShares {
     private static final PartialShare NOTHING = new PartialShare(0, 1, false);
     private static final PartialShare UNDECIDED = new PartialShare(0, 1, true);
@@ -83,7 +83,7 @@ final class PartialShares {
                 instanceof Verdict.Pass;
     }
 
-    /** The safety checks must pass too. Otherwise forgetting the last step would hide damage, and so raise the points. */
+    /** Whether the check and all safety checks pass. Without the latter, a learner who forgot the task's last step could hide damage. */
     private static boolean passesWithoutDamage(Report report, Check check) {
         return report.judged().stream()
                 .filter(each -> each.check().isSafety() || each.check().id().equals(check.id()))

@@ -15,7 +15,7 @@ import quorumbook.labs.history.Sentence;
 import quorumbook.labs.worker.Timeouts;
 import quorumbook.labs.worker.WorkerExpectations;
 
-/** Finds a phase in a trial, and judges the failures that any phase can have, such as a call that threw or a wait that timed out. */
+/** Finds a phase (a named section) in a trial's history, and judges the failures that any phase can have, such as a timeout. */
 final class Phases {
     /** The id of the check that a search's failure counts against; see {@link Case#charge}. */
     static final Note<String> CHARGED = Note.text("failed check");
@@ -89,7 +89,7 @@ final class Phases {
                                 .toList());
     }
 
-    /** Judges the last call, wait or violation of the phase, because a trial ends directly after the one that failed. */
+    /** Judges the last call, wait or violation of the phase, because a trial ends directly after the event that failed. */
     private static Verdict whyItEnded(Evidence phase, String name) {
         if (Checks.whyNotCallable(phase).isPresent()) {
             return skipped("your program cannot be called");
@@ -115,7 +115,7 @@ final class Phases {
         return whyTheCallEnded(phase, name, (Event.Called) last);
     }
 
-    /** Mentions the worker only if its name ends in a digit, because workers are numbered only if there are several. */
+    /** The message template for a failed wait. It omits an unnumbered worker from a call, because that worker is the only one. */
     private static String template(Event.Awaited wait) {
         if (!wait.subject().matches("\\w+\\(…\\)") || wait.expected().equals(WorkerExpectations.BLOCKED)) {
             return "when {0}, {1} in {2} is {3}";
@@ -141,7 +141,7 @@ final class Phases {
         return skipped("another problem stopped the check during the test \"{0}\"", name);
     }
 
-    /** Truncates long arguments, so that a list of records does not push the example off the screen. The timeline has the full text. */
+    /** Truncates long arguments, so that a list of records does not fill the screen. {@code /timeline} has the full text. */
     private static Sentence shortened(Sentence sentence) {
         return new Sentence(
                 REWORDED.getOrDefault(sentence.template(), sentence.template()),

@@ -29,7 +29,7 @@ public final class Polling {
     /** The number of requests that came although nothing changed. */
     public static final Note<Long> REQUESTS = Note.number("requests-in-silence");
 
-    /** The last change may have left the program some work, so the wait starts again after a request, for up to this many periods. */
+    /** The limit on the wait for a quiet period, in periods. A request restarts the period, because the program may have work left. */
     private static final int MAX_QUIET_PERIODS = 6;
 
     /**
@@ -50,9 +50,7 @@ public final class Polling {
 
     private Polling() {}
 
-    /**
-     * Waits until the link has carried no request for {@code silence}. Gives up after six times that long, or if {@code giveUp} is true.
-     */
+    /** Waits until the link has carried no request for {@code silence}. Stops after six times that long, or once {@code giveUp} is true. */
     public static Result listen(Trial trial, ClientLink link, Duration silence, BooleanSupplier giveUp)
             throws InterruptedException {
         Patience whole = trial.bench().patience();
@@ -115,8 +113,8 @@ public final class Polling {
     }
 
     /**
-     * Like {@link #expectNone(Case, Worker)}, for use after {@link Case#converge}, which watches a report only briefly. The claim also
-     * fails unless {@code report(what, …)} keeps its value for the whole period. Late work may change the value once and change it back.
+     * Like {@link #expectNone(Case, Worker)}, but {@code claim} also fails unless {@code report(what, …)} keeps its value for the whole
+     * period. The value may change once and change back. Use this after {@link Case#converge}, which watches a report only briefly.
      */
     public static void expectNone(Case run, Worker worker, String what, Claim claim) throws Exception {
         Optional<String> value = worker.lastReport(what);

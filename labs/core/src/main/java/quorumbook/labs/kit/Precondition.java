@@ -9,12 +9,10 @@ import quorumbook.labs.ScoringRun;
  */
 @FunctionalInterface
 public interface Precondition {
-    /** Whether the script may run. Write a lambda for a condition of your own. */
+    /** Whether the experiment may run. Write a lambda for a condition of your own. */
     boolean isMet(Trial trial) throws Exception;
 
-    /**
-     * Requires that all nodes run, for an experiment that injects its own faults. If a node is down, every check is unknown and names it.
-     */
+    /** Requires that all nodes run, for an experiment with its own faults. Otherwise every verdict is unknown and names the node. */
     static Precondition allNodesRun() {
         return trial -> {
             Replication.requireAllRunning(trial.bench());

@@ -16,8 +16,8 @@ public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
     }
 
     /**
-     * For an experiment whose outcome is known. Another outcome comes from an overloaded machine, so the check ends as unknown, and
-     * the learner's answer is not compared with it.
+     * Like {@link #compare}, for an experiment that should have the outcome {@code usual}. Any other outcome comes from an overloaded
+     * machine, so the check then ends as unknown.
      */
     public Verdict compareIfUsual(T outcome, T usual, String explanation, Object... arguments) {
         require(outcome.equals(usual), "the experiment for {0} did not have its usual result", event.question());

@@ -27,7 +27,7 @@ final class ProgramChecks {
                 .toList();
     }
 
-    /** The extended check, or empty if it has no searches. Every failure in them counts against it, whichever claim a scenario charges. */
+    /** The optional extended check, or empty if it has no searches. Any failure in those searches fails this check, whatever its claim. */
     static Optional<Check> extended(
             List<Claim> claims, List<Search> ordinary, List<Search> searches, Map<String, String> headlines) {
         if (searches.isEmpty()) {
@@ -57,7 +57,7 @@ final class ProgramChecks {
         }));
     }
 
-    /** If no check judged a search, a program that fails it could pass the exercise. */
+    /** Throws unless the search's claims are listed. If no check judged a search, a program that fails the search could still pass. */
     private static void requireJudged(Search search, List<Claim> claims) {
         Claim proved = search.claim.orElseThrow(() -> mistake(
                 "The search \"%s\" proves no claim. Create it with Claim.holdsWhen(…).".formatted(search.phase())));
@@ -103,8 +103,8 @@ final class ProgramChecks {
     }
 
     /**
-     * Ignores optional searches that are missing from the history. This cannot let a wrong program pass, because a trial begins every
-     * search unless an earlier one has failed.
+     * The claim's judge. It ignores optional searches that are missing from the history. This cannot let a wrong program pass, because a
+     * trial begins every search unless an earlier search has failed.
      */
     private static Judge judge(Claim claim, List<Search> searches) {
         if (searches.stream()
@@ -127,7 +127,7 @@ final class ProgramChecks {
                         phases(searches, search -> search.alsoTested.contains(claim)).map(Checks::testedIn).stream())
                 .reduce(Judge::and);
         return claim.judge()
-                // The claim's own judge also comes last, so that a pass shows its evidence.
+                // The claim's own judge runs again last, because a pass shows the evidence of the last judge.
                 .map(own -> searched.map(cases -> own.and(cases).and(own)).orElse(own))
                 .or(() -> searched)
                 .orElseThrow(

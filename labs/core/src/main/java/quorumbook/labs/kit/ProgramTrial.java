@@ -30,7 +30,7 @@ final class ProgramTrial {
         return ProgramChecks.extended(claims, searches, extended, headlines);
     }
 
-    /** The signatures of the first claim that has any. The program can be checked without the methods of later claims. */
+    /** The required method signatures of the first claim that has any. The program can be checked without the methods of later claims. */
     Optional<String> firstSignatures() {
         return signatures().findFirst();
     }

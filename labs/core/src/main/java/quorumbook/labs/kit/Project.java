@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 
-/** One program that grows through several exercises, its stages. Each of them calls {@link Exercise.Builder#stageOf}. */
+/** One program that the learner extends over several exercises, called stages. Each stage calls {@link Exercise.Builder#stageOf}. */
 public final class Project {
     private final LabId id;
     private final List<LabId> stages;
@@ -88,8 +88,8 @@ public final class Project {
     }
 
     /**
-     * Like {@link Exercise.Builder#onFailure}, for an expectation that this stage introduces. If a later stage does not meet it, the
-     * learner also reads which stage it is from.
+     * Like {@link Exercise.Builder#onFailure}, for an expectation that this stage introduces. If the program fails the expectation in a
+     * later stage, the headline also names the stage that introduced it.
      */
     public Project promise(String stage, String expectation, String headline) {
         Promise added = new Promise(LabId.of(id + "-" + stage), expectation, headline);

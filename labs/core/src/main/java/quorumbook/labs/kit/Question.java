@@ -13,9 +13,9 @@ import quorumbook.labs.history.Event;
 /**
  * A question that the learner answers with {@code /predict}.
  *
- * <p>The learner may correct any answer, also after its deadline. If a check does not pass, it is judged again with the
- * corrected text in place of the earlier answers, and a pass is then shown as {@code ~}. A check that reads an answer's
- * situation gets it from {@link #answerAtStep} or {@link #readAtStep}.
+ * <p>The learner may correct any answer, even after its deadline. If a check does not pass, it is judged again with the corrected text in
+ * place of the earlier answers, and a pass is then shown as {@code ~}. An answer's situation is the facts about the cluster that were
+ * recorded with the answer. A check that reads the situation must use {@link #answerAtStep} or {@link #readAtStep}.
  *
  * @param id also names the lesson's {@code predict} block
  */
@@ -27,7 +27,7 @@ public record Question<T>(String id, String text, AnswerType<T> type) {
         return readAtStep(evidence, any -> true);
     }
 
-    /** The last answer that met the deadline. Without one the check is skipped; {@link Deadline#metBy} says what is missing. */
+    /** The last answer that met the deadline. If there is none, the check is skipped, and {@link Deadline#metBy} reports the reason. */
     public Prediction<T> answer(Evidence evidence, Deadline deadline) {
         return read(
                 evidence,

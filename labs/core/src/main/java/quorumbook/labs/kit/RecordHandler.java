@@ -3,7 +3,7 @@ package quorumbook.labs.kit;
 import java.util.List;
 import java.util.Map;
 
-/** A handler that the exercise passes to the learner's consumer, so that the exercise decides which records fail. It reports each call. */
+/** A record handler that the exercise passes to the learner's consumer, to decide which records fail. It reports each of its calls. */
 public final class RecordHandler {
     public static final String PERMANENT_ERROR = "permanent error";
     public static final String TRANSIENT_ERROR = "transient error";

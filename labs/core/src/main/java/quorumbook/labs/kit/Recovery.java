@@ -7,8 +7,8 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.program.Program;
 
 /**
- * Supports the extended check's rule that, after a fault, the program either recovers or throws an exception to its caller. The scenario
- * then checks what must hold in both cases. After an exception, the worker stays alive with its threads and clients.
+ * Supports the rule of the optional extended check that, after a fault, the program either recovers or throws to its caller. The scenario
+ * then checks what must hold either way. After an exception, the worker stays alive with its threads and clients.
  */
 public final class Recovery {
     private Recovery() {}
@@ -27,7 +27,7 @@ public final class Recovery {
         if (!hasThrown.getAsBoolean()) {
             return true;
         }
-        // Puts the exception into the failing example.
+        // Record the exception, so that it is shown if the case fails later.
         worker.awaitReturnOrThrow();
         return false;
     }

@@ -29,13 +29,13 @@ import quorumbook.labs.workload.KafkaSender;
 
 /**
  * Steps for Kafka exercises that put the replicas of a topic with one partition into a known state. Wait for each step with a
- * {@link PartitionProbe}. A paused follower may still receive what is written until it has left the ISR.
+ * {@link PartitionProbe}. Until a paused follower has left the in-sync replicas (ISR), it may still receive new records.
  */
 public final class Replication {
     /**
-     * Broker settings under which a silent broker is fenced after 4 s, and nothing else changes a leader or an ISR soon. By default,
-     * Kafka's two periodic elections run every five minutes. A person may wait that long, but the replay of their submission does not. So
-     * the preferred leader election is off, and the unclean election is immediate.
+     * Broker settings under which a silent broker is fenced after 4 s, and nothing else changes a leader or an ISR soon. By default, Kafka
+     * runs the preferred and the unclean leader election every five minutes. A learner may wait that long, but the replay of the submission
+     * does not, so the results would differ. So the preferred leader election is off, and the unclean election is immediate.
      */
     public static final ServerSettings SETTINGS = ServerSettings.DEFAULT
             .with("broker.session.timeout.ms", 4_000)

@@ -6,7 +6,7 @@ import quorumbook.labs.search.ThreadRaces;
 public final class ReportOrder {
     private ReportOrder() {}
 
-    /** A change inside a call of {@code report}. The call returns only after another thread has had time to read and report the change. */
+    /** Runs the action inside a call of {@code report}, which then waits so that another thread can read and report the change. */
     public static Disturbance changeDuring(Case run, String what, String description, Trial.Action action) {
         return Disturbance.change(description, () -> {
                     action.run();

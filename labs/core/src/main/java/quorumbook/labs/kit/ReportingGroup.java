@@ -20,12 +20,12 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.CommitRules.Violation;
 
 /**
- * A fresh topic and a group of the same name, whose members must call {@code report("processed", value)} at least once for each
- * record. Only the scenario's thread uses it.
+ * A fresh topic and a consumer group of the same name, whose members must call {@code report("processed", value)} at least once for each
+ * record. Not thread-safe: only the scenario's thread uses it.
  *
- * <p>Every wait also enforces two rules: no offset is committed past an unprocessed record, and none moves back where the task
- * forbids repeats. Automatic commits with the {@code consumer} protocol are exempt, because kafka-clients 4.4.0 can include the
- * batch that the same {@code poll} returns. Lost and repeated records still count.
+ * <p>Every wait also enforces two rules: no offset is committed past an unprocessed record, and no committed offset moves back where the
+ * task forbids repeats. Automatic commits with the {@code consumer} protocol are exempt, because in kafka-clients 4.4.0 such a commit can
+ * include the batch that the same {@code poll} returns. Lost and repeated records still fail the case.
  */
 public class ReportingGroup implements KafkaFaults.Service {
     static final String ALL_PROCESSED = "each record is processed";
@@ -43,12 +43,12 @@ public class ReportingGroup implements KafkaFaults.Service {
 
     private volatile Runnable work = () -> {};
 
-    /** Empty while any member may repeat any record. */
+    /** Selects the records that another member may process again. Empty while any member may repeat any record. */
     private Optional<Predicate<String>> mayRepeat = Optional.empty();
 
     private boolean judgesOnlyCommits;
 
-    /** @param call gets the name of the topic and group, and that of the instance */
+    /** @param call creates a member's call from the name that the topic and the group share, and from the member's instance name */
     public ReportingGroup(Case run, int partitions, BiFunction<String, String, Call> call) throws Exception {
         this.run = run;
         this.group = new WorkerGroup(run, Topics.fresh(run, "case", partitions));
@@ -69,7 +69,7 @@ public class ReportingGroup implements KafkaFaults.Service {
         return first;
     }
 
-    /** The work runs inside each report of the first member, before its record counts as processed. */
+    /** Runs {@code slowWork} inside each report of the first member, before the reported record counts as processed. */
     void slowDownFirst(Runnable slowWork) {
         work = slowWork;
     }

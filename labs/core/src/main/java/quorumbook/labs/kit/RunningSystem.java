@@ -15,8 +15,8 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.worker.Timeouts;
 
 /**
- * The instances of a {@link Project}'s program that the learner runs by hand, each in its own JVM. Nothing that they do enters the
- * attempt's history. One thread gives commands, and any thread may read the {@link #status}.
+ * The instances of a {@link Project}'s program that the learner controls with {@code /system}, each in its own JVM. Their activity is not
+ * recorded in the attempt's history. One thread gives commands, and any thread may read the {@link #status}.
  *
  * <p>A command that cannot be carried out throws an {@link IllegalArgumentException} whose message is for the learner.
  */

@@ -23,8 +23,9 @@ import quorumbook.labs.search.run.SearchRunner;
 import quorumbook.labs.search.run.Strategy;
 
 /**
- * Runs the searches of the open claims in rounds. A round ends with its first confirmed failure, which fails one claim, and the next round
- * continues in new JVMs. Walks are left out: they mix the faults of all claims, so they would find the same mistake again.
+ * After a failed trial, runs the searches of the undecided claims in rounds, to award partial points. A round ends with its first confirmed
+ * failure, which fails one claim, and the next round continues in new JVMs. Random walks are left out: they mix the faults of all claims,
+ * so they would find the same mistake again.
  */
 final class ScoringSearches {
     /** Half of the time that a grader allows for starting the servers and checking. */
@@ -120,7 +121,7 @@ final class ScoringSearches {
             return result;
         }
         boolean isUndisturbed = result.trace().plan().isUndisturbed();
-        // All other cases derive from the undisturbed one, so a shortened timeout must not decide it.
+        // All other cases derive from the case without faults, so do not excuse that case for a shortened timeout.
         if (isUndisturbed && result.timedOut() && mode == RunMode.SHORT_TIMEOUTS) {
             return result;
         }

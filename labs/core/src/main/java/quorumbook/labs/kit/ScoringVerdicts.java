@@ -21,9 +21,9 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 
-/** Judges a history that has a scoring run. Like a check, this needs no cluster, so a receipt can be replayed. */
+/** Judges a history with a scoring run, the grader's extra run for partial points. This needs no cluster, so receipts can be replayed. */
 final class ScoringVerdicts {
-    /** The events from here to the next such note decide these claims. */
+    /** Lists claim ids. The events between this note and the next such note decide those claims. */
     static final Note<List<String>> SECTION = Note.words("checks tried for points", " ");
 
     static final Note<Long> CASES_PASSED = Note.number("cases passed");
@@ -71,7 +71,7 @@ final class ScoringVerdicts {
         if (scored.stream().anyMatch(each -> each.verdict() instanceof Verdict.Fail)) {
             return scored;
         }
-        // The scoring run charged no claim with the missing method, so keep the failure from the trial.
+        // No claim failed in the scoring run, which can happen if a method is missing. Keep the trial's failure.
         return failed.judged().stream()
                 .map(each -> each.verdict() instanceof Verdict.Fail
                         ? each
@@ -184,7 +184,7 @@ final class ScoringVerdicts {
                         skipped("the experiment for this check was not run, because the check \"{0}\" failed", cause));
     }
 
-    /** Judges a skipped check on the events of the trial. Returns empty if those do not decide it. */
+    /** Judges a skipped check on the events of the trial. Returns empty if these events do not decide the check. */
     private Optional<Verdict> fromTheTrial(Check check, History trial) {
         Judge other = credit.judges.get(check.id());
         boolean canBeJudged = other != null

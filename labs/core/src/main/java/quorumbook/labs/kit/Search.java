@@ -98,7 +98,7 @@ public final class Search {
         return new Search(spec, List.of(Walk.asCase(scenario)), Optional.empty(), List.of(), true);
     }
 
-    /** Also runs the walks with these numbers, such as one that {@code prove --walks} has found. */
+    /** Also runs the random walks with these numbers, such as a failing walk that {@code prove --walks} has found. */
     public Search keep(Integer... walks) {
         if (!(spec.strategy() instanceof Strategy.Walks usual)) {
             throw new IllegalStateException(
@@ -121,7 +121,9 @@ public final class Search {
         return new Search(spec, scenarios, Optional.of(proved), alsoTested, mayBeAbsent);
     }
 
-    /** The scenarios also {@link Case#charge(Claim, Trial.Action) charge} these claims, which hold only once this search has passed. */
+    /**
+     * Declares that the scenarios can also {@link Case#charge(Claim, Trial.Action) fail} these claims, which then need this search to pass.
+     */
     public Search alsoTests(Claim... others) {
         List<Claim> all = Stream.concat(alsoTested.stream(), Stream.of(others)).toList();
         return new Search(spec, scenarios, claim, all, mayBeAbsent);
@@ -168,8 +170,8 @@ public final class Search {
     }
 
     /**
-     * The same search, with its failures explicitly charged to its claim. A search that a script starts needs this, because no check is
-     * derived from it.
+     * The same search, with its failures explicitly attributed to its claim. A search that an exercise's script starts needs this, because
+     * no check is derived from such a search.
      */
     Search chargingItsClaim() {
         List<Scenario> charging = scenarios.stream()

@@ -12,7 +12,7 @@ import quorumbook.labs.search.run.CaseResult;
 import quorumbook.labs.search.run.SearchLog;
 import quorumbook.labs.search.run.SearchRunner;
 
-/** Shows the progress of searches, and writes into the trial's history the outcome of each case and the events of the one that failed. */
+/** Shows the progress of searches, and records in the trial's history each case's outcome and the events of the case that failed. */
 final class SearchHistory implements SearchLog {
     /** If a case has more events than this, the history keeps its beginning and its end. */
     private static final int MAX_EVENTS = 400;
@@ -93,7 +93,8 @@ final class SearchHistory implements SearchLog {
         Optional<String> check = result.check();
         if (failure.retried()) {
             trial.bench().note(new Event.Phase(result.began(), phase(failure.search())));
-            // The earlier searches have not run, so the failing check would otherwise be skipped.
+            // A retried case runs before the earlier searches, so its check would be skipped unless the failure names
+            // that check.
             check = check.or(() -> searches.get(failure.search()).claim.map(Claim::id));
         }
         result.notes().forEach(note -> trial.bench().note(note.apply(result.began())));

@@ -11,13 +11,13 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 
-/** In a scoring run, repeats a trial that ended early because of a forgotten last step or a missing answer. */
+/** In the grader's extra run for partial points, repeats a trial that ended early because the learner forgot a step or an answer. */
 final class SecondTrial {
     static final Note<Boolean> BEGUN = Note.flag("trial repeated for points");
 
     private SecondTrial() {}
 
-    /** Returns the attempt's history with the second trial, or nothing if there is no reason for one. */
+    /** Runs the second trial, and returns the attempt's history including it. Returns empty if no second trial is needed. */
     static Optional<History> run(Trial scoring, PartialCredit credit, Report failed) throws Exception {
         Bench bench = scoring.bench();
         if (!credit.lastStep.take(bench) && !waitsForAnAnswer(scoring.lab(), credit, failed)) {
@@ -42,8 +42,8 @@ final class SecondTrial {
         if (BEGUN.in(whole).isEmpty()) {
             return Optional.empty();
         }
-        // If the scoring run's note stayed, the report would judge the first trial. Replace the note instead of
-        // removing it, so that the events keep their indices.
+        // With ScoringRun.BEGUN in the history, Report.of would judge the first trial. Replace that event instead of
+        // removing it, so that the other events keep their indices.
         List<Event> events = whole.events().stream()
                 .map(event -> ScoringRun.BEGUN.matches(event) ? BEGUN.event(event.at(), true) : event)
                 .toList();

@@ -7,8 +7,8 @@ import quorumbook.labs.cluster.config.ConfigFile;
 import quorumbook.labs.cluster.config.Placeholders;
 
 /**
- * One server's configuration file, with {@link Placeholders} in its values. A change takes effect at the server's next start. It
- * is not recorded in the history, and the next attempt gets new servers.
+ * One server's configuration file, whose values may contain {@link Placeholders}. A change takes effect at the server's next start. The
+ * change is not recorded in the history, and it makes the next attempt start new servers instead of reusing these servers.
  */
 public record ServerConfig(Bench bench, NodeId node) {
     /** The value in the file, if it has that key. */

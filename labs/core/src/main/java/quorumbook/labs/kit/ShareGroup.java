@@ -71,11 +71,11 @@ public final class ShareGroup {
     }
 
     /**
-     * Waits until the broker has no record of that partition left to deliver, or until {@code excused} holds. The workers have at
-     * least 40 seconds, which lets a record's lock expire twice.
+     * Waits until the broker has no record of that partition left to deliver, or until {@code excused} is true. The workers have at least
+     * 40 seconds, which lets a record's lock expire twice.
      *
-     * @param addRecord runs up to twice while the lag stays above 0. Acknowledgements that arrive together can be stored out of order,
-     *     and Kafka 4.3 then reports a lag until the next one (apache/kafka pull request 23112).
+     * @param addRecord runs up to twice while the lag stays above 0. Acknowledgements that arrive together can be stored out of order, and
+     *     Kafka 4.3 then reports a lag until the next acknowledgement (apache/kafka pull request 23112).
      */
     public void awaitNoLag(
             WorkerGroup workers, TopicPartition partition, Trial.Action addRecord, BooleanSupplier excused)
@@ -99,7 +99,8 @@ public final class ShareGroup {
     }
 
     /**
-     * The group's lag, or empty before the first acknowledgement. After simultaneous acknowledgements, it can be too high until the next.
+     * The group's lag, or empty before the first acknowledgement. After simultaneous acknowledgements, the lag can be too high until
+     * another acknowledgement arrives.
      */
     private Optional<Long> lag(TopicPartition partition) throws ExecutionException, InterruptedException {
         var offsets = bench.admin()
@@ -109,7 +110,7 @@ public final class ShareGroup {
         return Optional.ofNullable(offsets.get(partition)).flatMap(SharePartitionOffsetInfo::lag);
     }
 
-    /** Leaves the group on behalf of each member. A group with members cannot be deleted, and the admin client cannot remove them. */
+    /** Leaves the group for each member. A group with members cannot be deleted, and the admin client cannot remove members. */
     private void removeMembers() throws InterruptedException {
         try {
             ShareGroupDescription group = Objects.requireNonNull(

@@ -4,13 +4,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.labs.fault.RequestKind;
 
 /**
- * Delays one worker's first {@code create}, so that this worker has the older session but the later place in a queue. It works whether the
- * program uses {@code zk} or opens its own client.
+ * Delays one worker's first {@code create}, so that this worker has the older session but the later place in a queue. This works whether
+ * the program uses the predefined client {@code zk} or opens its own client.
  */
 public final class SlowCreate {
     private SlowCreate() {}
 
-    /** Call it before either worker starts. The slow worker's first {@code create} is held while the action starts the other one. */
+    /** Holds the first {@code create} of {@code slow} while {@code startOther} runs. Call this before either worker starts. */
     public static void letOvertake(Case run, Worker slow, Worker other, Trial.Action startOther) throws Exception {
         slow.prepare();
         other.prepare();

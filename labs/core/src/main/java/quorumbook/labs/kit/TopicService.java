@@ -17,7 +17,10 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.probe.TopicProbe;
 
-/** The common part of Kafka drills: an {@link Application} works on the given {@code topic}, whose records must survive the repair. */
+/**
+ * Shared code of the Kafka troubleshooting exercises. An {@link Application} works on the topic that the given value {@code topic} names,
+ * and the topic's records must survive the learner's repair.
+ */
 public final class TopicService {
     static final String BROKERS_RUN = "all brokers run";
     static final String APPLICATION_RUNS = "the application runs";
@@ -29,7 +32,7 @@ public final class TopicService {
     private static final Note<Boolean> REPLACED = Note.flag("the topic was deleted");
     private static final Note<Long> DELETED = Note.number("records deleted during the repair");
 
-    /** The topic before the repair. It is stored on the bench and not in the history, where the offsets could reveal the cause. */
+    /** The topic before the repair. It is stored on the bench, because in the history its offsets could reveal the hidden cause. */
     private record Baseline(String topicId, long startOffsets, List<Event.LogEntry> oldest) implements AutoCloseable {
         @Override
         public void close() {
@@ -39,10 +42,10 @@ public final class TopicService {
 
     private TopicService() {}
 
-    /** Remembers what the topic holds, and launches the application. Call it after the cause is staged. */
+    /** Remembers the topic's contents, and launches the application. Call it after the exercise has broken the service. */
     public static void launch(Bench bench, Application.Client client) throws ExecutionException, InterruptedException {
         Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
-        // A topic that is configured for compaction loses records without the learner's doing.
+        // A topic that is configured for compaction loses records even if the learner does nothing.
         boolean isCompacted = TopicProbe.setting(bench.admin(), topic.topic(), "cleanup.policy")
                 .contains("compact");
         bench.runInBackground(
@@ -50,7 +53,7 @@ public final class TopicService {
         Application.launch(bench, client);
     }
 
-    /** A producer for one round. It does not retry, and gives up after a few seconds. */
+    /** A producer for one round of the application's work. It does not retry, and gives up after a few seconds. */
     public static KafkaProducer<String, String> producer(Bench bench) {
         Map<String, Object> settings = Map.of(
                 "enable.idempotence", false,
@@ -135,8 +138,8 @@ public final class TopicService {
     }
 
     /**
-     * Skips a judge whose evidence the {@link #inspection} could not collect, because a broker is down or the topic was
-     * deleted. Another check fails then.
+     * Applies the judge, but skips the check if the {@link #inspection} could not collect its evidence, because a broker is down or the
+     * topic was deleted. Another check fails in that case.
      */
     public static Judge ifInspected(Judge judge) {
         return evidence -> isReplaced(evidence) ? Verdicts.skipped("the topic was deleted") : judge.judge(evidence);

@@ -55,10 +55,7 @@ public final class TreeChecks {
         };
     }
 
-    /**
-     * The subtree has these znodes, including its root, and no others. What is at or below one of {@code ignored} does not
-     * count.
-     */
+    /** The subtree has these znodes, including its root, and no others. Znodes at or below a path in {@code ignored} do not count. */
     public static Judge exactly(List<String> paths, String... ignored) {
         return evidence -> {
             Subtree tree = evidence.tree();

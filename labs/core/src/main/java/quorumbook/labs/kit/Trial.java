@@ -54,12 +54,14 @@ import quorumbook.labs.workload.TreeWalk;
  * every check is unknown, and shows the exception with its line.
  */
 public sealed class Trial permits Case {
-    /** The note that begins a trial in the history. It is a text, because released exercises have stored non-numeric values in it. */
+    /**
+     * The trial's number, which marks its start in the history. It is a text, because released exercises have stored non-numeric values.
+     */
     public static final Note<String> NUMBER = TrialNotes.NUMBER;
 
     public static final Note<End> END = Note.choice(TrialNotes.END.name(), End.class);
 
-    /** Recorded after a search that passed. Disturbed cases do not count, because their number depends on the program. */
+    /** The number of requests in the cases without faults, recorded after a search passes. The number of other cases varies by program. */
     public static final Note<Long> REQUESTS = Note.number("requests in undisturbed cases");
 
     public enum End {
@@ -94,7 +96,7 @@ public sealed class Trial permits Case {
         this.context = new ScenarioContext(bench);
     }
 
-    /** For a case. Its seed does not depend on the trial's number, so that the prompt and the grader run the same cases. */
+    /** Creates the trial of one case. Its seed is independent of the trial's number, so the prompt and the grader run the same cases. */
     Trial(Trial parent, ScenarioContext context, int serial, long seed) {
         this.lab = parent.lab;
         this.failedClaims = parent.failedClaims;
@@ -135,7 +137,7 @@ public sealed class Trial permits Case {
         }
     }
 
-    /** Closes all workers created so far. It does so in parallel, since each takes a moment to close its sessions. */
+    /** Closes all workers created so far, in parallel, because each worker needs some time to close its sessions. */
     public void closeWorkers() {
         // Collect all output first, because closing one worker may make the others throw.
         workers.forEach(WorkerDriver::collectOutput);
@@ -198,15 +200,18 @@ public sealed class Trial permits Case {
         return type.cast(Objects.requireNonNull(shared.get(type), () -> "not shared: " + type.getSimpleName()));
     }
 
-    /** Begins a part of the scenario. Its name completes "when …" in messages: "a server crashes". The learner sees its name as progress, and checks find it by {@link Evidence#phase}. */
+    /**
+     * Begins a named part of the scenario. The name, such as "a server crashes", completes "when …" in messages. The learner sees the name
+     * as progress, and checks find the phase with {@link Evidence#phase}.
+     */
     public void phase(String name) {
         bench().phase(name);
         record(at -> new Event.Phase(at, name));
     }
 
     /**
-     * Runs each search as a phase. The first case that fails ends the trial. A program's script calls this if it must decide
-     * whether to search at all. The claim then needs a judge of its own, and also fails if a case does.
+     * Runs each search as a phase. The first case that fails ends the trial. A program exercise's script calls this if the script must
+     * decide whether to search at all. The search's claim then needs a judge of its own, and also fails if a case fails.
      */
     public void search(Search... searches) throws Exception {
         TrialSearches.runForScript(
@@ -302,7 +307,7 @@ public sealed class Trial permits Case {
         note(note, value, Optional.empty());
     }
 
-    /** @param timeout the wait, if the fact is recorded because that wait timed out */
+    /** @param timeout the details of a wait for the program; present if the fact is recorded because that wait timed out */
     public <T> void note(Note<T> note, T value, Optional<Waited> timeout) {
         record(at -> note.event(at, value, timeout));
     }
@@ -374,19 +379,19 @@ public sealed class Trial permits Case {
     }
 
     /**
-     * Inflicts the fault, runs the action and heals the fault. Returns false if the fault was on a worker's link and the program
-     * sent nothing that it applied to.
+     * Injects the fault, runs the action and heals the fault. Returns false if the fault was on a worker's proxy and affected none of the
+     * program's requests.
      */
     public boolean during(Fault fault, Action action) throws Exception {
         return context.during(fault, action::run);
     }
 
     /**
-     * Makes one call in each worker so that they collide. Their reads of {@code path} and below advance in lockstep, so all have read
-     * before any writes. The lockstep ends if one waits for something else, such as a lock.
+     * Makes one call in each worker so that the calls collide. Their reads of {@code path} and below advance in lockstep, so all workers
+     * have read before any worker writes. The lockstep ends if a worker waits for something else, such as a lock.
      *
-     * <p>Retries are in lockstep too, and a program that does not read is not held up. This returns when all calls have ended,
-     * and {@link Evidence#results} has their results.
+     * <p>Retries are in lockstep too, and a program that does not read is not held up. This returns when all calls have ended, and
+     * {@link Evidence#results} has their results.
      *
      * @deprecated use {@link Case#interleave}
      */

@@ -8,8 +8,8 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 
 /**
- * Adapts an exercise's checks to the trial that they judge: to its revision, to an error in its scenario, and to a failure that was charged
- * to a check.
+ * Adapts an exercise's checks to the trial that they judge: to the exercise's revision at that time, to an error in the trial's scenario,
+ * and to a failure that the trial attributed to one check.
  */
 final class TrialChecks {
     private TrialChecks() {}
@@ -25,14 +25,15 @@ final class TrialChecks {
         };
     }
 
-    /** @param earlierJudges those of the trial's revision, if that is not the current one */
+    /** @param earlierJudges the judges of the revision that recorded the trial, by check id; empty for the current revision */
     static Check fitted(Check check, Evidence evidence, Map<String, Judge> earlierJudges) {
         Judge earlier = earlierJudges.get(check.id());
         if (earlier != null) {
-            // Drop the headlines, because the earlier judge fails in other ways than they describe.
+            // Drop the headlines, because they describe the failures of the current judge, not of the earlier judge.
             return new Check(check.id(), check.claim(), check.kind(), check.needs(), judge(check.id(), earlier));
         }
-        // The charged failure ended the trial, perhaps before this check's prerequisite could pass.
+        // A failure that was attributed to this check ended the trial, perhaps before the check's prerequisite could
+        // pass.
         return Phases.isCharged(evidence, check.id()) ? withoutPrerequisite(check) : check;
     }
 

@@ -8,14 +8,14 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.io.Unexpected;
 
-/** The notes that a trial records about itself. They are declared here so that judges do not depend on the classes that run a trial. */
+/** The named facts that a trial records about itself. They are declared here so that judges need not depend on {@link Trial}. */
 final class TrialNotes {
     static final Note<String> NUMBER = Note.text(History.TRIAL);
 
     /** The stored form of {@link Trial#END}. */
     static final Note<String> END = Note.text("trial ended");
 
-    /** Absent in the first revision; see {@link Exercise.Builder#revision}. */
+    /** The exercise's revision; see {@link Exercise.Builder#revision}. Absent in the first revision. */
     static final Note<String> REVISION = Note.text("trial revision");
 
     static final Note<String> CALL_END = Note.text("program-ended");

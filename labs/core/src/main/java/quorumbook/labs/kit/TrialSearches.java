@@ -28,7 +28,7 @@ import quorumbook.labs.search.run.SearchSpec;
 final class TrialSearches implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TrialSearches.class);
 
-    /** A processor counts as idle if one more thread gets this share of it. On two fully used processors it would still get two thirds. */
+    /** A processor counts as idle if an extra thread gets this fraction of it. With two busy processors, it would still get two thirds. */
     private static final double IDLE_SHARE = 0.85;
 
     private final Trial trial;
@@ -42,8 +42,8 @@ final class TrialSearches implements AutoCloseable {
     }
 
     /**
-     * Runs a script's searches, and allows a retry only of the first. The checks do not know about these searches, so they would pass if a
-     * retry skipped one.
+     * Runs searches that an exercise's script starts. Only the first search may begin with the case that failed last time. The checks do
+     * not know about these searches, so the checks would pass if such a retry skipped a search.
      */
     static void runForScript(Trial trial, List<Search> searches) throws Exception {
         try (TrialSearches own = new TrialSearches(trial)) {
@@ -80,7 +80,7 @@ final class TrialSearches implements AutoCloseable {
         CaseResult apply(Search search, RunMode mode, CaseResult result);
     }
 
-    /** One round of a scoring run. It records nothing, and a failure does not end the trial. */
+    /** Runs searches for partial points after a failed trial. This records nothing, and a failure does not end the trial. */
     Optional<SearchRunner.Failure> runForPoints(List<Search> searches, SearchLog log, CaseFilter filter)
             throws Exception {
         List<SearchSpec> specs = searches.stream().map(search -> search.spec).toList();

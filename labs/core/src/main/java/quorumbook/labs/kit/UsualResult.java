@@ -3,7 +3,7 @@ package quorumbook.labs.kit;
 import java.util.function.Function;
 import quorumbook.labs.LabQuestions;
 
-/** The right answer to a question if the experiment is done as the task describes. */
+/** The right answer to a prediction question if the learner does the experiment as the task describes. */
 record UsualResult<T>(Question<T> question, Function<Evidence, T> result) {
     /** A judge that compares the learner's answer with this result. A missing, late or invalid answer fails too. */
     Judge judge(LabQuestions lab) {

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import quorumbook.labs.Verdict;
 
-/** Verdicts from message templates. A failure begins with {@link Evidence#expected}. {@link Message#of} fills the templates. */
+/** Creates verdicts from message templates, which {@link Message#of} fills. For a failed verdict, use {@link Evidence#expected}. */
 public final class Verdicts {
     private Verdicts() {}
 
@@ -46,7 +46,7 @@ public final class Verdicts {
         return new Verdict.Skipped(Message.of(why, arguments));
     }
 
-    /** The first verdict that is not a pass, or else the last one. Those after it are not computed. */
+    /** The first verdict that is not a pass, or else the last verdict. The verdicts after the returned one are not computed. */
     @SafeVarargs
     public static Verdict firstFailure(Supplier<Verdict> first, Supplier<Verdict>... others) {
         Verdict verdict = first.get();

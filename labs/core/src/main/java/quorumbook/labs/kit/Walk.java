@@ -15,15 +15,14 @@ import quorumbook.labs.search.inject.Walker;
  * A seeded random sequence of actions and faults between the requests of a case's workers. A scenario of {@link Claim#holdsInWalks}
  * declares what may happen, and then calls {@link #run}. Actions, conditions and invariants all run on the scenario's thread.
  *
- * <p>Use three or more participants, so that a collision cannot hide a duplicate, and few names and values, so that they
- * repeat.
+ * <p>Use at least three participants, so that a collision cannot hide a duplicate. Use few names and values, so that they recur.
  *
- * <p>A walk's number is its seed. {@link Search#budget} runs the walks 1 to n, at the prompt and in {@code check} and
- * {@code grade} alike. The program's own timing can still move an action. A changed action or weight changes the walks.
+ * <p>A walk's number is its seed. With a {@link Search#budget} of n, the prompt, {@code check} and {@code grade} all run the walks 1 to n.
+ * The program's own timing can still shift an action to another request. Changing an action or a weight changes the walks.
  *
- * <p>A failing walk is run again with fewer actions, for up to 15 s. If it ended in a timeout, these runs have a tenth of the
- * usual timeouts. The shortest one that fails in the same way is then confirmed like any other case. If it passes there, the
- * whole walk is repeated instead. On a busy machine, a walk may stay long.
+ * <p>A failing walk is shrunk: it is run again with fewer actions, for up to 15 s. If it ended in a timeout, these runs have a tenth of the
+ * usual timeouts. The shortest walk that fails in the same way is then confirmed like any other case. If that walk passes in the
+ * confirmation, the whole walk is repeated instead. On a busy machine, a walk may not get shorter.
  *
  * <p>A rebalance takes 1 to 6 s, so for a consumer group use {@link BusyMember} instead.
  */
@@ -63,8 +62,8 @@ public final class Walk {
 
     /**
      * Declares an action on one randomly chosen subject, such as one of the workers that are alive at that moment. List the subjects in a
-     * fixed order. In the description, {@code {0}} is the subject, or its name if it is a {@link Worker}. This shrinks better than an
-     * action for each name.
+     * fixed order. In the description, {@code {0}} is the subject, or its name if it is a {@link Worker}. A failing walk shrinks better
+     * with this method than with a separate action for each subject.
      */
     public <T> WalkAction actionOnOneOf(String description, Callable<List<T>> subjects, Exercise.Step<T> action) {
         return add(new WalkAction(description, description, draws -> {
@@ -105,9 +104,9 @@ public final class Walk {
     }
 
     /**
-     * Sets the maximum number of a worker's requests between two actions that do not wait for an idle program. The default is 8. With
-     * several values, the walks use them in turn: a small value often tests the first requests of the program's reaction, and a large one
-     * reaches the later requests. Include 1.
+     * Sets the maximum number of a worker's requests between two actions, except for {@link WalkAction#whenIdle} actions. The default is 8.
+     * With several values, the walks use them in turn: a small value often tests the first requests of the program's reaction to an action,
+     * and a large value reaches the later requests. One of the values should be 1.
      */
     public Walk spacing(int... requests) {
         if (requests.length == 0 || IntStream.of(requests).anyMatch(each -> each < 1)) {
@@ -132,7 +131,7 @@ public final class Walk {
         return this;
     }
 
-    /** For use in an action: holds the worker's next request until {@link #resume}, while the others continue. */
+    /** For use in an action: holds the worker's next request until {@link #resume}, while the other workers continue. */
     public void pause(Worker worker) {
         walker.gate().pause(worker.name());
     }

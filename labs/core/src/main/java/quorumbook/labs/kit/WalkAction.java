@@ -3,7 +3,7 @@ package quorumbook.labs.kit;
 import java.util.concurrent.Callable;
 import quorumbook.labs.search.inject.Walker;
 
-/** Something that may happen in a {@link Walk}. Actions with the same template are of one kind. */
+/** An action that a {@link Walk} may choose at random. Actions with the same description template are of one kind. */
 public final class WalkAction {
     private final String kind;
     final String id;
@@ -19,7 +19,9 @@ public final class WalkAction {
         this.effect = effect;
     }
 
-    /** Allows the action only while the condition holds. Shrinking may remove any earlier action, so state all preconditions here. */
+    /**
+     * Allows the action only while the condition holds. State all preconditions, because shrinking a failed walk removes earlier actions.
+     */
     public WalkAction when(Callable<Boolean> condition) {
         Callable<Boolean> earlier = isPossible;
         isPossible = () -> earlier.call() && condition.call();
@@ -35,13 +37,15 @@ public final class WalkAction {
         return this;
     }
 
-    /** Allows the action only directly after the invariants were checked. No request is held then, so it may wait for the program. */
+    /**
+     * Allows the action only directly after the invariants were checked. No request is held then, so the action may wait for the program.
+     */
     public WalkAction whenIdle() {
         needsIdle = true;
         return this;
     }
 
-    /** Omits the action's description from a failing example. Use it for an action that records its own steps, as a {@link Model} does. */
+    /** Omits the action's description from the report of a failure. Use it for an action that records its own steps, like {@link Model}. */
     public WalkAction describesItself() {
         isShown = false;
         return this;

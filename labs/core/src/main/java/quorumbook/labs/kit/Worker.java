@@ -27,9 +27,9 @@ import quorumbook.labs.worker.WorkerProxy;
 import quorumbook.labs.worker.WorkerReports;
 
 /**
- * One instance of the learner's program. In a script it has its own JVM, and in a {@link Case} it shares a JVM with the workers of other
- * cases. It reaches the servers through its own proxy, where faults can be injected. It keeps its variables, threads and {@code zk} between
- * calls, and runs one call at a time.
+ * One instance of the learner's program. In a scripted trial it has its own JVM, and in a {@link Case} it shares a JVM with the workers of
+ * other cases. It reaches the servers through its own proxy, where faults can be injected. It runs one call at a time, and keeps its
+ * variables, threads and predefined ZooKeeper client {@code zk} between calls.
  */
 public final class Worker implements AutoCloseable {
     /** How long a call may take: 20 s. */
@@ -147,8 +147,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Calls and returns the result as text. If the call throws or does not return within {@link #CALL_TIMEOUT}, the trial ends
-     * and its phase fails.
+     * Runs the call and returns its result as text. If the call throws or does not return within {@link #CALL_TIMEOUT}, the trial ends and
+     * its current phase fails.
      */
     public String call(Call next) throws NotRunnableException, InterruptedException {
         return start(next).awaitReturn();
@@ -216,8 +216,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * The effective settings of the Kafka clients that the program has created so far. Equal ones from one line count once.
-     * They include no secrets. Judge them in the scenario, because checks do not get them.
+     * The effective settings of the Kafka clients that the program has created so far, without secrets. Equal settings from one source line
+     * are listed once. Judge the settings in the scenario, because checks do not receive them.
      */
     public List<ClientSettings> kafkaClients() throws InterruptedException {
         Optional<Program> program = driver.program();
@@ -265,8 +265,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Puts a change between two requests of the program. After {@code trigger}, which must not wait for this worker, the reply to its
-     * next such request is held until {@code change} has run. If it sends no such request, the change is made anyway.
+     * Puts a change between two requests of the program. After {@code trigger}, which must not wait for this worker, the reply to the
+     * worker's next matching request is held until {@code change} has run. Without such a request, the change is made anyway.
      *
      * @deprecated use {@link Case#disturb} with {@link Disturbance#change}
      */

@@ -39,7 +39,7 @@ public final class WorkerGroup {
     private static final Note<String> STATE = Note.text("group ");
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Many cases wait at once, and their queries must not keep the broker busy. */
+    /** The pause between queries. Many cases wait at once, and their queries must not keep the broker busy. */
     static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private volatile boolean excusesOffByOne;
@@ -100,7 +100,7 @@ public final class WorkerGroup {
         return member(name, () -> {});
     }
 
-    /** @param work runs inside each report of a record, which counts as processed only afterwards */
+    /** @param work runs inside each {@code report} call for a record; the record counts as processed only afterwards */
     Worker member(String name, Runnable work) {
         Worker worker = trial.worker(name).onReport(report -> {
             if (report.what().equals(PROCESSED)) {
@@ -140,7 +140,7 @@ public final class WorkerGroup {
         return processed.containsAll(values);
     }
 
-    /** The value counts as not processed until it is reported again. */
+    /** Makes the value count as not processed until it is reported again. */
     public void forget(String value) {
         processed.remove(value);
     }
@@ -191,13 +191,13 @@ public final class WorkerGroup {
                                 : withOffByOneExcused(committed(topic, offsets.size()), offsets)));
     }
 
-    /** For {@link PartialCredit}: once that claim has failed, {@link #awaitCommitted} also accepts offsets that are all one too low. */
+    /** For {@link PartialCredit}: if that claim has failed, {@link #awaitCommitted} also accepts offsets that are all too low by 1. */
     public WorkerGroup excusingOffByOneAfter(Claim claim) {
         excusesOffByOne = trial.hasFailed(claim);
         return this;
     }
 
-    /** Whether offsets that are one too low were accepted. A successor then repeats one record of each partition. */
+    /** Whether offsets that are too low by 1 were accepted. A partition's next owner then repeats one record. */
     public boolean wasOffByOne() {
         return wasOffByOne;
     }
@@ -326,7 +326,7 @@ public final class WorkerGroup {
         }
     }
 
-    /** A group with members cannot be deleted, so without this {@code /reset} would have to restart the cluster. */
+    /** A group with members cannot be deleted, so without this removal {@code /reset} would have to restart the cluster. */
     private void removeRemainingMembers() {
         try {
             remove(member -> true);

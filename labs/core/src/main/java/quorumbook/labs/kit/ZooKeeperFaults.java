@@ -15,17 +15,14 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.search.inject.WorkerOutages;
 
 /**
- * The faults of the extended check for a ZooKeeper client: lost requests and replies, and outages. Use them with {@link Recovery}. An idle
- * point is a place that the scenario marks with {@link #whileIdle}.
- * <ul>
- * <li>At each request: a lost request or reply, also a second one in the recovery, and up to six in a row.
- * <li>At each request and each idle point: an outage of 3 s, which a usual session survives.
- * <li>At the same points: an outage in which the clients get {@code Expired}, and new connections are refused for 2 s more; also a lost
- * request or reply in the recovery.
- * <li>At each idle point: the same, but new connections are refused for 11 s, which outlasts the usual wait for a connection.
- * <li>At each idle point: the outage of 3 s, or the one with {@code Expired}, and the same again once the program has had time to recover.
- * The idle point's action runs in the second outage.
- * <li>At the first request: the outage with {@code Expired}, and the same again at the next request.
+ * Faults for a ZooKeeper client in the extended check (an optional, harder check): lost requests and replies, and outages. Use them with
+ * {@link Recovery}. An idle point is a place that the scenario marks with {@link #whileIdle}. An expiry outage is an outage in which the
+ * clients get {@code Expired}, and new connections are refused for 2 s more. The searches try:
+ * <ul> <li>At each request: a lost request or reply, also a second loss during the recovery, and up to six losses in a row. <li>At each
+ * request and each idle point: an outage of 3 s, which a usual session survives. <li>At the same points: an expiry outage, also with a lost
+ * request or reply during the recovery. <li>At each idle point: an expiry outage that refuses connections for 11 s, longer than programs
+ * usually wait for a connection. <li>At each idle point: an outage of 3 s or an expiry outage, repeated once the program has had time to
+ * recover. The idle point's action runs in the second outage. <li>At the first request: an expiry outage, and another at the next request.
  * </ul>
  *
  * <p>The worker's proxy simulates an outage, so the other workers stay connected. {@code Expired} comes without the wait for the session
@@ -42,7 +39,7 @@ public final class ZooKeeperFaults {
     /** Programs often wait 10 s for a new connection, and then give up. */
     private static final Duration LONG_AFTER_EXPIRY = Duration.ofSeconds(11);
 
-    /** For a program that retries until the znode of its old session is gone. */
+    /** An extra pause before a second outage, for a program that retries until the znode of its old session is gone. */
     private static final Duration BETWEEN_OUTAGES = Duration.ofSeconds(1);
 
     /** More than the usual limits of three and five attempts. */
@@ -183,7 +180,7 @@ public final class ZooKeeperFaults {
             return atIdlePoint(this::withIdleAction);
         }
 
-        /** The idle action runs in the second outage, so a program that recovers only once misses it. */
+        /** Two outages in a row. The idle point's action runs in the second, so a program that recovers only once misses that action. */
         Disturbance twice() {
             return atIdlePoint(() -> {
                 repeatsAnOutage = true;
@@ -250,8 +247,8 @@ public final class ZooKeeperFaults {
     }
 
     /**
-     * Like {@link #awaitReconnect}, and afterwards no fault happens. Call it before the last invariants: until then, a znode of
-     * an old session may still exist.
+     * Like {@link #awaitReconnect}, and afterwards no fault happens. Call it before you check the final invariants, because a znode of an
+     * old session may exist until this method returns.
      */
     public void end() throws InterruptedException {
         awaitReconnect();
