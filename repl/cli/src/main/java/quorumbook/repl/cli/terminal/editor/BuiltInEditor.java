@@ -226,10 +226,7 @@ public final class BuiltInEditor extends CodeNano {
         }
     }
 
-    /**
-     * Saves the text to a temporary file, because the user may have to leave the editor to fix {@code failure}. Returns the message to
-     * show.
-     */
+    /** Saves the text to a temporary file, as the user may have to leave the editor to fix the failure. Returns the message to show. */
     private String saveCopy(IOException failure) {
         String reason = failure instanceof AccessDeniedException ? Texts.of("permission denied") : failure.getMessage();
         try {

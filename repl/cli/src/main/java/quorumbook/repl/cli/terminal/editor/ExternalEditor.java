@@ -35,10 +35,7 @@ public record ExternalEditor(String variable, String command) {
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
 
-    /**
-     * The editor that {@code VISUAL} names, or else {@code EDITOR}. A dumb terminal cannot show a full-screen editor, so it ignores
-     * {@code VISUAL}.
-     */
+    /** The editor in {@code VISUAL}, or else {@code EDITOR}. {@code VISUAL} is ignored if the terminal has no full-screen mode. */
     public static Optional<ExternalEditor> of(Map<String, String> environment) {
         return ("dumb".equals(environment.get("TERM")) ? Stream.of("EDITOR") : Stream.of("VISUAL", "EDITOR"))
                 .map(name -> new ExternalEditor(
