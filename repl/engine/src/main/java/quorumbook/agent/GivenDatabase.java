@@ -37,10 +37,7 @@ public final class GivenDatabase {
         return TracedJdbc.of(untraced(name), WorkerInstance.ofCaller().orElseThrow());
     }
 
-    /**
-     * Returns the first column of each row. On failure returns the exception's text, because a table is briefly missing while a program
-     * alters it.
-     */
+    /** The first column of each row, or on failure the exception's text, since a table is briefly missing while a program alters it. */
     public static String query(String name, String sql) {
         try (Connection connection = untraced(name).getConnection();
                 Statement statement = connection.createStatement();

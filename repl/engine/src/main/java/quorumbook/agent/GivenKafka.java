@@ -33,9 +33,7 @@ public final class GivenKafka {
 
     private GivenKafka() {}
 
-    /**
-     * Sets upper limits for numeric settings of every later producer, and tracks the outcomes of those producers' sends for {@link #fates}.
-     */
+    /** Caps numeric settings of every later producer, and tracks the outcomes of those producers' sends for {@link #fates}. */
     public static void atMost(Map<String, Integer> settings) {
         ProducerLimits.set(settings);
     }
