@@ -26,10 +26,7 @@ public final class CodeVersions {
 
     private CodeVersions() {}
 
-    /**
-     * Throws if the caller's code has been replaced. The learner's classes are instrumented to call this in each method, loop and catch
-     * block.
-     */
+    /** Throws if the caller's code was replaced. The learner's instrumented classes call this in each method, loop and catch block. */
     public static void checkStop(Class<?> caller) {
         if (HAS_ENDED.get(caller).get()) {
             throw new LinkageError("This code belongs to an earlier version of your program.");

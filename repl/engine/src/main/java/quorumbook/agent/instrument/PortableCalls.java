@@ -8,9 +8,7 @@ import java.util.random.RandomGenerator;
 
 /** Replacements for methods of the JDK that would behave differently in a sandbox. The learner's classes call these instead. */
 public final class PortableCalls {
-    /**
-     * The system property with a substitute process id for a sandboxed JVM. The real id is always 1, so all workers would have the same id.
-     */
+    /** The system property with a substitute process id for a sandboxed JVM. The real id is 1 in every worker. */
     public static final String PID = "quorumbook.agent.pid";
 
     private PortableCalls() {}

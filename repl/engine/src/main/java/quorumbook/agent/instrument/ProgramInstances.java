@@ -41,9 +41,7 @@ public final class ProgramInstances {
 
     private ProgramInstances() {}
 
-    /**
-     * Returns the program's instance, which the first call creates. If the constructor throws, so does this method; the next call retries.
-     */
+    /** Returns the program's instance, which the first call creates. A constructor's exception is rethrown; the next call retries. */
     public static <T> T of(Class<T> type) {
         State state = STATES.get(type);
         synchronized (state) {
