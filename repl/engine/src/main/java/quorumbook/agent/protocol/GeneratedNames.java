@@ -24,9 +24,7 @@ public final class GeneratedNames {
             Pattern.compile("(?:" + CLASS + "[.$]|quorumbook\\.Workbook\\.)(?=\\p{javaJavaIdentifierStart})");
     private static final Pattern ALONE = Pattern.compile(CLASS);
 
-    /**
-     * Matches a generated class's name, with the version after a snippet's number, but without the suffix that {@code PromptFacade} adds.
-     */
+    /** Matches a generated class's name, with a snippet's version, but without the suffix that {@code PromptFacade} adds. */
     private static final Pattern MENTION = Pattern.compile("REPL[./]\\$JShell\\$(?:0\\d+|[1-9]\\w*)");
 
     private static final Pattern OWNER = Pattern.compile("REPL\\.\\$JShell\\$\\d+|[^$]+");
