@@ -24,9 +24,7 @@ final class ProgramTask extends SnippetTask {
         return super.work();
     }
 
-    /**
-     * Tries one interrupt before a forced stop, so that the thread survives. The thread may hold a lock that an earlier snippet acquired.
-     */
+    /** Tries one interrupt before a forced stop, so that the thread survives: it may hold a lock that an earlier snippet acquired. */
     @Override
     protected Optional<Duration> requestEnd(Thread running) throws InterruptedException {
         shutdown.askToEnd();

@@ -219,9 +219,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         return defineClass(name, bytes, 0, bytes.length);
     }
 
-    /**
-     * Finds a resource without the prefix {@code REPL/}, which appears because a class without a package is compiled into JShell's package.
-     */
+    /** Removes {@code REPL/} from a resource's name. A class without a package is compiled into JShell's package of that name. */
     @Override
     protected @Nullable URL findResource(String name) {
         return name.startsWith("REPL/") ? getParent().getResource(name.substring("REPL/".length())) : null;
