@@ -16,10 +16,7 @@ public abstract class StoppableTask {
 
     private volatile byte[] reply = new byte[0];
     private final CompletableFuture<Thread> thread = new CompletableFuture<>();
-    /**
-     * True if the task returned, false if it was stopped first. A stop after the return is ignored: the thread may be running the next
-     * task.
-     */
+    /** True if the task returned, false if it was stopped first. A stop after the return is ignored: the thread may run another task. */
     private final CompletableFuture<Boolean> hasReturned = new CompletableFuture<>();
 
     private final CountDownLatch bodyEnded = new CountDownLatch(1);
@@ -49,9 +46,7 @@ public abstract class StoppableTask {
     /** Called when the thread has ended after a stop, before the reply is sent. */
     protected void afterStop() throws InterruptedException {}
 
-    /**
-     * Runs the task and returns the reply. Afterwards the thread ends, unless it is {@link TaskThread#SHARED} and was not stopped by force.
-     */
+    /** Runs the task and returns the reply. The thread then ends, unless it is {@link TaskThread#SHARED} and was not stopped by force. */
     public final byte[] run(ClassLoader loader, TaskThread runner) throws InterruptedException {
         Thread running = runner.execute(() -> body(loader));
         thread.complete(running);
