@@ -16,9 +16,7 @@ public final class SendOutcomes {
 
     private SendOutcomes() {}
 
-    /**
-     * How many sends of values with that prefix completed, and how many were acknowledged: {@code "300 214"}. Empty if nothing is tracked.
-     */
+    /** Counts the completed and the acknowledged sends of values with that prefix: {@code "300 214"}. Empty if nothing is tracked. */
     public static String count(String prefix) {
         List<Boolean> completed = OUTCOMES.entrySet().stream()
                 .filter(outcome -> outcome.getKey().startsWith(prefix))

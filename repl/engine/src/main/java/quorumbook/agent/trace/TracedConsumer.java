@@ -47,9 +47,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
         super(settings, keys, values);
     }
 
-    /**
-     * Formats offsets for the trace. Accepts null, like {@link #partitions}, so that the learner gets the real client's exception for null.
-     */
+    /** Formats offsets. Accepts null, like {@link #partitions}, so that the learner gets the real client's exception for null. */
     static String offsets(@Nullable Map<TopicPartition, OffsetAndMetadata> offsets) {
         return Stream.ofNullable(offsets)
                 .flatMap(all -> all.entrySet().stream())
@@ -95,9 +93,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
         return ends;
     }
 
-    /**
-     * Subscribes, and traces the listener's calls. A null listener is not wrapped: the client would wait for the wrapper in a rebalance.
-     */
+    /** Traces the listener's calls. A null listener is not wrapped, because the client would wait for the wrapper in a rebalance. */
     @Override
     public void subscribe(Collection<String> topics, ConsumerRebalanceListener listener) {
         super.subscribe(topics, listener == null ? listener : new Listener(listener));

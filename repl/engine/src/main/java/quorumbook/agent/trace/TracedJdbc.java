@@ -44,9 +44,7 @@ public final class TracedJdbc implements InvocationHandler {
         return new TracedJdbc(source, instance, "", new AtomicBoolean()).as(DataSource.class);
     }
 
-    /**
-     * Closes the connection when the worker stops. That rolls back its transaction, as a database server does when a client's process dies.
-     */
+    /** Closes the connection when the worker stops, which rolls back its transaction, as a database server does when a client dies. */
     public static void closeOnStop(WorkerInstance instance, Connection connection) {
         instance.onStop(() -> {
             try {
@@ -131,10 +129,7 @@ public final class TracedJdbc implements InvocationHandler {
         return result instanceof Number count ? "rows=" + count : "ok";
     }
 
-    /**
-     * Invokes the method on the target. Fails if the instance was killed, because the program's finally blocks still run and must not
-     * commit.
-     */
+    /** Invokes the method. Fails if the instance was killed, because the program's finally blocks still run and must not commit. */
     private @Nullable Object call(Method method, Object[] arguments) throws Throwable {
         instance.throwIfStopped();
         try {
