@@ -163,10 +163,7 @@ public final class ClientTrace {
         }
     }
 
-    /**
-     * Describes the failure. Unwraps a plain KafkaException, because Kafka wraps a transaction's error in such an exception without
-     * details.
-     */
+    /** Describes the failure. A plain KafkaException is unwrapped: Kafka uses it to wrap a transaction's error, and gives no details. */
     private static String describe(Throwable failure) {
         Throwable cause = failure.getCause();
         Throwable shown =

@@ -53,9 +53,7 @@ public final class LearnerFrames {
                         .findFirst();
     }
 
-    /**
-     * The innermost frames of the learner's code. One frame is not enough: it may be in a predefined method, which only the workbook knows.
-     */
+    /** The innermost frames of the learner's code. The first may be in a predefined method, which only the workbook can recognize. */
     public static List<StackTraceElement> callers() {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
                 .filter(LearnerFrames::isLearnerFrame)

@@ -72,9 +72,7 @@ public final class WorkerInstance {
         this.threads = new Threads();
     }
 
-    /**
-     * The instance whose code is on the stack. The current thread does not identify the instance, because instances share the JDK's pools.
-     */
+    /** The instance whose code is on the stack. The thread does not identify the instance, because instances share the JDK's pools. */
     public static Optional<WorkerInstance> ofCaller() {
         return Workers.hostsInstances()
                 ? STACK.walk(frames -> frames.flatMap(frame -> ownerOf(frame.getDeclaringClass()).stream())
@@ -145,9 +143,7 @@ public final class WorkerInstance {
         new Thread(threads, call, CALL_THREAD).start();
     }
 
-    /**
-     * Stops this instance, and does not wait. {@code Thread.stop} is not used: it could break a class's initialization for other instances.
-     */
+    /** Stops this instance without waiting. {@code Thread.stop} is avoided: it could break a class's initialization for all instances. */
     void stop() {
         WorkerLogs.close(id);
         stopped = true;

@@ -73,9 +73,7 @@ public final class WorkerLogs {
         return LOGS.computeIfAbsent(instance, WorkerLog::new);
     }
 
-    /**
-     * Closes the worker's log. The most recently closed logs are retained, because a killed worker's log is requested when its case ends.
-     */
+    /** Closes the worker's log. Recently closed logs are retained, because a killed worker's log is requested when its case ends. */
     static synchronized void close(int instance) {
         Optional.ofNullable(LOGS.get(instance)).ifPresent(WorkerLog::close);
         STOPPED.add(instance);

@@ -49,9 +49,7 @@ public final class Workers {
         return hostsInstances;
     }
 
-    /**
-     * Installs {@link QuickReconnect}; call it on a ZooKeeper client's send thread. Each instance has its own proxy, and so its own port.
-     */
+    /** Installs {@link QuickReconnect}. Call it on a ZooKeeper client's send thread. The proxy's port identifies the instance. */
     public static void zooKeeperConnectsTo(int port) {
         INSTANCES.values().stream()
                 .filter(instance -> (instance.environment().connectString() + ",").contains(":" + port + ","))
