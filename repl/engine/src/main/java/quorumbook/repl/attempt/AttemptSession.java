@@ -82,9 +82,7 @@ public final class AttemptSession {
         return hasLab() && !hasExercise() && lab().id().equals(PracticeCluster.WELCOME);
     }
 
-    /**
-     * True for a drill, where the learner searches the servers for clues. Reused servers would have old log lines and transactional ids.
-     */
+    /** True for a drill, where the learner searches servers for clues. Reused servers would have old log lines and transactional ids. */
     boolean needsNewServers() {
         return isInLesson() && hasLab() && lab() instanceof Drill;
     }
@@ -246,9 +244,7 @@ public final class AttemptSession {
         return true;
     }
 
-    /**
-     * Replaces translated words in the answer with English words. Returns the answer unchanged if the result would not be a valid answer.
-     */
+    /** Replaces translated words in the answer with English words. Returns the answer unchanged if the result would be invalid. */
     public String answerInEnglish(String question, String answer) {
         return lab().questions().containsKey(question)
                 ? host.answerWords().inEnglish(answer, each -> lab().isReadable(given(), question, given().fill(each)))

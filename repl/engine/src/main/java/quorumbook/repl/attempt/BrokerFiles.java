@@ -63,9 +63,7 @@ final class BrokerFiles {
         return copy;
     }
 
-    /**
-     * The files that the tool compares with an index file. They are copied after the index, so that they contain every entry it points to.
-     */
+    /** The files that the tool compares with an index. They are copied after the index, so that they contain all that it points to. */
     static List<String> filesReadWith(String file) {
         String segment = file.substring(0, file.lastIndexOf('.') + 1);
         if (file.endsWith(".timeindex")) {

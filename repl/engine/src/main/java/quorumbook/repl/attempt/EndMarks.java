@@ -33,9 +33,7 @@ public final class EndMarks {
         return STOPPED_JAVA.matcher(java).find() ? java : java + CTRL_C + after.toSeconds() + " s";
     }
 
-    /**
-     * Inserts the comments into the text. {@code inputs} are in the text's order, but the text may lack some inputs or have extra lines.
-     */
+    /** Inserts the comments into the text. {@code inputs} are in the text's order, but the text may lack some or have extra lines. */
     public static String addTo(String text, List<Typed> inputs) {
         String typed = SubmittedProgram.of(text).typed();
         int start = typed.isEmpty() ? 0 : text.length() - typed.length();
