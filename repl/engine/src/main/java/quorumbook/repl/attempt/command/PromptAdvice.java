@@ -16,17 +16,17 @@ public final class PromptAdvice {
 
     private PromptAdvice() {}
 
-    /** Returns the command that a failure suggests, or an empty string if that command needs a prompt. */
+    /** Filters the command that a failure suggests under "see": returns an empty string if the command needs a prompt. */
     public static String see(String command) {
         return command.startsWith("/") && needsPrompt(command) ? "" : command;
     }
 
-    /** Returns the advice of an unknown verdict, or general advice if the original needs a prompt. */
+    /** Filters the next step that an unknown verdict suggests: returns general advice if that step needs a prompt. */
     public static String next(String advice) {
         return needsPrompt(advice) ? "run the check again" : advice;
     }
 
-    /** Removes the advice to type {@code /reset} from a failure's text, because every run of a file starts with a new attempt. */
+    /** Removes the advice to type {@code /reset} from a failure's "actual" text, because each run of a file is a new attempt. */
     public static String actual(String text) {
         return RESET.matcher(text).find()
                 ? RESET.matcher(Translator.current().text(text)).replaceFirst("")
