@@ -63,9 +63,7 @@ final class ZooKeeperReadiness {
                         Texts.of("and its peers to have one leader; they say {0}", String.valueOf(modes)));
     }
 
-    /**
-     * Checks that one server passes a client's sync request to the leader and answers it. The servers' own status reports are not enough.
-     */
+    /** Checks that one server passes a client's sync to the leader and answers it. The servers' status reports are not enough. */
     ReadinessState serves() {
         NodeSpec server = running.get(0);
         Endpoint address = cluster.client(server.id());
