@@ -247,9 +247,7 @@ public final class ClientLink implements AutoCloseable {
         return rules.notifications();
     }
 
-    /**
-     * How many new connections were closed at once because the link was cut, including the one that {@link #cut} opens to verify itself.
-     */
+    /** How many new connections were closed at once because the link was cut, including the verification by {@link #cut}. */
     public long refusals() {
         return refusals.get();
     }

@@ -3,7 +3,7 @@ package quorumbook.labs.fault;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Decodes the frames (length-prefixed messages) of one proxied connection, only as far as is needed to match each reply to its request. */
+/** Decodes the frames (length-prefixed messages) of one proxied connection, only far enough to match each reply to its request. */
 interface Conversation {
     /** Returns the frame to forward to the server for this client frame, or empty to drop it. */
     Optional<byte[]> request(byte[] frame) throws IOException;

@@ -10,9 +10,7 @@ import quorumbook.labs.io.FrameScanner;
 
 /** Splits a stream into frames. A frame is a four-byte length, followed by that many bytes. */
 final class FrameReader {
-    /**
-     * The limit on a frame's length. A four-letter ZooKeeper command such as srvr, read as a length, exceeds it, and no real frame does.
-     */
+    /** The limit on a frame's length. A four-letter command such as srvr, read as a length, exceeds it, and no real frame does. */
     private static final int MAX_FRAME_LENGTH = 0x20000000;
 
     private static final int CHUNK = 8 * 1024;

@@ -12,10 +12,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/**
- * Decides which frames (length-prefixed messages) the proxy {@link ClientLink} drops, holds or delays, and records what the proxy did.
- * Thread-safe.
- */
+/** Decides which protocol frames the proxy {@link ClientLink} drops, holds or delays, and records what the proxy did. Thread-safe. */
 final class FrameRules {
     private final ConsumerLag lag = new ConsumerLag();
     private boolean cut;
@@ -48,11 +45,9 @@ final class FrameRules {
 
     /** What the fault does to the targeted request or its reply. */
     enum Effect {
-        /** The reply is dropped. */
         DROP_REPLY,
         /** The reply is held in the proxy, together with all later frames in both directions. */
         HOLD_REPLY,
-        /** The request is dropped before the server gets it. */
         DROP_REQUEST
     }
 
@@ -171,10 +166,7 @@ final class FrameRules {
         target = matchedTarget;
     }
 
-    /**
-     * Called when the reply to the targeted request arrives. Returns true if the reply must be dropped. Otherwise starts holding frames,
-     * beginning with this reply.
-     */
+    /** Called when the targeted reply arrives. Returns true if it must be dropped. Otherwise holds this reply and all later frames. */
     synchronized boolean dropsReply(String evidence) {
         if (effect == Effect.DROP_REPLY) {
             recordLoss(evidence);

@@ -18,10 +18,7 @@ public interface Interceptor {
         return request(request);
     }
 
-    /**
-     * Called instead of {@code request} for a write with {@code acks=0}, which a broker never answers. Return false to drop the write and
-     * close the connection.
-     */
+    /** Replaces {@code request} for an {@code acks=0} write, which has no reply. Return false to drop it and close the connection. */
     default boolean requestWithoutReply(ClientRequest request) {
         return request(request).isPresent();
     }

@@ -22,10 +22,7 @@ import org.apache.kafka.common.requests.ShareFetchRequest;
 import org.apache.kafka.common.requests.ShareFetchResponse;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 
-/**
- * Describes Kafka requests under their names in the client's API: writes, commits, ends of transactions, deletions of records and
- * acknowledgements.
- */
+/** Describes Kafka's writes, commits, transaction ends, record deletions and acknowledgements, named as in the client's API. */
 final class KafkaDecoder {
     private static final int MAX_SHOWN = 12;
 
@@ -64,10 +61,7 @@ final class KafkaDecoder {
         return acknowledged.isEmpty() ? Optional.empty() : of("acknowledge", acknowledged, kinds);
     }
 
-    /**
-     * The first error in a reply. A share fetch reports errors of its acknowledgements in a separate field, which {@code errorCounts}
-     * omits.
-     */
+    /** The first error in a reply. A share fetch has a separate field for acknowledgement errors, which {@code errorCounts} omits. */
     static Optional<Errors> error(AbstractResponse response) {
         Stream<Errors> ofAcknowledgements = response instanceof ShareFetchResponse fetch
                 ? fetch.data().responses().stream()

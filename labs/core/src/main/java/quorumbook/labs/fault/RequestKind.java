@@ -25,10 +25,7 @@ public enum RequestKind {
     OFFSET_COMMIT(8),
     END_TRANSACTION(26),
     TRANSACTION_OFFSET_COMMIT(28),
-    /**
-     * Matches a share consumer's acknowledgements, sent with a share fetch or in a request of their own. Outside a fault search, it also
-     * matches a share fetch without acknowledgements.
-     */
+    /** A share consumer's acknowledgements, sent with a fetch or alone. Outside a fault search, this matches any share fetch. */
     SHARE_ACKNOWLEDGE(78, 79),
     DELETE_RECORDS(21),
     /** Only the classic group protocol has this request. A fault search does not intercept it. */

@@ -72,10 +72,7 @@ final class ZooKeeperDecoder {
 
     private ZooKeeperDecoder() {}
 
-    /**
-     * Decodes a request. Empty for a malformed request, and for one that the client library sends by itself, such as a ping or Curator's
-     * read of the ensemble's configuration.
-     */
+    /** Decodes a request. Empty if it is malformed or automatic, such as a ping or Curator's read of the ensemble's configuration. */
     static Optional<ClientRequest> request(byte[] frame) {
         int type = frame.length < REQUEST_BODY
                 ? OpCode.error
@@ -138,9 +135,7 @@ final class ZooKeeperDecoder {
         return frame.length >= REQUEST_BODY && ByteBuffer.wrap(frame).getInt(TYPE) == OpCode.closeSession;
     }
 
-    /**
-     * Describes a transaction. A top-level znode that all paths share is omitted, because it is the root znode of a fault search's case.
-     */
+    /** Describes a transaction. A top-level znode that all paths share is omitted, because it is the root znode of the search case. */
     private static String describe(MultiOperationRecord multi) {
         List<Op> parts = StreamSupport.stream(multi.spliterator(), false).toList();
         List<String> roots = parts.stream()
