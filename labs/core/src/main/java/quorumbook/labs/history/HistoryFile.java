@@ -28,10 +28,7 @@ import tools.jackson.core.JacksonException;
  * answer}. {@link Event.Diagnostic} events, which only explain a failure, come last, whatever their time.
  */
 public final class HistoryFile {
-    /**
-     * The version of the file format. It stays the same when event kinds or optional fields are added, and changes when the meaning of an
-     * existing kind or field changes.
-     */
+    /** The version of the file format. Adding event kinds or optional fields keeps the version. Changing their meaning does not. */
     public static final int VERSION = 1;
 
     private HistoryFile() {}

@@ -2,10 +2,7 @@ package quorumbook.labs.history;
 
 import java.util.Optional;
 
-/**
- * The result of an operation. If the result is unknown, a check must assume neither success nor failure: the operation may even take effect
- * later.
- */
+/** The result of an operation. A check must not treat an unknown result as success or failure: the operation may take effect later. */
 public sealed interface Outcome {
     /**
      * The operation was acknowledged.

@@ -10,10 +10,7 @@ public record Sentence(String template, List<String> arguments) {
         arguments = List.copyOf(arguments);
     }
 
-    /**
-     * Creates a sentence from a template with {@code {0}} to {@code {9}}. A collection argument is joined with commas, or is "none" if
-     * empty.
-     */
+    /** Creates a sentence from a template with {@code {0}} to {@code {9}}. A collection is joined with commas, or "none" if empty. */
     public static Sentence of(String template, Object... arguments) {
         return new Sentence(template, Stream.of(arguments).map(Texts::argument).toList());
     }
