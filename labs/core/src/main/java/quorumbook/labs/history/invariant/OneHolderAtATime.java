@@ -49,10 +49,7 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
         private final Set<String> everHeld = new HashSet<>();
         /** For each holder, the index of its {@link Event.Acquired}. */
         private final Map<String, Integer> holders = new HashMap<>();
-        /**
-         * For each holder, the index of the event in which another client acquired the resource too. Either the holder was already gone, or
-         * mutual exclusion was violated.
-         */
+        /** For each holder, the index of the event in which another client acquired too. That is a violation unless the holder was gone. */
         private final Map<String, Integer> overtaken = new HashMap<>();
 
         HolderTracker(String resource) {
