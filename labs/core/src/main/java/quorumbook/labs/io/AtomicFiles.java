@@ -14,10 +14,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.UUID;
 
-/**
- * Replaces files atomically, so that readers see either the whole old content or the whole new content. The write methods create missing
- * folders, and return the file.
- */
+/** Replaces files atomically, so that readers never see partial content. The write methods create missing folders, and return the file. */
 public final class AtomicFiles {
     private AtomicFiles() {}
 

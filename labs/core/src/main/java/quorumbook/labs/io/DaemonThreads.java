@@ -26,10 +26,7 @@ public final class DaemonThreads {
         return work -> unstarted(name, work);
     }
 
-    /**
-     * A scheduler that logs a task's exception. The JDK's scheduler only stores the exception in the task's {@code Future}, which callers
-     * do not read for a timer task.
-     */
+    /** A scheduler that logs a task's exception. The JDK's scheduler only stores it in the future, which a timer's caller never reads. */
     public static ScheduledThreadPoolExecutor scheduler(String name, int threads) {
         return new ScheduledThreadPoolExecutor(threads, factory(name)) {
             @Override

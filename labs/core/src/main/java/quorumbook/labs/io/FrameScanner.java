@@ -6,9 +6,7 @@ package quorumbook.labs.io;
  */
 public final class FrameScanner {
     private int length;
-    /** How many bytes of the length have been read. */
     private int lengthBytesRead;
-    /** How many bytes of the payload are still to come. */
     private int payloadRemaining;
 
     /** Whether the next byte begins a frame. */

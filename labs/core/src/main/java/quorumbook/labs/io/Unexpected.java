@@ -33,10 +33,7 @@ public final class Unexpected {
         return Texts.of("That went wrong on our side: {0}. {1}", failure, logged(failure));
     }
 
-    /**
-     * Logs the failure, and returns a sentence for the user. The sentence names the exhausted resource if one caused the failure, and
-     * otherwise asks for a bug report.
-     */
+    /** Logs the failure. Returns a sentence that names the exhausted resource that caused the failure, or else asks for a bug report. */
     public static String logged(Throwable failure) {
         log("An unexpected exception was caught.", failure);
         return Resources.withoutDisk()
