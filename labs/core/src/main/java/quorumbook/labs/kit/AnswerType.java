@@ -46,9 +46,7 @@ public record AnswerType<T>(
         this(form, example, parser, List.of(), "");
     }
 
-    /**
-     * Sets the {@link #pattern} with which web pages validate answers. It must work in Java and JavaScript, and may contain {@code $name}.
-     */
+    /** Sets the {@link #pattern} for web pages. The expression must work in Java and JavaScript, and may contain {@code $name}. */
     public AnswerType<T> matching(String regex) {
         return new AnswerType<>(form, example, parser, choices, regex);
     }

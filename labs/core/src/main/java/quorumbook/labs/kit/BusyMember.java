@@ -208,10 +208,7 @@ public final class BusyMember {
                 "the members own {0}");
     }
 
-    /**
-     * Ends the slowdown, writes one more record to each partition, and waits until these records are processed. Any repeated or skipped
-     * record has then become visible.
-     */
+    /** Ends the slowdown, and waits until one new record per partition is processed. Any repeat or skip has then become visible. */
     private void catchUp() throws Exception {
         records.enforceRules();
         slowUntil = System.nanoTime();

@@ -195,10 +195,7 @@ public final class Case extends Trial {
         charge(claim.id(), action);
     }
 
-    /**
-     * Like {@link #charge(Claim, Trial.Action)}, for an optional step of the scenario. The step is skipped once the claim
-     * {@link #hasFailed}.
-     */
+    /** Like {@link #charge(Claim, Trial.Action)}, for an optional step, which is skipped once the claim {@link #hasFailed}. */
     public void detail(Claim claim, Action action) throws Exception {
         if (!hasFailed(claim)) {
             charge(claim, action);
@@ -211,9 +208,7 @@ public final class Case extends Trial {
         context.attributeTo(check, action::run);
     }
 
-    /**
-     * Records a value in the enclosing trial's history, for a claim's judge. A value from {@link #note} is dropped when the case passes.
-     */
+    /** Records a value in the enclosing trial, for a claim's judge. A value from {@link #note} is dropped when the case passes. */
     public <T> void noteInTrial(Note<T> note, T value) {
         runtime.noteInTrial(at -> note.event(at, value));
     }

@@ -53,10 +53,7 @@ public final class Claim {
         return new Claim(id, text, null, null, null, null);
     }
 
-    /**
-     * A claim that {@code judge} decides from what the exercise's script has recorded, such as a prediction. Searches that name the claim
-     * must pass too.
-     */
+    /** A claim that {@code judge} decides from recorded events, such as a prediction. Searches that name the claim must pass too. */
     public static Claim of(String id, String text, Judge judge) {
         return new Claim(id, text, judge, null, null, null);
     }

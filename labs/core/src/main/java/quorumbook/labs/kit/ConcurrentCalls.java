@@ -60,10 +60,7 @@ public final class ConcurrentCalls<I> {
     /** A logical clock that counts starts and ends, since only their order matters. */
     private long clock;
 
-    /**
-     * @param model the expected sequential behaviour. Its results have the form that {@link Worker#call} returns: text, which is empty for
-     *     null or a void method.
-     */
+    /** @param model gives each result in the form that {@link Worker#call} returns: as text, empty for null or a void method */
     public ConcurrentCalls(Trial trial, SequentialModel<?, I, String> model, Function<I, Call> toCall) {
         this.trial = trial;
         this.model = model;
@@ -168,7 +165,6 @@ public final class ConcurrentCalls<I> {
             workers.add(worker);
         }
 
-        /** The call with its arguments. */
         public I input() {
             return input;
         }
@@ -224,10 +220,7 @@ public final class ConcurrentCalls<I> {
             }
         }
 
-        /**
-         * Ignores any result that arrives from now on. Use it before you kill the worker, because the kill's interrupt may make the call
-         * return.
-         */
+        /** Ignores any result that arrives from now on. Use it before killing the worker, as the interrupt may make the call return. */
         public void abandon() {
             synchronized (calls) {
                 collectResult();

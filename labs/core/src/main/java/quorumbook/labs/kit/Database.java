@@ -62,10 +62,7 @@ public final class Database {
         return jvm.evaluate(Call.of(AGENT + "query", name, sql));
     }
 
-    /**
-     * Pauses the worker before its next statement. In a disturbance's action, that may be the disturbed statement. The worker keeps its
-     * locks.
-     */
+    /** Pauses the worker before its next statement, which may be the statement that is being disturbed. The worker keeps its locks. */
     public void pause(Worker worker) {
         paused.put(worker, new Halt());
     }

@@ -130,10 +130,7 @@ public final class Disturbance {
         return new Disturbance(rule.repeated(times));
     }
 
-    /**
-     * Lets this disturbance happen only after another disturbance of the same case, for example because an earlier search has already tried
-     * it as the first disturbance.
-     */
+    /** Allows this disturbance only after another one in the same case, for example because an earlier search has tried it alone. */
     public Disturbance onlyInRecovery() {
         return new Disturbance(rule.onlyInRecovery());
     }

@@ -59,9 +59,7 @@ public abstract class Exercise implements Lab {
         return extendedCheck;
     }
 
-    /**
-     * Override this to give partial points: the grader then also tests the remaining checks after one has failed, and weights the checks.
-     */
+    /** Override this to give partial points: the grader then tests the remaining checks after a failure, and weights the checks. */
     protected Optional<PartialCredit> partialCredit() {
         return Optional.empty();
     }
@@ -210,10 +208,7 @@ public abstract class Exercise implements Lab {
             return setUp(bench -> Znodes.setUp(bench, path, data, czxid));
         }
 
-        /**
-         * Makes this a state exercise: {@code /check} reads the cluster and changes nothing. A later {@code /check} does not see the events
-         * that this inspection returned.
-         */
+        /** Makes this a state exercise: {@code /check} reads the cluster and changes nothing. The read is not kept for a later check. */
         public Builder inspect(Inspection inspection) {
             procedure = (lab, bench) -> bench.historyWith(inspection.inspect(bench));
             return this;

@@ -56,7 +56,6 @@ public final class Model {
         }
     }
 
-    /** Deletes the znode. */
     public synchronized void remove(String name) throws KeeperException, InterruptedException {
         contents.remove(name);
         trial.describe("another client deletes {0}", name);

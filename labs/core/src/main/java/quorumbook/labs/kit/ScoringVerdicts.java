@@ -21,7 +21,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 
-/** Judges a history with a scoring run, the grader's extra run for partial points. This needs no cluster, so receipts can be replayed. */
+/** Judges a history with a scoring run, the grader's extra run for partial points. It needs no cluster, so a receipt can be replayed. */
 final class ScoringVerdicts {
     /** Lists claim ids. The events between this note and the next such note decide those claims. */
     static final Note<List<String>> SECTION = Note.words("checks tried for points", " ");

@@ -121,9 +121,7 @@ public final class Search {
         return new Search(spec, scenarios, Optional.of(proved), alsoTested, mayBeAbsent);
     }
 
-    /**
-     * Declares that the scenarios can also {@link Case#charge(Claim, Trial.Action) fail} these claims, which then need this search to pass.
-     */
+    /** Declares further claims that the scenarios can {@link Case#charge(Claim, Trial.Action) fail}. They need this search to pass. */
     public Search alsoTests(Claim... others) {
         List<Claim> all = Stream.concat(alsoTested.stream(), Stream.of(others)).toList();
         return new Search(spec, scenarios, claim, all, mayBeAbsent);

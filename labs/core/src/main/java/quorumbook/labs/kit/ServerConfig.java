@@ -21,7 +21,6 @@ public record ServerConfig(Bench bench, NodeId node) {
         write(file().with(key, placeholders().resolve(key, value)));
     }
 
-    /** Removes the key from the file. */
     public void unset(String key) {
         write(file().without(key));
     }

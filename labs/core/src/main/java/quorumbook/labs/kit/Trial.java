@@ -54,9 +54,7 @@ import quorumbook.labs.workload.TreeWalk;
  * every check is unknown, and shows the exception with its line.
  */
 public sealed class Trial permits Case {
-    /**
-     * The trial's number, which marks its start in the history. It is a text, because released exercises have stored non-numeric values.
-     */
+    /** The trial's number, which marks its start in the history. It is a text, as released exercises have stored non-numeric values. */
     public static final Note<String> NUMBER = TrialNotes.NUMBER;
 
     public static final Note<End> END = Note.choice(TrialNotes.END.name(), End.class);
@@ -164,7 +162,6 @@ public sealed class Trial permits Case {
         return context.bench();
     }
 
-    /** The servers. */
     public Cluster cluster() {
         return bench().cluster();
     }
@@ -378,10 +375,7 @@ public sealed class Trial permits Case {
                 .toList();
     }
 
-    /**
-     * Injects the fault, runs the action and heals the fault. Returns false if the fault was on a worker's proxy and affected none of the
-     * program's requests.
-     */
+    /** Injects the fault, runs the action and heals the fault. Returns false if a fault on a worker's proxy affected no request. */
     public boolean during(Fault fault, Action action) throws Exception {
         return context.during(fault, action::run);
     }

@@ -19,9 +19,7 @@ public final class WalkAction {
         this.effect = effect;
     }
 
-    /**
-     * Allows the action only while the condition holds. State all preconditions, because shrinking a failed walk removes earlier actions.
-     */
+    /** Allows the action only while the condition holds. State all preconditions, as shrinking a failed walk removes earlier actions. */
     public WalkAction when(Callable<Boolean> condition) {
         Callable<Boolean> earlier = isPossible;
         isPossible = () -> earlier.call() && condition.call();
@@ -37,9 +35,7 @@ public final class WalkAction {
         return this;
     }
 
-    /**
-     * Allows the action only directly after the invariants were checked. No request is held then, so the action may wait for the program.
-     */
+    /** Allows the action only directly after the invariants were checked. No request is held then, so the action may await the program. */
     public WalkAction whenIdle() {
         needsIdle = true;
         return this;

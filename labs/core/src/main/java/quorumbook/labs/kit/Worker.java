@@ -146,10 +146,7 @@ public final class Worker implements AutoCloseable {
         return this;
     }
 
-    /**
-     * Runs the call and returns its result as text. If the call throws or does not return within {@link #CALL_TIMEOUT}, the trial ends and
-     * its current phase fails.
-     */
+    /** Returns the call's result as text. If the call throws or exceeds {@link #CALL_TIMEOUT}, the trial ends and its phase fails. */
     public String call(Call next) throws NotRunnableException, InterruptedException {
         return start(next).awaitReturn();
     }

@@ -30,7 +30,7 @@ import quorumbook.labs.search.inject.WorkerOutages;
  * exist. In these cases every timeout is at least 15 s from the last fault, so that a program may back off.
  */
 public final class ZooKeeperFaults {
-    /** A program may back off for several seconds, as Curator does. */
+    /** How long a program gets to recover from a fault. It may back off for several seconds, as Curator does. */
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(15);
 
     private static final Duration SHORT_OUTAGE = Duration.ofSeconds(3);
@@ -42,7 +42,7 @@ public final class ZooKeeperFaults {
     /** An extra pause before a second outage, for a program that retries until the znode of its old session is gone. */
     private static final Duration BETWEEN_OUTAGES = Duration.ofSeconds(1);
 
-    /** More than the usual limits of three and five attempts. */
+    /** More than the usual retry limits of three and five attempts. */
     private static final int LOSSES_IN_A_ROW = 6;
 
     /** The search treats an idle point as a report of this name. */
