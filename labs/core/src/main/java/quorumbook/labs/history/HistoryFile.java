@@ -19,10 +19,13 @@ import tools.jackson.core.JacksonException;
  * line, and every later version can read it.
  *
  * <p>The {@link Event.Noted} events with the following names divide a history into sections, so the names must not change:
- * <ul> <li>{@code trial revision} is the version of the trial that wrote the history, and selects the checks for a replay. The default is
- * 1. <li>{@code extended check begun} ends the events that the ordinary checks judge. <li>{@code scoring run begun} starts the extra run
- * that the grader makes after a failed trial to award points per check. In that run, each {@code checks tried for points} lists some checks
- * and is followed by the events that decide them, and {@code trial repeated for points} is followed by a second trial. </ul>
+ * <ul>
+ * <li>{@code trial revision} is the version of the trial that wrote the history, and selects the checks for a replay. The default is 1.
+ * <li>{@code extended check begun} ends the events that the ordinary checks judge.
+ * <li>{@code scoring run begun} starts the extra run that the grader makes after a failed trial to award points per check. In that run,
+ * each {@code checks tried for points} lists some checks and is followed by the events that decide them, and {@code trial repeated for
+ * points} is followed by a second trial.
+ * </ul>
  *
  * <p>A prediction that was made too late is ignored, unless its {@link Event.Predicted#situation} has the key {@code corrects an earlier
  * answer}. {@link Event.Diagnostic} events, which only explain a failure, come last, whatever their time.
