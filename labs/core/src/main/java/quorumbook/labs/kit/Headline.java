@@ -23,12 +23,17 @@ import quorumbook.labs.text.Texts;
  * results do not contain it.
  *
  * <p>The first of these that applies gives the sentence:
- * <ol> <li>The kit's sentence for a prediction that is missing, late, unreadable or wrong, or for a call that is undefined, throws, hangs
- * or ends its JVM. <li>A sentence for one way to fail, from {@link Check#onFailure(String, String)}, {@link Exercise.Builder#onFailure} or
+ * <ol>
+ * <li>The kit's sentence for a prediction that is missing, late, unreadable or wrong, or for a call that is undefined, throws, hangs or
+ * ends its JVM.
+ * <li>A sentence for one way to fail, from {@link Check#onFailure(String, String)}, {@link Exercise.Builder#onFailure} or
  * {@link Project#promise}. It is looked up by message template: first the template that explains the failure's cause, then the template of
- * the actual state, and then the template of the expected state. <li>The kit's sentence for one of its own expectations, such as those
- * about polling, linearizability, processed values and committed offsets. <li>The sentence for every other way to fail, from
- * {@link Check#onFailure(String)} or {@link Claim#onFailure}. <li>The {@link #neutral} sentence. </ol>
+ * the actual state, and then the template of the expected state.
+ * <li>The kit's sentence for one of its own expectations, such as those about polling, linearizability, processed values and committed
+ * offsets.
+ * <li>The sentence for every other way to fail, from {@link Check#onFailure(String)} or {@link Claim#onFailure}.
+ * <li>The {@link #neutral} sentence.
+ * </ol>
  *
  * @param showsExpected whether to show the verdict's expected state; false for a wrong prediction, where that is the learner's own answer
  */

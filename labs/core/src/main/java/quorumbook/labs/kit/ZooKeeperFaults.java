@@ -18,11 +18,14 @@ import quorumbook.labs.search.inject.WorkerOutages;
  * Faults for a ZooKeeper client in the extended check (an optional, harder check): lost requests and replies, and outages. Use them with
  * {@link Recovery}. An idle point is a place that the scenario marks with {@link #whileIdle}. An expiry outage is an outage in which the
  * clients get {@code Expired}, and new connections are refused for 2 s more. The searches try:
- * <ul> <li>At each request: a lost request or reply, also a second loss during the recovery, and up to six losses in a row. <li>At each
- * request and each idle point: an outage of 3 s, which a usual session survives. <li>At the same points: an expiry outage, also with a lost
- * request or reply during the recovery. <li>At each idle point: an expiry outage that refuses connections for 11 s, longer than programs
- * usually wait for a connection. <li>At each idle point: an outage of 3 s or an expiry outage, repeated once the program has had time to
- * recover. The idle point's action runs in the second outage. <li>At the first request: an expiry outage, and another at the next request.
+ * <ul>
+ * <li>At each request: a lost request or reply, also a second loss during the recovery, and up to six losses in a row.
+ * <li>At each request and each idle point: an outage of 3 s, which a usual session survives.
+ * <li>At the same points: an expiry outage, also with a lost request or reply during the recovery.
+ * <li>At each idle point: an expiry outage that refuses connections for 11 s, longer than programs usually wait for a connection.
+ * <li>At each idle point: an outage of 3 s or an expiry outage, repeated once the program has had time to recover. The idle point's action
+ * runs in the second outage.
+ * <li>At the first request: an expiry outage, and another at the next request.
  * </ul>
  *
  * <p>The worker's proxy simulates an outage, so the other workers stay connected. {@code Expired} comes without the wait for the session
