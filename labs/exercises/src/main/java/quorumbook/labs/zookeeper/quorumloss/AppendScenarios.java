@@ -24,12 +24,13 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * The fault search that follows the real outage. It simulates longer outages, which a client sees only as more lost requests.
+ * The fault search that runs after the real outage of {@link OutageScript}. It simulates longer outages, which a client sees only as more
+ * lost requests.
  *
- * @param reader a client of the leader, which the workers also connect to, so that no read is stale
+ * @param reader a client that is connected to the leader, as the workers are, so that no read is stale
  */
 record AppendScenarios(NodeId leader, ZooKeeper reader) {
-    /** More than the usual limits of 3, 5, 10 and 20 attempts. */
+    /** How many requests are lost in a row. This exceeds the retry limits that programs usually have: 3, 5, 10 or 20 attempts. */
     private static final int LOSSES = 22;
 
     static final String ID = "order-1";
@@ -39,7 +40,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
 
     private static final String OTHER_ID = "reorder-1";
 
-    /** For a case in which the leader may have changed. A new session sees all writes so far. */
+    /** Connects a new reader to the current leader, which may have changed. The reader's new session sees all earlier writes. */
     static AppendScenarios withCurrentLeader(Trial trial) throws Exception {
         NodeId leader = Ensembles.awaitLeader(trial.cluster());
         return new AppendScenarios(
@@ -100,7 +101,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
         }
     }
 
-    /** An append that throws may have stored its entry, but not twice. */
+    /** Tests an append under these faults. An append that throws may have stored its entry, but not twice. */
     void survives(Case run, ZooKeeperFaults faults) throws Exception {
         String log = createLog(run);
         Worker client = worker(run, "client 1");

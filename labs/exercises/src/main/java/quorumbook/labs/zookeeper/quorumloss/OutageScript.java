@@ -31,8 +31,8 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * Causes two losses of the majority: one for the predictions, and one for the learner's program. Followers are paused and not killed,
- * because the leader then continues for {@code syncLimit} ticks and logs a write that it cannot commit.
+ * Makes the ensemble lose its majority twice: once for the predictions, and once for the learner's program. Followers are paused and not
+ * killed, because the leader then continues for {@code syncLimit} ticks and logs a write that it cannot commit.
  */
 final class OutageScript {
     static final String EXPERIMENT = "one server fails, and then a second";
@@ -47,7 +47,10 @@ final class OutageScript {
     static final Note<Boolean> RETURNED_EARLY = Note.flag("append returned without a majority");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    /** A client with one address tries to connect at least every two seconds, and then fails its waiting requests. */
+    /**
+     * Long enough for a connection attempt to fail. A client with one address tries to connect at least every two seconds, and fails its
+     * waiting requests after a failed attempt.
+     */
     private static final Duration FAILED_ATTEMPT = Duration.ofMillis(2_500);
 
     private final Trial trial;
@@ -120,7 +123,10 @@ final class OutageScript {
         });
     }
 
-    /** A program that opens a session for each call has no write in flight here. {@link AppendScenarios} tests it with a lost reply. */
+    /**
+     * Starts one append as the majority is lost, and another during the outage. A program that opens a session for each call has no write
+     * in flight here, so {@link AppendScenarios} tests such a program with a lost reply.
+     */
     private void interruptWrites(NodeId leader, String log, Worker first, Worker second) throws Exception {
         trial.during(
                 new Fault.Pause(follower(leader, 0)),
