@@ -38,7 +38,9 @@ final class Jobs {
         this.root = root;
     }
 
-    /** Every stage gets the znodes of all stages, so that a solution of a later stage passes the earlier ones. */
+    /**
+     * Creates the znodes that any stage of the scheduler project needs, so that a solution of a later stage also passes the earlier stages.
+     */
     void createLayout() throws KeeperException, InterruptedException {
         apply(Stream.of(TASKS, WORKERS, ASSIGN, DONE, ELECTION, "epoch")
                 .map(name -> create(path(name), "", CreateMode.PERSISTENT))
@@ -64,7 +66,7 @@ final class Jobs {
         }
     }
 
-    /** Reads these znodes in one request, and returns those that exist by their paths. */
+    /** Reads these znodes in one request, and returns a map from path to result. Znodes that do not exist are left out. */
     Map<String, OpResult.GetDataResult> read(List<String> paths) throws KeeperException, InterruptedException {
         List<OpResult> results =
                 bench.zooKeeper().multi(paths.stream().map(Op::getData).toList());

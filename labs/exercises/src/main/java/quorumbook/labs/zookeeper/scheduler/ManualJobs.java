@@ -20,7 +20,10 @@ import quorumbook.labs.kit.Project;
 import quorumbook.labs.kit.RunningSystem;
 import quorumbook.labs.kit.Trial;
 
-/** The clients and workers behind {@code /system}. Unlike those of a case, these workers finish their tasks by themselves. */
+/**
+ * Simulates the scheduler's clients and workers for the {@code /system} command. These workers finish their tasks on a timer, whereas in a
+ * fault search the scenario decides when a task finishes.
+ */
 final class ManualJobs implements AutoCloseable {
     private static final int TASK_SECONDS = 5;
 

@@ -11,7 +11,10 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 import quorumbook.labs.kit.Worker;
 
-/** The actions that a random walk may apply to the masters, and the rule that only one master writes. */
+/**
+ * The actions that a random walk (a case with randomly chosen steps) may apply to the scheduler's masters. Also checks that only one master
+ * writes.
+ */
 final class MasterActions {
     private static final int MAX_RUNNING = 3;
 
@@ -21,7 +24,11 @@ final class MasterActions {
     private final Set<Worker> removedByOperator = new HashSet<>();
     private Map<Worker, MasterState> lastSeen = Map.of();
 
-    /** A master's state at one call of {@link #expectOneWriter}. It is active if it has changed an assignment while owning these znodes. */
+    /**
+     * A master's state at one call of {@link #expectOneWriter}.
+     *
+     * @param isActive whether the master has changed an assignment while it owned these election znodes
+     */
     private record MasterState(List<Masters.ElectionZnode> owned, int requests, boolean isActive) {}
 
     private interface Condition {
@@ -89,12 +96,18 @@ final class MasterActions {
         return election.stream().anyMatch(znode -> znode.belongsTo(master));
     }
 
-    /** The walk deletes only the first master's znode, because the lesson does not require a standby to notice such a deletion. */
+    /**
+     * Whether the master is first in the election. The walk deletes only that master's znode, because the lesson does not require a standby
+     * to notice such a deletion.
+     */
     private boolean isFirst(Worker master, List<Masters.ElectionZnode> election) {
         return election.stream().limit(1).anyMatch(znode -> znode.belongsTo(master));
     }
 
-    /** Whether any master must work. A paused master may be the elected one, and one whose znode was deleted may not have noticed. */
+    /**
+     * Whether some master must be assigning tasks now. False if a paused master is in the election, because it may be the elected master. A
+     * master whose znode the operator deleted may not have noticed that, so it counts only once it has rejoined.
+     */
     boolean isWorkExpected() throws Exception {
         boolean anyMasterCanWork = false;
         for (Worker master : masters.running()) {
@@ -107,7 +120,10 @@ final class MasterActions {
         return anyMasterCanWork;
     }
 
-    /** Replies to different masters are recorded in no defined order, so this compares with the state at the previous call. */
+    /**
+     * Checks that no other master wrote while a master was active. Replies to different masters are recorded in no defined order, so this
+     * method considers only a master that has been active since the previous call.
+     */
     void expectOneWriter() throws Exception {
         Map<Worker, Integer> requests = new HashMap<>();
         masters.running()
