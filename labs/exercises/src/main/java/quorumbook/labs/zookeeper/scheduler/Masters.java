@@ -20,11 +20,14 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.text.WorkerNames;
 
-/** The instances of the learner's program in one case. Each is a {@link Worker} of the kit; the scheduler's workers are in {@link Jobs}. */
+/**
+ * The scheduler's masters in one case, which are the instances of the learner's program. Each master is a {@link Worker} of the kit. The
+ * scheduler's own workers, which run tasks, are simulated by {@link Jobs}.
+ */
 final class Masters {
     private static final Set<String> WRITES = Set.of("create", "delete", "setData", "multi");
 
-    /** A master that believes it is the active one writes within this time. */
+    /** A master that believes that it is the active master writes within this time. */
     private static final Duration TIME_TO_WRITE = Idle.MOMENT.multipliedBy(2);
 
     private final Case run;
@@ -63,7 +66,10 @@ final class Masters {
         return List.copyOf(running);
     }
 
-    /** Returns when the master has set a watch or sent a few requests, so that its start-up does not count against the next timeout. */
+    /**
+     * Starts the master, and waits briefly until it has set a watch or sent a few requests, so that its start-up does not count against the
+     * next timeout.
+     */
     Worker start(Worker master) throws Exception {
         launch(master);
         run.bench()
@@ -77,7 +83,10 @@ final class Masters {
         return master;
     }
 
-    /** Ignores an exception of this master until {@link #expectToRun} is called, where it can count against another claim. */
+    /**
+     * Ignores an exception of this master until {@link #expectToRun} is called. The caller can then count the exception against a different
+     * claim.
+     */
     void ignoreFailure(Worker master) {
         running.remove(master);
     }
@@ -115,7 +124,10 @@ final class Masters {
         }
     }
 
-    /** The order matters, because a disturbance may kill the master between the two tests. */
+    /**
+     * Reads the failure first, because a disturbance may kill the master between the two calls, and that kill is not a failure of the
+     * program.
+     */
     private boolean hasFailed(Worker master) {
         return master.failure().isPresent() && isRunning(master);
     }
@@ -203,13 +215,16 @@ final class Masters {
         return writtenPaths(master, from, to).anyMatch(path -> path.startsWith(jobs.path(Jobs.ASSIGN, "")));
     }
 
-    /** A master may have several sessions, and any of them may have owned its znode. */
+    /** Whether all sessions of the master are alive. A master may have several, and any of them may have owned its election znode. */
     private boolean hasSession(Worker master) {
         Set<Long> alive = SessionProbe.alive(run.cluster(), run.bench().clock()).alive();
         return master.link().handshakes().stream().allMatch(each -> alive.contains(each.granted()));
     }
 
-    /** A multi has either reads or writes, and its recorded path is that of its first operation that is not a check. */
+    /**
+     * The paths of the master's successful writes. A multi has either only reads or only writes, and its recorded path is that of its first
+     * operation that is not a version check.
+     */
     private Stream<String> writtenPaths(Worker master, int from, int to) {
         return run.requests(master).stream()
                 .limit(to)

@@ -9,7 +9,10 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.zookeeper.scheduler.SchedulerWalk.Stage;
 
-/** The extended check of all stages. A master loses requests or its session, and must keep working, or throw without blocking others. */
+/**
+ * The scenario of the extended check (an optional, stricter check) of every scheduler stage. A master loses requests or its session. It
+ * must keep working, or throw an exception without blocking the other masters.
+ */
 final class OutageScenario extends SchedulerScenario {
     private final ZooKeeperFaults faults;
     private final Stage stage;
@@ -25,8 +28,8 @@ final class OutageScenario extends SchedulerScenario {
         if (stage.compareTo(Stage.TAKE_OVER) < 0) {
             return outages;
         }
-        // Only the extended check tests this: the ordinary check promises that the first master is active before a
-        // second one starts.
+        // Only the extended check starts two masters at once. In the ordinary check, the first master is active before
+        // a second master starts.
         Search overtaking = Claim.EXTENDED
                 .holdsWhen("two masters start at the same time", run -> new OlderSessionScenario(run).play())
                 .independent()
@@ -35,7 +38,7 @@ final class OutageScenario extends SchedulerScenario {
     }
 
     private void play() throws Exception {
-        // With two workers, a master that repeats an assignment can choose the other one.
+        // With two workers, a master that repeats an assignment can choose a different worker the second time.
         join("w1");
         join("w2");
         submit();
@@ -94,7 +97,10 @@ final class OutageScenario extends SchedulerScenario {
         die(Stream.of("w1", "w2").filter(tracker::isBusy).findFirst().orElse("w3"));
     }
 
-    /** The new task comes last, since its event could wake a master that has dropped some work. */
+    /**
+     * Ends the faults, and expects the master to work. The new task is submitted last, because its watch event could make a master catch up
+     * on work that it had dropped.
+     */
     private void expectWorking() throws Exception {
         then(faults::end);
         expectRecovered();

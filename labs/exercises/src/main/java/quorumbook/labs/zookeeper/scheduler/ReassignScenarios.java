@@ -4,7 +4,7 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 
-/** The scenarios of the second stage: there is one master, and workers die and finish tasks between its requests. */
+/** The scenarios of the scheduler's second stage. There is one master, and workers die or finish tasks between the master's requests. */
 final class ReassignScenarios extends SchedulerScenario {
     ReassignScenarios(Case run) throws Exception {
         super(run);

@@ -5,7 +5,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 
-/** The first stage: a master gives each task to one live worker. */
+/** The first stage of the scheduler project: the learner's master assigns each task to one live worker. */
 public final class SchedulerAssign extends Exercise {
     static final Claim ASSIGNED = Claim.of("each-task-gets-one-worker", "each submitted task goes to one live worker")
             .calling(Stages.SIGNATURE);

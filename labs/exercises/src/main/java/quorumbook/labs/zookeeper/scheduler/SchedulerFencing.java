@@ -7,7 +7,9 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.zookeeper.scheduler.FencingScenarios.Loss;
 
-/** The last stage: ZooKeeper refuses the writes of a master that was replaced. */
+/**
+ * The last stage of the scheduler project: the learner's master uses fencing, so that ZooKeeper refuses its writes after it was replaced.
+ */
 public final class SchedulerFencing extends Exercise {
     private static final Claim FENCED = Claim.of(
                     "replaced-master-changes-nothing", "a master that was paused and replaced changes nothing")

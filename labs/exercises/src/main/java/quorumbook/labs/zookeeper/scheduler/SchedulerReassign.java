@@ -5,7 +5,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 
-/** The second stage: the master moves the unfinished tasks of dead workers. */
+/** The second stage of the scheduler project: the learner's master reassigns the unfinished tasks of dead workers. */
 public final class SchedulerReassign extends Exercise {
     static final Claim MOVED = Claim.of("tasks-move-on", "a dead worker's tasks move on, and its folder is deleted")
             .calling(Stages.SIGNATURE);

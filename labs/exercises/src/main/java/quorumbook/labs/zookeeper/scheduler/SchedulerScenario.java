@@ -11,7 +11,10 @@ import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/** The steps, disturbances and expectations that the scenarios of all stages are made of. */
+/**
+ * The steps, disturbances and expectations for the scenarios of the scheduler project, in which the learner's master assigns tasks to
+ * workers.
+ */
 abstract class SchedulerScenario {
     final Case run;
     final Jobs jobs;
@@ -28,7 +31,10 @@ abstract class SchedulerScenario {
         this.first = masters.add();
     }
 
-    /** Afterwards w1 runs two tasks and w2 none, however the master chooses among workers. */
+    /**
+     * Starts the first master with two workers. Afterwards worker w1 runs two tasks and w2 has no task, whichever way the master chooses
+     * workers.
+     */
     final void startWithBusyWorker() throws Exception {
         join("w1");
         submit();
@@ -61,7 +67,10 @@ abstract class SchedulerScenario {
         return Disturbance.change("worker {0} joins", () -> jobs.addWorker(worker), worker);
     }
 
-    /** Runs the action, and waits until all tasks are assigned and the masters are idle. A further change could hide a missed event. */
+    /**
+     * Runs the action, and waits until all tasks are assigned and the masters are idle. Without this wait, the next action could wake a
+     * master that has missed a watch event, and so hide that mistake.
+     */
     final void then(Trial.Action action) throws Exception {
         action.run();
         do {
@@ -78,7 +87,10 @@ abstract class SchedulerScenario {
                 "no live worker has {0}");
     }
 
-    /** Ends a scenario of the second or a later stage. A worker must be alive, since a master may move tasks before it cleans up. */
+    /**
+     * Expects that the folders of dead workers are deleted, and that each assignment holds its task's command. Call it only from the second
+     * stage on, and only while a worker is alive, because a master may reassign tasks before it deletes a folder.
+     */
     final void expectRecovered() throws Exception {
         if (!run.hasFailed(SchedulerReassign.MOVED)) {
             awaitNone(tracker::foldersOfDeadWorkers, "the folders of dead workers are deleted", "assign still has {0}");

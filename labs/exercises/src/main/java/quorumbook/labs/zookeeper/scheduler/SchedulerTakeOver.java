@@ -5,7 +5,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 
-/** The third stage: a standby continues the work of a master that has crashed. */
+/** The third stage of the scheduler project: a standby master continues the work of a master that has crashed. */
 public final class SchedulerTakeOver extends Exercise {
     private static final Claim ONE_ACTIVE = Claim.of(
                     "one-master-is-active", "one master is elected, and the others change nothing")

@@ -8,7 +8,10 @@ import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 
-/** A random walk over the actions of clients and workers, with its invariants. Each stage allows more than the one before it. */
+/**
+ * A random walk (a case with randomly chosen steps) over the actions of the scheduler's clients and workers, and the invariants that it
+ * checks. Each stage of the project allows more actions than the previous stage.
+ */
 final class SchedulerWalk extends SchedulerScenario {
     enum Stage {
         ASSIGN,
@@ -82,7 +85,8 @@ final class SchedulerWalk extends SchedulerScenario {
                         "worker {0} finishes its oldest task", this::busyWorkers, jobs::finishTask)
                 .weight(2);
         if (stage == Stage.ASSIGN) {
-            // Only the second lesson teaches the race with a task that finishes.
+            // In the first stage a task finishes only while the master is idle, because the race with a finishing task
+            // is taught in the second stage.
             finish.whenIdle();
         }
     }

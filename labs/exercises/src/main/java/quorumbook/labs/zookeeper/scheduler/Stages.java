@@ -57,7 +57,7 @@ final class Stages {
                     "A master deleted the active master's znode in election.")
             .copies((system, name) -> runMaster(system.given(ROOT))));
 
-    /** A killed or paused master must keep its session until the trial expires it, whichever timeout the master requested. */
+    /** A killed or paused master must keep its session until the trial expires that session, whichever timeout the master requested. */
     private static final ServerSettings SETTINGS = ServerSettings.DEFAULT.with("minSessionTimeout", "10000");
 
     /** For each stage, the scenarios that later stages repeat. The random walks cover the other scenarios. */
@@ -90,7 +90,10 @@ final class Stages {
                 .setUp(bench -> new Jobs(bench, bench.given().value(ROOT)).createLayout());
     }
 
-    /** This claim depends on the claim that the stage adds, so that the solution of the previous stage earns no points. */
+    /**
+     * The claim that the requirements of the earlier stages still hold. It depends on {@code added}, the stage's new claim, so that the
+     * solution of the previous stage earns no points.
+     */
     static Claim earlierPromises(Claim added) {
         return Claim.of("earlier-promises-hold", "the promises of the earlier stages still hold")
                 .after(added);

@@ -7,7 +7,10 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios of the third stage, in which one of several masters crashes. The first master is active before the second starts. */
+/**
+ * The scenarios of the scheduler's third stage, in which one of several masters crashes. The first master is active before the second
+ * starts.
+ */
 final class TakeOverScenarios extends SchedulerScenario {
     private final Worker second;
 
@@ -31,7 +34,10 @@ final class TakeOverScenarios extends SchedulerScenario {
         expectWaiting(third);
     }
 
-    /** Kills the active master first. Otherwise a standby that wrongly works could lose every race for the work, and go unnoticed. */
+    /**
+     * Expects the standby to change nothing. The active master is killed first but keeps its session, because otherwise it could do all
+     * work before a wrong standby does, and the standby's mistake would go unnoticed.
+     */
     private void expectWaiting(Worker standby) throws Exception {
         masters.kill(first);
         submit();
@@ -67,7 +73,10 @@ final class TakeOverScenarios extends SchedulerScenario {
                 .on(RequestKind.WRITE);
     }
 
-    /** Without a change before the take-over, a wrong successor could repeat the same create and get only a harmless NodeExists. */
+    /**
+     * Crashes the first master after a create, and runs {@code meanwhile} before its session expires. Without that change, a wrong
+     * successor could repeat the same create and get only a harmless NodeExists.
+     */
     private Disturbance crashAfterCreate(Trial.Action meanwhile) {
         return Disturbance.disconnection(
                         "this reply to {0} never arrives",

@@ -51,7 +51,10 @@ final class TaskTracker {
         return tracker;
     }
 
-    /** Returns when all changes so far have been processed: a callback runs after the events that came before its reply. */
+    /**
+     * Waits until the tracker has processed all changes so far. The callback of a sync runs after the watch events that arrived before its
+     * reply.
+     */
     void catchUp() throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
         client.sync(
@@ -80,12 +83,18 @@ final class TaskTracker {
                 .toList();
     }
 
-    /** A worker that joins and dies between two requests may be in none of the master's lists. Its folder may stay for now. */
+    /**
+     * Lets this worker's folder remain for a while after its death, because a master never sees a worker that joins and dies between two of
+     * the master's requests.
+     */
     synchronized void mayGoUnnoticed(String worker) {
         unnoticed.add(worker);
     }
 
-    /** The next change of the workers makes a master read them again, and it must then find all folders that exist now. */
+    /**
+     * Ends the exemptions of {@link #mayGoUnnoticed} at the next change of the workers. That change makes a master read the workers again,
+     * and the master must then find all folders that exist now.
+     */
     synchronized void mastersAreIdle() {
         noticedAtNextChange.addAll(unnoticed);
     }
