@@ -13,7 +13,10 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** Scenarios with cuts, expiries and lost replies. Each fault also hits a renewed session, which a program may treat differently. */
+/**
+ * Scenarios that test {@code keepRegistered} with cut connections, expired sessions and lost replies. Each fault is also applied to the
+ * session that the program opens after an expiry, because a program may treat that session differently.
+ */
 final class RegisterScenarios {
     private RegisterScenarios() {}
 
@@ -21,7 +24,7 @@ final class RegisterScenarios {
         Registration.observe(run).register();
     }
 
-    /** A program may start a timer when it is disconnected, so this case lasts longer than the session timeout. */
+    /** Cuts the connection. A program may start a timer when it is disconnected, so this case lasts longer than the session timeout. */
     static void cut(Case run) throws Exception {
         Registration program = Registration.observe(run);
         Registration.Entry entry = program.register();
@@ -68,7 +71,10 @@ final class RegisterScenarios {
         program.expectAtMostOneEntry();
     }
 
-    /** Until the faults end, the znode of an old session may exist beside the new one. */
+    /**
+     * Tests the program under these faults. Until the faults end, the znode of an old session may exist beside the znode of the new
+     * session.
+     */
     static void survives(Case run, ZooKeeperFaults faults) throws Exception {
         String folder = run.freshZnode("members");
         Worker program = run.worker("program");

@@ -23,12 +23,15 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.workload.WatchQueue;
 
-/** The learner's program in one case, and the znodes that it keeps below its folder. */
+/** Runs the learner's {@code keepRegistered} in one case, and checks the znodes that the program creates below its folder. */
 final class Registration {
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(8);
     private static final Duration REGISTER_WITHIN = Duration.ofSeconds(15);
 
-    /** A cut is this much shorter than the session timeout, which also covers the idle time before it and the reconnect delay. */
+    /**
+     * The connection is cut for the session timeout minus this margin. The margin also covers the client's idle time before the cut, and
+     * its delay before it reconnects.
+     */
     private static final Duration CUT_MARGIN = Duration.ofMillis(4500);
 
     /** The time that a wrong program gets to register a second time in reaction to an event. */
@@ -187,7 +190,10 @@ final class Registration {
         return awaitNewEntry();
     }
 
-    /** Makes the client report Expired while its old znode still exists. The task allows a new znode beside that one. */
+    /**
+     * Makes the client report Expired while its old znode still exists. The exercise allows the program to create a new znode beside the
+     * old znode.
+     */
     void renewAfterEarlyExpiry(Entry entry) throws Exception {
         present.remove(entry.znode().path());
         EarlyExpiry.inflict(run, worker, folder);
@@ -209,7 +215,7 @@ final class Registration {
         return expectOneEntry();
     }
 
-    /** The program may give up after a lost connection, but it must not create a second znode. */
+    /** Expects that the program creates no second znode. It may give up after a lost connection, and then have no znode. */
     void expectAtMostOneEntry() throws Exception {
         run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> !present.isEmpty() || run.wasDisturbed());
         run.settle();
