@@ -95,7 +95,10 @@ final class LaggingFollowerScenario {
         return writes && !firstWrite.isDone();
     }
 
-    /** Returns when the program's next request waits for the leader, as a write or a sync does. */
+    /**
+     * Lets the delayed write reach the leader, and redirects the client to the lagging follower. Then waits up to {@link #MAX_LAG} until
+     * the program's call ends or the program sends a request that needs the leader.
+     */
     private void reconnectToLaggingFollower() throws Exception {
         Patience patience = run.bench().patience();
         ClientLink link = client.link(initial.leader());
