@@ -23,11 +23,7 @@ public interface SandboxProvider {
      */
     void pull(Progress progress);
 
-    /**
-     * The Java release that runs in a sandbox. The first call may take a second.
-     *
-     * @param run the current run of Quorumbook, which owns the containers that are created
-     */
+    /** The Java release that runs in a sandbox. The first call may take a second. */
     int javaRelease(Run run);
 
     /**
