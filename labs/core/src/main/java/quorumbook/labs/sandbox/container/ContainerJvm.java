@@ -128,7 +128,7 @@ final class ContainerJvm implements SandboxedJvm {
         try {
             container.remove();
         } catch (ClusterException | DockerException e) {
-            // This must not hide why the JVM has ended. The next start removes the container.
+            // A failed removal must not hide why the JVM exited. The next start of Quorumbook removes the container.
             LOG.warn("a sandbox's container was not removed", e);
         }
     }

@@ -129,8 +129,8 @@ public final class ContainerSandbox implements SandboxProvider {
             Engine engine = Engine.connect(address);
             Labels labels = Labels.of(run);
             ImageInfoCache cache = ImageInfoCache.of(run);
-            // Remove the leftovers of killed runs here too, because a standalone command, such as prove, may not have
-            // done that.
+            // Remove containers left by killed Quorumbook processes: a standalone command, such as "prove", may not
+            // have done so.
             new ContainerLeftovers(engine, labels, run).removeOfDeadRuns().forEach(LOG::info);
             ImageStore.LocalImage image = new ImageStore(engine).require(imageName(), SETTING, Progress.silent());
             connection =

@@ -36,7 +36,7 @@ record NativeLibraries(String architecture, boolean musl) {
         Map<String, Path> unpacked = new TreeMap<>();
         for (Path jar : jars) {
             try (ZipFile zip = new ZipFile(jar.toFile())) {
-                // A build for musl comes last, and so replaces the usual one.
+                // A library built for musl is sorted last, so it overwrites the default build with the same file name.
                 for (ZipEntry entry : zip.stream()
                         .filter(each -> fits(each.getName().toLowerCase(Locale.ROOT)))
                         .sorted(Comparator.comparing(each -> each.getName().contains("musl")))

@@ -84,7 +84,7 @@ record SandboxContainer(Engine engine, String id) {
         try {
             return Files.readString(Path.of("/proc/" + pid + "/cgroup")).contains(id) ? pid : 0;
         } catch (IOException e) {
-            // There is no such process here, or it has ended meanwhile.
+            // This machine has no process with that id, or the process has already exited.
             return 0;
         }
     }

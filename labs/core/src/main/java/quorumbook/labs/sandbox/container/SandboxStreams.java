@@ -92,10 +92,7 @@ final class SandboxStreams {
             super.onError(failure);
         }
 
-        /**
-         * Completes when the streams are connected. Unlike {@link #awaitStarted}, it also completes, exceptionally, if Docker refuses to
-         * attach.
-         */
+        /** Completes when the streams are connected. Unlike {@link #awaitStarted}, it fails if Docker refuses to attach. */
         Future<?> connected() {
             return connected;
         }
