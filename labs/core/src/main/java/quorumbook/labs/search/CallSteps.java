@@ -20,10 +20,7 @@ import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/**
- * Converts a program's calls of its Kafka clients, and their results and callbacks, into steps of the timeline that explains a failing
- * case.
- */
+/** Converts a program's Kafka client calls, results and callbacks into steps of the timeline that explains a failing case. */
 final class CallSteps {
     private static final Duration LONG_WAIT = Duration.ofSeconds(3);
 
@@ -76,10 +73,7 @@ final class CallSteps {
                 .orElseGet(() -> empty.at().plus(LONG_WAIT).isBefore(end));
     }
 
-    /**
-     * False for a failed or unfinished poll, for a call that another step already shows (as a request or as a worker's report), and for a
-     * call with an empty list of partitions.
-     */
+    /** False for an unsuccessful poll, a call that a request's or report's step already shows, and a call for no partitions. */
     private static boolean hasOwnStep(ClientCall call) {
         return call.is("poll")
                 ? call.state() == ClientCall.State.OK
@@ -97,8 +91,8 @@ final class CallSteps {
     }
 
     private static Step step(Event.ClientCalled event, Instant at, String text) {
-        // The client calls a listener from inside poll. The line of that poll is unrelated to the callback, so it is
-        // not shown.
+        // The client calls a rebalance listener from inside poll. That poll's source line is unrelated, so it is not
+        // shown.
         Optional<SourceLine> source =
                 event.call().source().filter(line -> !event.call().operation().startsWith("on"));
         return Step.of(Kind.CALL, event, event.worker(), text).at(at).from(source);

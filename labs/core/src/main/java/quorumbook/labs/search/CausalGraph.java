@@ -16,10 +16,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 
-/**
- * The happens-before relation between the events and ZooKeeper writes of one case. Its topological sort keeps the recorded order wherever
- * the relation allows that.
- */
+/** The happens-before relation between the events and writes of one case. Sorting keeps the recorded order where it can. */
 final class CausalGraph {
     /** In the recorded order. */
     private final List<Node> nodes = new ArrayList<>();
@@ -156,7 +153,8 @@ final class CausalGraph {
                         if (seen > 0) {
                             addCause(node, own.get(seen - 1));
                         }
-                        // A server that lags may answer without a write that has really come first.
+                        // A lagging server may miss an earlier write. So the read precedes the next write only if their
+                        // times allow it.
                         if (seen < own.size() && mayOverlap(node, node(own.get(seen)))) {
                             node(own.get(seen)).causes.add(node);
                         }

@@ -11,7 +11,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.SourceLine;
 
-/** The client calls that the workers made in one case. They are used to find the source line of a Kafka request or a report. */
+/** The Kafka client calls that the workers made in one case. Finds the call, and so the source line, behind a request or report. */
 final class ClientCalls {
     private final List<Event.ClientCalled> calls;
     private final List<Event.ClientCreated> clients;
@@ -41,7 +41,7 @@ final class ClientCalls {
                 .flatMap(each -> each.client().value(name).stream());
     }
 
-    /** The call that was in progress when the reply arrived. Empty if there was none, or if calls from several lines are possible. */
+    /** The call that sent the request, chosen from the calls in progress when the reply arrived. Empty if it cannot be determined. */
     Optional<ClientCall> senderOf(Event.Requested request) {
         List<Event.ClientCalled> candidates = candidates(request);
         Optional<Event.ClientCalled> sender =
@@ -52,8 +52,8 @@ final class ClientCalls {
     }
 
     /**
-     * A consumer sends its commits in order. So the request belongs to the first commit call that can have these offsets and has no reply
-     * yet.
+     * A consumer sends its commits in order. So this returns the first commit call that follows the poll of the request's offsets, and has
+     * no reply yet.
      */
     private Optional<Event.ClientCalled> firstCommit(Event.Requested request, List<Event.ClientCalled> candidates) {
         List<String> offsets = List.of(request.details().split(" ", -1));
@@ -79,7 +79,7 @@ final class ClientCalls {
                         && other.at().isBefore(request.at()));
     }
 
-    /** The line that created the worker's consumers with automatic commits, if there is only one. */
+    /** The source line that created the worker's auto-committing consumers. Empty unless exactly one line did. */
     Optional<SourceLine> autoCommitSource(String worker) {
         List<Optional<SourceLine>> lines = clients.stream()
                 .filter(each -> each.worker().equals(worker)
@@ -90,7 +90,7 @@ final class ClientCalls {
         return lines.size() == 1 ? lines.get(0) : Optional.empty();
     }
 
-    /** Whether the consumer has sent this commit by itself. */
+    /** Whether the request is an auto-commit, which the consumer sent without a call by the program. */
     boolean isAutomatic(Event.Requested request) {
         return request.operation().equals("commit")
                 && candidates(request).isEmpty()
@@ -125,7 +125,7 @@ final class ClientCalls {
                 .orElseGet(() -> interrupted(request));
     }
 
-    /** A commit that {@code wakeup()} has interrupted may still get its reply, also during {@code close()}. */
+    /** Finds the commit calls that {@code wakeup()} interrupted. Their requests may still get a reply, even during {@code close()}. */
     private List<Event.ClientCalled> interrupted(Event.Requested request) {
         if (!request.operation().equals("commit") || commitsAutomatically(request.worker())) {
             return List.of();

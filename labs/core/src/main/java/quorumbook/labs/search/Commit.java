@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import quorumbook.labs.history.Event;
 
-/** One partition of an offset commit that the broker has accepted. */
+/** The offset that a worker committed for one partition, in a request that the broker accepted. */
 public record Commit(String worker, int partition, long offset) {
-    /** The text of the step that follows a report whose record must not be committed. */
+    /** The timeline text for an exception that the exercise injects while a record is processed. That record must not be committed. */
     public static final String PROCESSING_THROWS = "the lab makes processing throw an exception here";
 
     private static final Pattern OFFSET = Pattern.compile("p(\\d{1,9})=(\\d{1,18})");

@@ -12,7 +12,7 @@ import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Findings.Cause;
 import quorumbook.labs.text.Texts;
 
-/** Finds the commit that made a group's offsets wrong. */
+/** Finds the offset commit that caused a case to fail, by making the consumer group's offsets wrong. */
 final class CommitFindings {
     private final List<Step> steps;
     private final FailureValues values;
@@ -96,7 +96,7 @@ final class CommitFindings {
                 .findFirst();
     }
 
-    /** Finds the last commit if the failure reports its offset as the actual value, and the record at that offset was processed. */
+    /** Finds the last commit, if its offset is the failure's actual value and the record at that offset was processed. */
     private Optional<Cause> shortOfAProcessedRecord() {
         if (commits.isEmpty()) {
             return Optional.empty();
@@ -134,7 +134,7 @@ final class CommitFindings {
         return calls.all().stream().filter(each -> each.call().is(operation));
     }
 
-    /** The records that a poll has returned and that the failure names. */
+    /** The polled records whose value occurs a different number of times in the failure's expected and actual text. */
     private List<ClientCall.Item> namedRecords() {
         return calls("poll")
                 .flatMap(poll -> poll.call().records().stream())
@@ -157,7 +157,7 @@ final class CommitFindings {
                 && next.what().template().equals(Commit.PROCESSING_THROWS);
     }
 
-    /** Whether the record was completely processed. A single report does not count if the worker was killed during that report. */
+    /** Whether the record was fully processed. A single "processed" report does not count if the worker was killed during it. */
     private boolean wasFinished(ClientCall.Item item) {
         return reports(item) > 1 || completedReports(item).anyMatch(index -> !endsItsWorker(index));
     }

@@ -14,27 +14,27 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The few calls that show why a history is not linearizable, sorted by their start. Every view of such a failure uses this record. */
+/** The few calls that show why a history is not linearizable, sorted by their start. All displays of such a failure use them. */
 public record ConflictingCalls(List<Call> calls) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
-    /** The note that stores the calls in a history, before the event at which the check fails. */
+    /** Stores the calls in a history as JSON, before the event at which the check fails. */
     public static final Note<ConflictingCalls> NOTE = new Note<>(
             "conflicting-calls", text -> JSON.readValue(text, ConflictingCalls.class), JSON::writeValueAsString);
 
     public static final Sentence EXPECTED = Sentence.of("the calls are linearizable");
     public static final Sentence ONE_ORDER = Sentence.of("one order of the calls explains all results");
 
-    /** Separates the workers of a repeated call in {@link Operation#client}. */
+    /** Separates the workers' names in {@link Operation#client}, if several workers made the same call. */
     public static final String BETWEEN_WORKERS = "\n";
 
     public ConflictingCalls {
         calls = List.copyOf(calls);
     }
 
-    /** The parts of a {@link Violation}, the most important first. */
+    /** The role of a call in a {@link Violation}, the most important first. */
     public enum Role {
         WRONG,
         CONTRADICTS,
@@ -42,9 +42,9 @@ public record ConflictingCalls(List<Call> calls) {
     }
 
     /**
-     * @param workers more than one if the call was repeated
-     * @param result absent if it did not return, and empty for null or a void method
-     * @param start the place among the starts and ends of these calls, from 0
+     * @param workers the callers; more than one if the call was repeated
+     * @param result absent if the call did not return, and an empty string for null or a void method
+     * @param start the rank of the call's start among the start and end times of all conflicting calls, from 0
      */
     public record Call(List<String> workers, String text, Optional<String> result, int start, int end, Role role) {
         public Call {
@@ -94,7 +94,7 @@ public record ConflictingCalls(List<Call> calls) {
         try {
             return NOTE.in(history.part(0, last));
         } catch (JacksonException e) {
-            // The verdict of a damaged history is still shown.
+            // The stored JSON is damaged. Do not throw, so that the verdict can still be shown.
             return Optional.empty();
         }
     }
@@ -111,7 +111,7 @@ public record ConflictingCalls(List<Call> calls) {
         return violation.contradicts().contains(call) ? Role.CONTRADICTS : Role.SOURCE;
     }
 
-    /** Explains the conflict. The sentence states only results and their order in time, so that it is true for any model. */
+    /** Explains the conflict. The sentence states only results and their order in time, so it holds for any tested data type. */
     public Sentence why() {
         Call wrong = having(Role.WRONG).get(0);
         List<Call> others = having(Role.CONTRADICTS);

@@ -11,8 +11,8 @@ import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.text.Texts;
 
 /**
- * The steps of the case in which a search found a failure: numbered requests with their replies, calls of Kafka clients, and what happened
- * between them. Every view of a failing case uses this record.
+ * The timeline of the case in which a fault search found a failure: numbered requests with their replies, calls of Kafka clients, and the
+ * events between them. All displays of a failing case use this record.
  */
 public record Counterexample(List<Step> steps) {
     private static final int REQUESTS_OF_A_LOOP = 100;
@@ -23,7 +23,7 @@ public record Counterexample(List<Step> steps) {
 
     public enum Kind {
         REQUEST,
-        /** A report, a watch event or the end of a call. */
+        /** A value that the program reported, a watch event, or the end of a call of the program. */
         PROGRAM,
         /** A call of a Kafka client, or a result or callback from the client. Its event is an {@link Event.Diagnostic}. */
         CALL,
@@ -37,7 +37,7 @@ public record Counterexample(List<Step> steps) {
     /** The relation of a step to the failure. */
     public enum Role {
         NONE,
-        /** The step concerns a value that the failure names, or is a client's last error. */
+        /** The step concerns a value that the failure message mentions, or is a client's last error. */
         RELATED,
         /** The step made the state wrong. A case has at most one such step. */
         CAUSE
@@ -120,8 +120,8 @@ public record Counterexample(List<Step> steps) {
     public static Optional<Counterexample> at(History history, List<Integer> failure) {
         List<Event> events = history.events();
         int last = failure.stream().filter(index -> index < events.size()).reduce(-1, Math::max);
-        // Search only the current trial. If its program does not compile, it has no phase, and earlier trials ran
-        // different code.
+        // Search only the current trial. If its program did not compile, no Phase event separates it from earlier
+        // trials, which ran different code.
         int trial = history.part(0, last + 1).lastNoted(History.TRIAL).orElse(0);
         for (int index = last - 1; index >= trial && !(events.get(index) instanceof Event.Phase); index--) {
             if (events.get(index) instanceof Event.Searched search && search.endedEarly()) {
@@ -153,7 +153,7 @@ public record Counterexample(List<Step> steps) {
                 .reduce((earlier, later) -> later));
     }
 
-    /** The step whose line is highlighted: the cause, or else the request that the {@link #opening} fault directly follows. */
+    /** The step whose source line is highlighted: the cause, or else the request directly before the fault in {@link #opening}. */
     public Optional<Step> highlighted() {
         return cause().or(() -> opening()
                 .flatMap(fault -> steps.subList(0, steps.indexOf(fault)).stream()
@@ -162,7 +162,7 @@ public record Counterexample(List<Step> steps) {
                 .filter(step -> step.kind() == Kind.REQUEST && step.source().isPresent()));
     }
 
-    /** The lines of the learner's code that the steps name. The highlighted one comes first, and then the nearest to the failure. */
+    /** The steps' source lines in the learner's code: first the highlighted line, then the others by relevance to the failure. */
     public List<SourceLine> lines() {
         return Stream.concat(
                         highlighted().stream(),

@@ -7,7 +7,7 @@ import quorumbook.labs.output.Caller;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** Finds the watch events that only a client's default watcher got. */
+/** Finds the watch events that were delivered only to a ZooKeeper client's default watcher. */
 final class DefaultWatcher {
     private DefaultWatcher() {}
 
@@ -28,7 +28,7 @@ final class DefaultWatcher {
         return result;
     }
 
-    /** Whether {@link #addTo} has traced this event to a line. No other watch event has one. */
+    /** Whether only the default watcher got this event. {@link #addTo} gives a source line to no other watch event. */
     static boolean got(Step step) {
         return step.event() instanceof Event.Notified && step.source().isPresent();
     }

@@ -13,8 +13,8 @@ import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
 
 /**
- * Finds the earlier or later steps that explain a step. The program's variables are unknown, so the analysis follows znodes, records and
- * calls.
+ * Finds the earlier or later steps that explain a step in the timeline of a failing case. The program's variables are unknown, so the
+ * analysis follows znodes, records and calls.
  */
 final class Dependencies {
     private static final Set<String> READS = Set.of("exists", "getData", "getChildren", "getACL", "sync", "SELECT");
@@ -37,7 +37,7 @@ final class Dependencies {
                 .toList();
     }
 
-    /** A request that has changed something, a send or a report. */
+    /** Whether the step is a successful request that is not a read, a producer's send, or a value that the program reported. */
     static boolean isWrite(Step step) {
         return step.event() instanceof Event.Requested request
                 ? request.ok() && !isRead(step)
@@ -64,7 +64,7 @@ final class Dependencies {
                 : "";
     }
 
-    /** Whether the scenario does something other than a call to a worker that already has earlier steps. */
+    /** Whether the scenario's step affects a worker that already has earlier steps, and is not a call of the learner's code. */
     boolean interruptsAWorker(int index) {
         List<String> affected = affectedBy(steps.get(index));
         return callIn(steps.get(index)).isEmpty() && before(index, other -> affected.contains(other.worker())) >= 0;
@@ -85,7 +85,7 @@ final class Dependencies {
         return found.mapToInt(Integer::intValue).filter(each -> each >= 0);
     }
 
-    /** The dependencies of a scenario's step: for a call, its result; for a fault, the worker's steps directly before and after it. */
+    /** The dependencies of a scenario's step: for a call, its result; for a fault, the worker's steps before and after the fault. */
     private Stream<Integer> ofScenarioStep(int index, String worker) {
         Predicate<Step> own = other -> other.worker().equals(worker) && !isNotification(other);
         return callIn(steps.get(index)).isEmpty()
@@ -97,7 +97,7 @@ final class Dependencies {
         return step.event() instanceof Event.Notified || step.text().startsWith("onPartitions");
     }
 
-    /** A write depends on the worker's previous step, which is usually the test that allowed the write. */
+    /** A write depends on the worker's previous step, which usually checked the precondition of the write. */
     private Stream<Integer> ofWrite(int index) {
         Step step = steps.get(index);
         return step.kind() == Kind.REQUEST && isWrite(step)
@@ -105,7 +105,7 @@ final class Dependencies {
                 : Stream.empty();
     }
 
-    /** A write depends on its worker's last read of each of its znodes, and a read on another worker's last write. */
+    /** A write depends on its worker's last read of each written znode. A read depends on another worker's last write to the znode. */
     private Stream<Integer> ofZnodes(int index) {
         Step step = steps.get(index);
         return znodes(step).stream()
@@ -141,7 +141,7 @@ final class Dependencies {
                 : step.event() instanceof Event.Notified watch ? watch.path() : "";
     }
 
-    /** The names of a step's znodes without their parents, because the details of a multi contain only the ends of the paths. */
+    /** The last path segment of each znode in a step. Full paths cannot be compared, because a multi records only their ends. */
     private static List<String> znodes(Step step) {
         if (step.event() instanceof Event.Requested request && isMulti(step)) {
             return Stream.of(request.details().split(", ", -1))

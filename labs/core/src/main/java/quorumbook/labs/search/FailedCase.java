@@ -1,9 +1,9 @@
 package quorumbook.labs.search;
 
 /**
- * A failed case, with the data that the next check needs in order to run it first.
+ * A failed case of a fault search. It is remembered so that the next {@code /check} can run this case first.
  *
- * @param phase the name of its search
- * @param symptom equal for two runs that fail in the same way, whatever names and values they have
+ * @param phase the name of the fault search
+ * @param symptom a text that is equal for two runs that fail in the same way, even if their names and values differ
  */
 public record FailedCase(String phase, Plan plan, String symptom) {}

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 
-/** The expected and the actual text of a failure. It determines which values of the case, such as a record's value, occur in them. */
+/** The expected and the actual text of a failure. Determines whether a value, such as a record's value, occurs in these texts. */
 record FailureValues(String expected, String actual) {
     private static final Pattern NAME = Pattern.compile("(?<![\\w-])(?!\\d++(?![\\w-]))\\w[\\w-]*+");
 
@@ -35,7 +35,7 @@ record FailureValues(String expected, String actual) {
         return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
     }
 
-    /** The names in the entries that differ: {@code b} for {@code a=1, b=2} and {@code a=1, b=3}. */
+    /** The words and ids in the entries that differ: {@code b} if {@code a=1, b=2} is expected and {@code a=1, b=3} is actual. */
     Set<String> wrongNames() {
         return Stream.of((expected + "\n" + actual).split(", |[\\n\\[\\]{}]", -1))
                 .distinct()

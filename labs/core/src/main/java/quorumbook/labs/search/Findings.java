@@ -16,7 +16,7 @@ import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** Finds the step that made a case's state wrong, and the related steps. A step is marked only if the history proves its role. */
+/** Marks the step that caused a case to fail, and the related steps. A step is marked only if the history proves its role. */
 final class Findings {
     private static final Pattern READ_DATA = Pattern.compile("\"(.+)\" v\\d+");
 
@@ -143,8 +143,8 @@ final class Findings {
     }
 
     /**
-     * Finds the last watch event or exists that indicated a change of a znode which the worker then did not read again. The earlier read is
-     * not the cause, because it was correct at its time.
+     * Finds the last watch event or {@code exists} request that indicated a change of a znode that the worker then did not read again. The
+     * earlier read is not the cause, because it was correct at its time.
      */
     private Optional<Cause> missingRead() {
         for (int index = steps.size() - 1; index >= 0; index--) {
@@ -176,7 +176,7 @@ final class Findings {
                 : Texts.of(Causes.MISSING_READ, number);
     }
 
-    /** The index of the worker's last getData of the znode that a watch event or an exists is about; else -1. */
+    /** The index of the worker's last {@code getData} of the znode in a watch event or {@code exists} request; -1 if there is none. */
     private int lastRead(Step indication) {
         String path = indication.event() instanceof Event.Notified watch
                 ? watch.path()

@@ -3,13 +3,16 @@ package quorumbook.labs.search;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Chooses where the second of two interleaved workers pauses. To save budget, it skips the orders that another case already covers. */
+/**
+ * Plans cases in which two workers' requests are interleaved by pausing each worker once. It chooses where the second worker pauses, and
+ * skips the orders of requests that another case already covers.
+ */
 final class Interleavings {
     private Interleavings() {}
 
     /**
-     * @param single a case in which the first worker paused, and the second ran to its end
-     * @param scenario all traces of its scenario so far
+     * @param single the trace of a case in which the first worker paused, and the second worker ran to its end
+     * @param scenario all traces of the same scenario so far
      */
     static List<Visit> secondPauses(Trace single, List<Trace> scenario) {
         Point paused = single.firstPoint();
@@ -31,8 +34,8 @@ final class Interleavings {
     }
 
     /**
-     * Of similar pairs, those that combine the earliest and the latest pause of each worker. The first and the last pair alone miss a
-     * reader that has just begun while a writer has almost finished.
+     * Selects, from similar plans with two pauses, the plans that combine the earliest and the latest pause of each worker. The first and
+     * the last plan alone would miss a reader that has just begun while a writer has almost finished.
      */
     static Stream<Plan> extremes(List<Plan> pairs) {
         return Stream.of(pairs.get(0), pairs.get(pairs.size() - 1)).flatMap(end -> {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One case of a search: a scenario, by its index, and what is injected into it, in order, or else a random walk. */
+/** The plan of one case of a fault search: a scenario's index and the faults to inject, in order, or else a random walk. */
 public record Plan(int scenario, List<Injection> injections, Optional<WalkPlan> walk) {
     public Plan {
         injections = List.copyOf(injections);

@@ -11,16 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Derives the next cases from the traces of earlier ones. The choice depends on the seed and the traces alone, never on time.
+ * Plans the next cases of a fault search from the traces of earlier cases. The choice depends only on the seed and the traces, never on
+ * time. A disturbance is an injected fault or pause.
  *
- * @param undisturbed the trace of each scenario, in the scenarios' order
+ * @param undisturbed the trace of each scenario without disturbances, in the scenarios' order
  * @param budget the maximum number of cases with a disturbance
  */
 public record Planner(List<Trace> undisturbed, int budget, long seed) {
     /** Limits the cases that repeat a disturbance, because they take the longest. */
     private static final int MAX_REPEATS = 6;
 
-    /** One disturbance at one point. A third of the budget is left for {@link #followUps}. */
+    /** Plans the cases with a single disturbance. A third of the budget is left for {@link #followUps}. */
     public List<Plan> singles() {
         return sample(
                 undisturbed.stream()
@@ -30,7 +31,7 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
                 budget - budget / 3);
     }
 
-    /** A second disturbance in the recovery from the first, and then one disturbance many times in a row. */
+    /** Plans cases with a second disturbance during the recovery from the first, and cases that repeat one disturbance many times. */
     public List<Plan> followUps(List<Trace> singles) {
         int left = budget - singles.size();
         List<Plan> repeats = repeats(singles, Math.min(MAX_REPEATS, (left + 1) / 2));
@@ -59,7 +60,7 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
                         .toList());
     }
 
-    /** Plans the repeated disturbances. They include operations that only the recovery uses, which may have their own retry limit. */
+    /** Plans the repeated disturbances, also for operations that only the recovery uses, which may have their own retry limit. */
     private List<Plan> repeats(List<Trace> singles, int limit) {
         List<Plan> direct = sample(
                 undisturbed.stream()
@@ -102,8 +103,8 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
     }
 
     /**
-     * Selects plans in rounds, one from each group of similar plans: first the preferred ones, then random ones. The result keeps the
-     * original order.
+     * Selects up to {@code limit} plans, and keeps their order. Each round takes one plan from each group of similar plans: first the
+     * group's preferred plans, then random plans.
      */
     private List<Plan> sample(List<Plan> plans, int limit, Function<List<Plan>, Stream<Plan>> preferred) {
         Comparator<Plan> atRandom = Comparator.comparingLong(
@@ -127,7 +128,7 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
         return plans.stream().filter(chosen::contains).toList();
     }
 
-    /** The plan without its occurrence numbers. */
+    /** The key for grouping similar plans: the plan with all occurrence numbers set to 0. */
     private static Plan group(Plan plan) {
         return new Plan(
                 plan.scenario(),

@@ -1,10 +1,10 @@
 package quorumbook.labs.search;
 
 /**
- * A place in a run at which a disturbance can be injected, such as "the second getData". Counting each operation by itself finds the
- * same place again when threads send different requests in another order.
+ * A place in a run at which a fault can be injected, such as "the second getData". Occurrences are counted per operation, so the same place
+ * is found again even if threads send different requests in another order.
  *
- * @param window names the worker, and which of the scenario's calls of {@code disturb} applies to it
+ * @param window identifies the worker, and the scenario's call of {@code disturb} that allows faults for that worker
  */
 public record Point(String window, String operation, int occurrence) {
     public boolean isSimilarTo(Point other) {

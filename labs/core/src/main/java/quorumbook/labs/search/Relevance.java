@@ -14,8 +14,8 @@ import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
 
 /**
- * Orders steps by their shortest distance from the failure. The paths begin at the steps that {@link Findings} has marked, at the faults
- * and at the end. They lead to a step's {@link Dependencies} and to its neighbours.
+ * Ranks the steps of a failing case by their relevance, as a shortest-path search. The search starts at the steps that {@link Findings} has
+ * marked, the faults and the last step. Edges lead to a step's {@link Dependencies} and to its neighbours.
  */
 final class Relevance {
     private static final int FAULT = 1;
@@ -39,7 +39,7 @@ final class Relevance {
         this.dependencies = new Dependencies(steps);
     }
 
-    /** The indices of at most so many steps, the nearest first. */
+    /** The indices of the {@code count} most relevant steps (or of all, if there are fewer), the most relevant first. */
     static Set<Integer> nearest(List<Step> steps, int count) {
         Relevance relevance = new Relevance(steps);
         relevance.addOutcome();
@@ -72,8 +72,8 @@ final class Relevance {
     }
 
     /**
-     * Starts at the scenario's faults. The more of its other actions follow a fault, the lower the fault ranks. If the case has no
-     * disturbance, the scenario's last action ranks like one.
+     * Starts at the scenario's faults. A fault ranks lower the more other actions of the scenario follow it. If no disturbance was
+     * injected, the scenario's last action ranks like a disturbance.
      */
     private void addScenario() {
         int ofLastAction = faults.isEmpty() ? FAULT : 2 * NEXT;

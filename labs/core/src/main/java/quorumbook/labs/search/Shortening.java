@@ -13,11 +13,11 @@ import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 import quorumbook.labs.text.WorkerNames;
 
-/** Merges repeated steps, and then keeps those with the most {@link Relevance}. */
+/** Shortens a failing case's timeline: merges repeated steps, and then keeps the steps with the most {@link Relevance}. */
 final class Shortening {
     private static final int MIN_REPEATS = 3;
 
-    /** There are more candidates than rows, because a step that needs an additional gap row may not fit, while a later step does. */
+    /** More steps are tried than there are rows: a step that needs an extra "n more steps" row may not fit, while a later step does. */
     private static final int CANDIDATES_PER_ROW = 4;
 
     private final List<Step> steps;
@@ -113,7 +113,7 @@ final class Shortening {
         return skipped.size() < 2 ? skipped : List.of(gap(skipped));
     }
 
-    /** The row for skipped steps. If all are by one worker, it names that worker, to show that the others did nothing meanwhile. */
+    /** The row that replaces skipped steps. If one worker made them all, the row names it, to show that other workers were idle. */
     private Step gap(List<Step> skipped) {
         String worker = skipped.get(0).worker();
         if (!worker.isEmpty()
