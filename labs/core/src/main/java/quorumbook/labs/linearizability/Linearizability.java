@@ -22,11 +22,11 @@ public final class Linearizability {
     private Linearizability() {}
 
     /**
-     * A small set of calls that have no valid order, whether or not each of the other calls took effect.
+     * A small set of calls that have no valid order, whether or not each of the calls outside the set took effect.
      *
-     * @param wrong the call that ended last; its result is the first that is impossible
-     * @param contradicts the other calls of the set; empty if no order of any calls gives that result
-     * @param source the last call that made that result valid, such as the write whose value a stale read returns
+     * @param wrong the call of the set that ended last; its result is the first that is impossible
+     * @param contradicts the other calls of the set; empty if no order of any calls gives the result of {@code wrong}
+     * @param source the last call after which the result of {@code wrong} became valid, such as the write whose value a stale read returns
      */
     public record Violation<I, O>(
             Operation<I, O> wrong, List<Operation<I, O>> contradicts, Optional<Operation<I, O>> source) {
@@ -47,7 +47,7 @@ public final class Linearizability {
     /**
      * Returns a violation, or empty if the calls are linearizable.
      *
-     * @throws TimeoutException if that was not decided within the timeout, or within the search's memory limit
+     * @throws TimeoutException if the search reaches the timeout or its memory limit without an answer
      */
     public static <S, I, O> Optional<Violation<I, O>> check(
             SequentialModel<S, I, O> model, List<Operation<I, O>> calls, Duration timeout) throws TimeoutException {
@@ -57,7 +57,8 @@ public final class Linearizability {
                 .collect(
                         Collectors.groupingBy(call -> model.key(call.input()), LinkedHashMap::new, Collectors.toList()))
                 .values());
-        // The keys get growing time slices in turn, so that a slow key does not hide a simple violation of another.
+        // The keys get growing time slices in turn, so that a slow search for one key does not hide a simple violation
+        // for another key.
         for (Duration timeSlice = FIRST_TIME_SLICE; !undecided.isEmpty(); timeSlice = timeSlice.multipliedBy(4)) {
             for (int keys = undecided.size(); keys > 0; keys--) {
                 List<Operation<I, O>> ofKey = undecided.removeFirst();

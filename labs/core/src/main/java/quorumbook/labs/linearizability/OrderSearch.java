@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A depth-first search for an order of the calls that respects real time and the model. It visits each pair of a set of ordered calls
- * and a state once, as in the algorithm of Wing and Gong with Lowe's cache.
+ * A depth-first search for an order of the calls that respects real time and the model. It visits each position (the set of calls that are
+ * already ordered, and the model's state after them) once, as in the algorithm of Wing and Gong with Lowe's cache.
  */
 final class OrderSearch<S, I, O> {
-    /** Bounds the memory, which a time limit alone would not. */
+    /** Limits the memory that the search uses, which a time limit alone would not do. */
     private static final int MAX_POSITIONS = 1_000_000;
 
     private final SequentialModel<S, I, O> model;
@@ -40,8 +40,9 @@ final class OrderSearch<S, I, O> {
     }
 
     /**
+     * Returns the calls that took effect, in a valid order, or empty if there is no valid order.
+     *
      * @param calls sorted by their start
-     * @return the calls that took effect, in order; empty if there is no order
      */
     static <S, I, O> Optional<List<Applied<S>>> find(
             SequentialModel<S, I, O> model, List<Operation<I, O>> calls, BooleanSupplier isLate)
@@ -77,7 +78,7 @@ final class OrderSearch<S, I, O> {
         return true;
     }
 
-    /** A call can come next unless another one that is not done has ended before it began. */
+    /** Tries each call that can come next. A call can come next unless another call that is not done ended before its start. */
     private void extend(Prefix<S> prefix) {
         BitSet done = prefix.position().done();
         Deque<Integer> candidates = new ArrayDeque<>();

@@ -11,8 +11,8 @@ import quorumbook.labs.linearizability.Linearizability.Violation;
 
 /**
  * Reduces calls that are not linearizable to a small violation. Removing a write could make a correct read look wrong, so a call is never
- * removed: only its result is, and the call may then take effect or not. The remaining results contradict each other whatever the other
- * calls did.
+ * removed. Only its result is removed, and the call may then take effect or not. The remaining results contradict each other whatever the
+ * other calls did.
  */
 final class Shrinker<S, I, O> {
     private final SequentialModel<S, I, O> model;
@@ -27,7 +27,7 @@ final class Shrinker<S, I, O> {
         this.calls = new ArrayList<>(original);
     }
 
-    /** If the time runs out, the violation is still valid, but may have more calls than necessary. */
+    /** Returns a small violation. If the time runs out, the violation is still valid, but may have more calls than necessary. */
     static <S, I, O> Violation<I, O> shrink(
             SequentialModel<S, I, O> model, List<Operation<I, O>> calls, BooleanSupplier isLate) {
         return new Shrinker<>(model, calls, isLate).run();
@@ -67,7 +67,7 @@ final class Shrinker<S, I, O> {
                 return;
             }
         } catch (TimeoutException e) {
-            // Without a proof that it is unneeded, the call keeps its result.
+            // The search did not prove that the result is unneeded, so the call keeps its result.
         }
         calls.set(index, original.get(index));
     }
