@@ -28,7 +28,10 @@ final class DiskSpace {
         }
     }
 
-    /** A row of the report has the device, and in kilobytes the usage, the soft limit and the hard limit. 0 is no limit. */
+    /**
+     * Reads the megabytes left on the device from the output of {@code quota}. A row has the device, and then the usage, the soft limit and
+     * the hard limit in kilobytes. A limit of 0 means unlimited.
+     */
     static long megabytesInQuota(String report, String device) {
         Matcher row = Pattern.compile("(?m)^ *" + Pattern.quote(device) + "\\s+(\\d+)\\*? +(\\d+) +(\\d+)")
                 .matcher(report);

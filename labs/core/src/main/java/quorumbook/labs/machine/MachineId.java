@@ -9,8 +9,8 @@ import java.util.Set;
 /** An id that distinguishes the machines that share a folder. */
 public final class MachineId {
     /**
-     * The local file systems of macOS and Windows. The host name is not used for them, because a laptop's name changes with its network and
-     * can take seconds to resolve.
+     * The local file systems of macOS and Windows. For a folder on such a file system, the id does not use the host name, because a
+     * laptop's name changes with its network and can take seconds to resolve.
      */
     private static final Set<String> LOCAL_FILE_SYSTEMS = Set.of("apfs", "hfs", "NTFS");
 
@@ -19,7 +19,8 @@ public final class MachineId {
     /** This machine's id, as eight hexadecimal digits. */
     public static String forFolder(Path folder) throws IOException {
         SystemFiles system = SystemFiles.OF_THIS_MACHINE;
-        // Use both, because machines that were installed from one image may share the machine-id or the host name.
+        // Combine the machine-id and the host name, because machines that were installed from one image may share
+        // either value.
         String name = system.text("etc/machine-id") + system.text("proc/sys/kernel/hostname");
         if (name.isEmpty()
                 && !LOCAL_FILE_SYSTEMS.contains(Files.getFileStore(folder).type())) {

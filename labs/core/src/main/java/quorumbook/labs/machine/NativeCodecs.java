@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the folder into which Snappy and zstd unpack their native libraries. By default they use the temporary folder, and cannot load a
- * library if that is mounted {@code noexec}. LZ4 falls back to Java by itself.
+ * library if that folder is mounted {@code noexec}. LZ4 falls back to its Java implementation by itself.
  */
 public final class NativeCodecs {
     private static final List<String> FOLDER_PROPERTIES = List.of("org.xerial.snappy.tempdir", "ZstdTempFolder");
@@ -19,7 +19,10 @@ public final class NativeCodecs {
 
     private NativeCodecs() {}
 
-    /** Uses the folder of a run if the temporary folder is not suitable. Files that killed JVMs leave there are removed with the run. */
+    /**
+     * Makes the codecs unpack into {@code folder} if it allows execution and the temporary folder does not. The folder belongs to one run
+     * of Quorumbook, so files that killed JVMs leave there are removed together with the run's other files.
+     */
     public static void unpackInto(Path folder) {
         if (!temporaryFolderWorks() && allowsExecution(folder)) {
             chosen = Optional.of(folder.toAbsolutePath());
@@ -43,7 +46,7 @@ public final class NativeCodecs {
                 .toList();
     }
 
-    /** Returns a shortage if neither the state folder nor the temporary folder allows execution. */
+    /** Returns a shortage if neither the folder for Quorumbook's own files ({@code state}) nor the temporary folder allows execution. */
     public static Optional<Shortage> problem(Path state) {
         return allowsExecution(state) || temporaryFolderWorks()
                 ? Optional.empty()
@@ -52,7 +55,7 @@ public final class NativeCodecs {
                         "Set QUORUMBOOK_STATE to a folder that allows execution, or use gzip or lz4."));
     }
 
-    /** Servers use {@code /tmp} even if this JVM was given another folder. */
+    /** Whether this JVM's temporary folder and {@code /tmp} allow execution. Servers use {@code /tmp} whichever folder this JVM uses. */
     private static boolean temporaryFolderWorks() {
         return Stream.of(System.getProperty("java.io.tmpdir"), "/tmp")
                 .distinct()

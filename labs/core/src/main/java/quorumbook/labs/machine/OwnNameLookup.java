@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Avoids slow DNS lookups of this machine's own name. ZooKeeper, Curator and Log4j do that lookup when they load, which takes 5 to 35 s on
- * many Macs. On such a machine, child JVMs get a hosts file, and so query no name server. This JVM keeps its name server, because it may
- * have to find a classroom.
+ * many Macs. On such a machine, child JVMs get a hosts file, and so query no name server. This JVM still uses the name server, because it
+ * may have to resolve the name of a classroom server.
  */
 public final class OwnNameLookup {
     private static final long SLOW_MILLIS = 1_000;
@@ -29,7 +29,7 @@ public final class OwnNameLookup {
         return SLOW.join();
     }
 
-    /** Writes the hosts file into the folder of a run. It does not wait for the look-up. */
+    /** Writes the hosts file into the folder of this run of Quorumbook. Does not wait for the lookup. */
     public static void prepareIn(Path folder) {
         String hosts = "127.0.0.1 localhost\n" + SystemFiles.OF_THIS_MACHINE.text("etc/hosts");
         try {
@@ -54,7 +54,7 @@ public final class OwnNameLookup {
             try {
                 String unusedName = InetAddress.getLocalHost().getCanonicalHostName();
             } catch (UnknownHostException e) {
-                // Only the time matters.
+                // Only the duration of the lookup matters.
             }
             slow.complete(false);
         };

@@ -16,7 +16,10 @@ public final class Platform {
 
     private Platform() {}
 
-    /** Java on Windows reads its command line in the code page of the system locale, and loses other characters (JDK-8124977). */
+    /**
+     * Whether the path can be an argument of a {@code java} command. Java on Windows reads its command line in the code page of the system
+     * locale, and loses characters that are not in that code page (JDK-8124977).
+     */
     public static boolean canPassToJava(Path path) {
         String codePage = System.getProperty("sun.jnu.encoding", "UTF-8");
         return !IS_WINDOWS

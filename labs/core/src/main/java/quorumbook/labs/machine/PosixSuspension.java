@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import quorumbook.labs.await.Eventually;
 
-/** A process that SIGSTOP has suspended, and a watchdog shell that kills it when the pipe from this JVM closes. */
+/** A process that SIGSTOP has suspended, and a watchdog shell that kills the process when the shell's input from this JVM closes. */
 record PosixSuspension(Process process, Process shell) implements Suspension {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Path PROC = Path.of("/proc");
@@ -27,7 +27,7 @@ record PosixSuspension(Process process, Process shell) implements Suspension {
 
     static PosixSuspension of(Process process) throws IOException, InterruptedException {
         Process shell = new ProcessBuilder("sh", "-c", WATCHDOG_SCRIPT, "sh", String.valueOf(process.pid())).start();
-        // The id of a process that has ended may be given to another one, which the shell must not kill.
+        // The id of a process that has exited may be given to a new process, which the shell must not kill.
         var unused = process.onExit().thenRun(shell::destroyForcibly);
         PosixSuspension suspension = new PosixSuspension(process, shell);
         try {
@@ -35,7 +35,7 @@ record PosixSuspension(Process process, Process shell) implements Suspension {
                 throw new IOException("process " + process.pid() + " still runs after a SIGSTOP");
             }
         } catch (IOException | InterruptedException e) {
-            // Resume here, because the caller gets no Suspension with which to do so.
+            // Resume the process here, because the caller gets no Suspension on which to call resume().
             suspension.sendContinue();
             throw e;
         }

@@ -15,10 +15,12 @@ import quorumbook.labs.text.Texts;
 
 /** Measures how much this machine has left of each {@link Resource}. A resource that cannot be measured counts as unlimited. */
 public final class Resources {
-    /** Less than this counts as exhausted. It is not 0, because a failed start releases some threads again. */
+    /**
+     * A resource counts as exhausted below this amount. It is not 0, because a JVM that failed to start has released some threads again.
+     */
     private static final int EXHAUSTED_BELOW = 16;
 
-    /** Above this limit, threads are not counted, because counting reads a file for each process. */
+    /** If the user's thread limit is higher than this, threads are not counted, because counting reads a file for each process. */
     private static final int MAX_COUNTED_THREAD_LIMIT = 16_384;
 
     private static final Amount UNLIMITED = new Amount(Long.MAX_VALUE, 0);
@@ -52,31 +54,33 @@ public final class Resources {
         if (amount.free() >= needed) {
             return Optional.empty();
         }
-        // Half of the recommended limit is meant for the user's other programs.
+        // Half of the recommended limit is reserved for other programs. For each such half that is in use, advise one
+        // more half.
         long half = resource.recommended() / 2;
         long advised = Math.max(needed, resource.recommended()) + amount.used() / half * half;
         return Optional.of(resource.shortage(amount.limit(), advised));
     }
 
-    /** Returns a shortage if too little is left for some exercise. */
+    /** Returns a shortage if too little is left for the most demanding exercise. */
     public Optional<Shortage> findShortage(Resource resource) {
         boolean isShared = resource == Resource.THREADS || resource == Resource.TASKS;
         return findShortage(resource, resource.recommended() / (isShared ? 2 : 1));
     }
 
-    /** Whether enough is left for the exercises even with extra servers, which only save time. */
+    /** Whether enough is left to run the exercises and also optional servers, whose only purpose is to shorten waiting times. */
     public boolean allowExtraServers() {
         return Stream.of(Resource.DISK, Resource.THREADS, Resource.TASKS, Resource.MEMORY)
                 .allMatch(each -> findShortage(each).isEmpty());
     }
 
-    /** Whether enough is left to build CDS archives, which also take permanent disk space. */
+    /** Whether enough is left to build class data sharing (CDS) archives, which also take permanent disk space. */
     public boolean allowArchives() {
         return findShortage(Resource.DISK, 2L * Resource.DISK.recommended()).isEmpty() && allowExtraServers();
     }
 
     /**
-     * The shortage that explains these error messages. Empty if the machine has enough: the program then caused the error, as by a leak.
+     * The shortage that explains these error messages. Empty if the machine has enough of the resources that the messages name. In that
+     * case the failing program caused the error itself, for example by a leak.
      */
     public Optional<Shortage> causeOf(String errors) {
         return Stream.of(Resource.values())
@@ -159,7 +163,9 @@ public final class Resources {
                 .orElse(UNLIMITED);
     }
 
-    /** The available memory in bytes, including swap. It is measured only on Linux, the only system that kills processes for lack of it. */
+    /**
+     * The available memory in bytes, including swap. It is measured only on Linux, because only Linux kills processes when memory runs out.
+     */
     private long memory() {
         String info = system.text("proc/meminfo");
         long available = number(info, "MemAvailable:").orElse(Integer.MAX_VALUE) << 10;

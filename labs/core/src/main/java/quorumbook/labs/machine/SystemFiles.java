@@ -13,8 +13,8 @@ record SystemFiles(Path root) {
     static final SystemFiles OF_THIS_MACHINE = new SystemFiles(Path.of("/"));
 
     String text(String name) {
-        // Not Files.readString: it first reads a single byte, and some of these files return data only to the first
-        // read.
+        // Files.readString does not work here. It first reads a single byte, and some of these files return data only
+        // to the first read.
         try {
             return String.join("\n", Files.readAllLines(root.resolve(name), StandardCharsets.ISO_8859_1));
         } catch (IOException e) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process that {@code NtSuspendProcess} has suspended. It is first put into a job object to which only this JVM has a handle.
- * Windows closes that handle however this JVM ends, and then kills the processes of the job.
+ * A process that {@code NtSuspendProcess} has suspended. The process is first put into a job object to which only this JVM has a handle.
+ * When this JVM exits for any reason, Windows closes that handle and kills the processes of the job.
  */
 record WindowsSuspension(Process process) implements Suspension {
     // The names and values are those of winnt.h.
@@ -23,7 +23,7 @@ record WindowsSuspension(Process process) implements Suspension {
     private static final int JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE = 0x2000;
     private static final int LIMIT_FLAGS_OFFSET = 16;
 
-    /** Empty if JNA cannot be loaded, as under a policy that forbids libraries in the temporary folder. */
+    /** The job object. Empty if JNA cannot be loaded, for example because a policy forbids libraries in the temporary folder. */
     private static final Optional<Pointer> JOB = createJob();
 
     static boolean isPossible() {
@@ -66,7 +66,10 @@ record WindowsSuspension(Process process) implements Suspension {
         void accept(Pointer handle) throws IOException;
     }
 
-    /** {@link Process} holds a handle of its own, so Windows cannot have given the id to another process. */
+    /**
+     * Opens a handle by the process id, and passes it to the action. {@link Process} holds a handle of its own, so Windows cannot have
+     * given the id to another process.
+     */
     private static void withHandle(Process process, HandleUse use) throws IOException {
         int rights = PROCESS_TERMINATE | PROCESS_SET_QUOTA | PROCESS_SUSPEND_RESUME | PROCESS_QUERY_INFORMATION;
         try {
@@ -105,7 +108,7 @@ record WindowsSuspension(Process process) implements Suspension {
     }
 
     private static Function find(String library, String function) {
-        // On 32-bit Windows, the alternative convention is stdcall.
+        // ALT_CONVENTION selects the stdcall calling convention, which 32-bit Windows uses.
         return Function.getFunction(library, function, Function.ALT_CONVENTION);
     }
 
