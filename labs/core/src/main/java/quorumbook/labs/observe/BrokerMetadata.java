@@ -18,7 +18,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.observe.wire.BrokerConnection;
 
-/** The leader, replicas and ISR of partitions, in the order of topic and partition. */
+/** The leader, replicas and in-sync replicas (ISR) of partitions, sorted by topic and partition. */
 public record BrokerMetadata(List<Partition> partitions) {
     /** The version of the metadata request. Brokers from 3.0 to 4.x support it. */
     private static final short VERSION = 11;
@@ -30,8 +30,8 @@ public record BrokerMetadata(List<Partition> partitions) {
             TopicPartition id, OptionalInt leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr) {}
 
     /**
-     * Reads all topics except Kafka's internal ones from the given broker. An admin client would pick the broker itself, and wait for its
-     * whole request timeout if it picked a paused one.
+     * Reads the metadata of all topics except Kafka's internal topics from the given broker. An admin client would pick the broker itself,
+     * and wait for its whole request timeout if it picked a paused broker.
      */
     public static BrokerMetadata of(Endpoint broker, Duration timeout) throws IOException {
         try (BrokerConnection connection = new BrokerConnection(broker.host(), broker.port(), timeout)) {

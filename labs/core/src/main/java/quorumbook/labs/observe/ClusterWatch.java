@@ -74,8 +74,8 @@ public final class ClusterWatch implements AutoCloseable {
     /**
      * Polls immediately, and then more often than usual until the returned action is run. Use it while waiting for a change.
      *
-     * <p>It has no effect on a cluster with brokers: they learn of a new controller with a short delay, and would still report the previous
-     * one.
+     * <p>This method has no effect on a cluster with brokers. Brokers learn of a new controller with a short delay, so a faster poll would
+     * still report the previous controller.
      */
     public Runnable hurry() {
         if (kafka.isPresent()) {
@@ -134,6 +134,8 @@ public final class ClusterWatch implements AutoCloseable {
 
     /**
      * Returns the current replies, and the last reply of each server that has missed only a few queries. Runs only on the polling thread.
+     *
+     * @param asked the servers that were queried
      */
     private Map<NodeId, ServerReply> withRecentReplies(Instant now, Set<NodeId> asked, Map<NodeId, String> answers) {
         lastReplies.keySet().retainAll(asked);
@@ -172,8 +174,8 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     private Observation observation(Instant asked, Map<NodeId, ServerReply> servers, KafkaRolePoller.Roles brokers) {
-        // Read the conditions again, because a server may have exited during the query. With containers, this shows at
-        // once only if one of Quorumbook's actions caused it.
+        // Read the conditions again, because a server may have exited during the query. For a container, the condition
+        // shows the exit immediately only if Quorumbook caused the exit.
         Map<NodeId, Condition> conditions = cluster.conditions();
         return new Observation(
                 servers.values().stream().map(ServerReply::asked).reduce(asked, ClusterWatch::earlier),
@@ -203,7 +205,7 @@ public final class ClusterWatch implements AutoCloseable {
         return condition == Condition.RUNNING || condition == Condition.ISOLATED;
     }
 
-    /** Stops polling shortly. The cluster is not affected. */
+    /** Stops polling, and interrupts a poll that is in progress. The cluster is not affected. */
     @Override
     public void close() {
         subscribers.clear();

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The start of a term as the active controller, from the node's own log. The node was either elected by its quorum (QuorumController), or
- * was the first to create {@code /controller} in ZooKeeper mode (KafkaController of Kafka 3.9).
+ * The start of a node's term as Kafka's active controller, read from that node's log. The node was either elected by its quorum
+ * (QuorumController), or was the first to create {@code /controller} in ZooKeeper mode (KafkaController of Kafka 3.9).
  *
  * @param epoch the controller epoch
  */

@@ -15,7 +15,7 @@ import quorumbook.labs.cluster.Together;
 public final class CurrentEpochs {
     private CurrentEpochs() {}
 
-    /** The content of each server's file, in the order of the servers, whether they run or not. A server without the file is omitted. */
+    /** The content of each server's file, in the order of the servers, including stopped servers. A server without the file is omitted. */
     public static Map<NodeId, String> on(Cluster cluster) {
         List<NodeId> servers = cluster.spec().nodes().stream()
                 .map(NodeSpec::id)
