@@ -14,13 +14,14 @@ import java.util.stream.Stream;
 import quorumbook.labs.observe.LogTime.Line;
 
 /**
- * The elections that a ZooKeeper server has logged since its process last started. A server sends its vote to itself as well as to the
- * others, so its own votes are the notifications with its own id (FastLeaderElection of ZooKeeper 3.9).
+ * The elections that a ZooKeeper server has logged since its process last started. A server logs each vote that it receives as a
+ * notification, and also sends its own votes to itself. So its own votes are the notifications that have its id as the sender
+ * (FastLeaderElection of ZooKeeper 3.9).
  *
- * @param ballots its votes, oldest first
- * @param reigns its terms as the leader
- * @param joinings the times at which it had caught up with a leader
- * @param meetings the followers that connected to it
+ * @param ballots the server's votes, oldest first
+ * @param reigns the server's terms as the leader
+ * @param joinings the times at which the server had caught up with a leader
+ * @param meetings the followers that connected to the server
  * @param earlierReigns the terms of the server's earlier processes, as far as the log goes back
  * @param isCut whether the start of the process is no longer in the log. A server that is looking for a leader writes several lines a
  *     second, and only the last lines are retained.
@@ -55,7 +56,7 @@ public record ElectionLog(
      * A vote that the server cast. The same vote sent again in one election counts as one ballot.
      *
      * @param round the server's count of elections since it was started
-     * @param leader the id of the server that it votes for
+     * @param leader the id of the candidate that the server votes for
      * @param zxid the last transaction of that candidate, as far as the voter knows
      * @param epoch the candidate's last epoch
      */
@@ -65,10 +66,10 @@ public record ElectionLog(
         }
     }
 
-    /** The start of a term: the server had the support of a majority, and began to lead in that epoch. */
+    /** The start of a term: the server had the support of a majority, and began to lead in {@code epoch}. */
     public record Reign(Instant at, long epoch) {}
 
-    /** The server had caught up with the leader of that epoch, and acknowledged that to the leader. */
+    /** Records that the server caught up with the leader of {@code epoch}, and sent that leader an acknowledgement. */
     public record Joining(Instant at, long epoch) {}
 
     /**

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import quorumbook.labs.observe.TxnLog.Txn;
 
-/** A znode that a server has deleted by itself: an empty container, an idle TTL znode, or one whose session has expired. */
+/** A znode that a server has deleted by itself: an empty container, an idle TTL znode, or an ephemeral znode of an expired session. */
 public record Expiry(String path, Zxid created, Zxid deleted) {
     static List<Expiry> in(Stream<Txn> operations) {
         Map<String, Txn> creations = new HashMap<>();

@@ -22,7 +22,7 @@ import quorumbook.labs.text.Texts;
 
 /**
  * Sends a four-letter command, such as {@code srvr}, to ZooKeeper servers over plain sockets, without a session. All servers are queried in
- * parallel under one timeout, so paused servers cause no further delay.
+ * parallel under one timeout, so several paused servers cause no more delay than one.
  */
 public final class FourLetterWords {
     private static final int MAX_REPLY_BYTES = 1 << 20;
@@ -72,7 +72,7 @@ public final class FourLetterWords {
     /**
      * Returns the complete reply of one server.
      *
-     * @throws ClusterException if it did not answer in time
+     * @throws ClusterException if the server did not answer in time
      */
     public static String ask(String word, NodeId server, Endpoint endpoint, Duration timeout) {
         return Optional.ofNullable(ask(word, Map.of(server, endpoint), timeout).get(server))

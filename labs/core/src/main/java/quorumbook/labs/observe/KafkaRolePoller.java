@@ -37,7 +37,8 @@ import quorumbook.labs.io.Unexpected;
 final class KafkaRolePoller implements AutoCloseable {
     private static final int QUERY_TIMEOUT_MS = 1_500;
     private static final Duration MAX_FETCH_AGE = Duration.ofSeconds(2);
-    // How long a result is reused. After a broker dies, the client may still send it one or two queries.
+    // How long a result is reused. After a broker dies, the admin client may still send one or two queries to that
+    // broker, and these fail.
     private static final Duration MAX_RESULT_AGE = Duration.ofSeconds(4);
 
     private final Cluster cluster;
@@ -53,10 +54,10 @@ final class KafkaRolePoller implements AutoCloseable {
     }
 
     /**
-     * The registered brokers and the controllers that fetch from the quorum, by {@code node.id}. Both are empty if no node answers.
+     * The registered brokers and the controllers that fetch from the quorum, by {@code node.id}. Both sets are empty if no node answers.
      *
      * @param nanos the {@link System#nanoTime} of the reply about the brokers
-     * @param quorumNanos the same for the reply about the controllers
+     * @param quorumNanos the {@link System#nanoTime} of the reply about the controllers
      */
     record Roles(
             long nanos,
@@ -66,7 +67,7 @@ final class KafkaRolePoller implements AutoCloseable {
             OptionalInt activeController) {
         static final Roles NONE = new Roles(0, 0, Set.of(), Set.of(), OptionalInt.empty());
 
-        /** If this result has no active controller, takes the controllers from the older result, provided that it is recent enough. */
+        /** If this result has no active controller, copies the controllers from {@code older}, unless they are too old to reuse. */
         private Roles withControllersFrom(Roles older) {
             boolean useful = activeController.isEmpty() && nanos - older.quorumNanos() < MAX_RESULT_AGE.toNanos();
             return useful
@@ -110,7 +111,7 @@ final class KafkaRolePoller implements AutoCloseable {
         return System.nanoTime() - last.nanos() > MAX_RESULT_AGE.toNanos() ? withoutAdminClient() : last;
     }
 
-    /** Queries each running broker directly if a node is paused, because the admin client may be waiting for the paused one. */
+    /** If a node is paused, queries each running broker directly, because the admin client may be waiting for the paused node. */
     private Roles withoutAdminClient() {
         if (!cluster.conditions().containsValue(Condition.PAUSED)) {
             return Roles.NONE;
@@ -178,7 +179,10 @@ final class KafkaRolePoller implements AutoCloseable {
         return nodes.thenCombine(quorum, KafkaRolePoller::roles);
     }
 
-    /** Once the KRaft controller has taken over, brokers name a random broker as the controller. */
+    /**
+     * Determines the roles during a migration from ZooKeeper to KRaft. The reported controller is used only while a broker is the
+     * controller. After the KRaft controller has taken over, brokers report a random broker as the controller.
+     */
     private Roles duringMigration(Collection<Node> brokers, @Nullable Node reportedController) {
         MigrationSight migration = new MigrationSight(cluster);
         Set<Integer> leader =

@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the timestamp at the start of a server's log line. It has a time and a zone offset, but no date. */
+/** Parses the timestamp at the start of a server's log line. The timestamp has a time and a zone offset, but no date. */
 final class LogTime {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS[XXX][X]");
     private static final Duration TOLERANCE = Duration.ofMinutes(1);
@@ -18,8 +18,8 @@ final class LogTime {
     private LogTime() {}
 
     /**
-     * The latest instant up to {@code now} with that time of day, or {@code now} if the text is not a time. It may be up to a minute later
-     * than {@code now}, because another machine's clock may be ahead.
+     * The latest instant up to {@code now} with the given time of day, or {@code now} if the text is not a time. The result may be up to a
+     * minute later than {@code now}, because another machine's clock may be ahead.
      */
     static Instant toInstant(String time, Instant now) {
         return lastUpTo(now.plus(TOLERANCE), time).orElse(now);
@@ -28,8 +28,8 @@ final class LogTime {
     record Line(Instant at, String text) {}
 
     /**
-     * Dates the lines so that none is later than the next. They keep their order even if they span several days, or if the server's clock
-     * is ahead or was set back.
+     * Gives each line an instant, so that no line is later than the next line. The lines keep their order even if they span several days,
+     * or if the server's clock is ahead or was set back.
      */
     static List<Line> inOrder(List<String> lines, Instant now) {
         Deque<Line> dated = new ArrayDeque<>();

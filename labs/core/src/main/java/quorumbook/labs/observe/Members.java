@@ -33,8 +33,8 @@ public record Members(List<NodeId> voters, List<NodeId> observers) {
     }
 
     /**
-     * The members in the newest configuration that any server has. Without a leader no server answers, so the transaction logs are read
-     * then.
+     * The members in the newest configuration that any server has. If no server reports a configuration, which happens while there is no
+     * leader, this method reads the transaction logs instead.
      */
     public static Members of(Cluster cluster) {
         if (!cluster.spec().isReconfigurable()) {

@@ -39,8 +39,9 @@ public record MigrationSight(Cluster cluster) {
     }
 
     /**
-     * Whether a broker is the controller. A broker's {@code /controller} znode is ephemeral, and the KRaft controller's is persistent.
-     * {@code dump} lists the ephemeral znodes without opening a session. Throws if a running server does not answer.
+     * Whether a broker is the controller. The {@code /controller} znode is ephemeral if a broker created it, and persistent if the KRaft
+     * controller did. ZooKeeper's {@code dump} command lists the ephemeral znodes without opening a session. Throws if a running server
+     * does not answer.
      */
     boolean brokerIsController() {
         return cluster.conditions().entrySet().stream()

@@ -9,7 +9,7 @@ import quorumbook.labs.cluster.NodeId;
 /**
  * The state of the whole cluster at one moment.
  *
- * @param at the time of the oldest query whose reply is used, so the observation reflects everything that was done before it
+ * @param at the time of the oldest query whose reply is used, so the observation reflects everything that was done before this time
  * @param servers in the order of the cluster's specification
  */
 public record Observation(Instant at, List<ServerSight> servers) {

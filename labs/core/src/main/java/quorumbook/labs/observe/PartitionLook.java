@@ -18,8 +18,8 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * Observes the partitions of all topics except Kafka's internal ones. Leaders and ISRs come from the cluster's metadata, and each replica's
- * offsets from its own broker.
+ * Observes the partitions of all topics except Kafka's internal topics. Leaders and in-sync replicas (ISRs) come from the cluster's
+ * metadata, and each replica's offsets come from the broker that stores it.
  */
 public final class PartitionLook {
     private PartitionLook() {}
@@ -36,17 +36,20 @@ public final class PartitionLook {
         return all(admin, brokers, timeout, ReplicaOffsets.FetchAt.LOG_START);
     }
 
-    /** Like {@link #all}, for repeated use: it fetches no stored records, which would count towards a consumer quota. */
+    /**
+     * Like {@link #all}, but suitable for repeated use. It fetches no stored records, because they would count towards a consumer quota.
+     */
     public static List<PartitionSight> withoutRecords(Admin admin, Map<Integer, Endpoint> brokers, Duration timeout)
             throws ExecutionException, InterruptedException, TimeoutException {
         return all(admin, brokers, timeout, ReplicaOffsets.FetchAt.LOG_END);
     }
 
     /**
-     * Like {@link #withoutRecords(Admin, Map, Duration)}, but asks only these brokers. An admin client may choose a paused one.
+     * Like {@link #withoutRecords(Admin, Map, Duration)}, but queries only these brokers, whereas an admin client may choose a paused
+     * broker.
      *
-     * @param brokers the first that answers, in the map's order, supplies the leaders and ISRs
-     * @throws IOException if none answers
+     * @param brokers the first broker that answers, in the map's order, supplies the leaders and ISRs
+     * @throws IOException if no broker answers
      */
     public static List<PartitionSight> withoutRecords(Map<Integer, Endpoint> brokers, Duration timeout)
             throws IOException {
@@ -72,13 +75,15 @@ public final class PartitionLook {
 
     /** The brokers that can be queried, by {@code node.id}. Isolated brokers come last, because their metadata is outdated. */
     public static Map<Integer, Endpoint> runningBrokers(Cluster cluster, Observation observation) {
-        // The observation comes from an admin client. While that waits for a paused broker, all of them look silent.
+        // The observation comes from an admin client. While that client waits for a paused broker, all brokers appear
+        // to be silent.
         boolean anyPaused = observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED);
         Map<Integer, Endpoint> brokers = new LinkedHashMap<>();
         observation.servers().stream()
                 .filter(server -> server.node().kind() == NodeId.Kind.KAFKA)
                 .filter(server -> server.role() != Role.DOWN && cluster.condition(server.node()) != Condition.PAUSED)
-                // A broker that is starting accepts connections and does not answer. An isolated one still answers.
+                // Skip a silent broker, which may be starting: it accepts connections but does not answer. An isolated
+                // broker still answers.
                 .filter(server -> server.role() != Role.SILENT || server.condition() == Condition.ISOLATED || anyPaused)
                 .sorted(Comparator.comparing(server -> server.condition() == Condition.ISOLATED))
                 .map(ServerSight::node)

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** One partition with its leader's {@code node.id}, if it has one, and its replicas in the order of their assignment. */
+/** The observed state of one partition: its leader's {@code node.id}, if it has a leader, and its replicas in assignment order. */
 public record PartitionSight(String topic, int partition, OptionalInt leader, List<ReplicaSight> replicas) {
     public PartitionSight {
         replicas = List.copyOf(replicas);

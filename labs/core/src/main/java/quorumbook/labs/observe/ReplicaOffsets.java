@@ -25,9 +25,9 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.observe.wire.BrokerConnection;
 
 /**
- * The offsets of one replica, read from its own broker. The admin client queries only leaders, and only up to the high watermark. So this
- * class sends the requests of Kafka's debugging tools: any replica reports its log end to them, and any replica reports its high watermark
- * in reply to a consumer's fetch (KIP-392).
+ * The offsets of one replica, read from the broker that stores it. The admin client queries only leaders, and only up to the high
+ * watermark, so this class sends its own requests. Any replica reports its log end in reply to the request that Kafka's debugging tools
+ * use, and its high watermark in reply to a consumer's fetch (KIP-392).
  */
 record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalLong logStart) {
     static final ReplicaOffsets UNKNOWN =
@@ -38,7 +38,7 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalL
     private static final short LIST_OFFSETS = 7;
     private static final short FETCH = 12;
 
-    /** Where the fetch that asks for the high watermark begins. At the log's end it returns no records. */
+    /** The offset at which the fetch request for the high watermark begins. A fetch at the end of the log returns no records. */
     enum FetchAt {
         LOG_START,
         LOG_END

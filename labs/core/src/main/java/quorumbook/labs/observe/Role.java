@@ -12,7 +12,7 @@ public enum Role {
     /** The leader of the KRaft quorum, or the broker that holds {@code /controller} in ZooKeeper mode. */
     ACTIVE_CONTROLLER,
     CONTROLLER,
-    /** The node is running as far as Quorumbook knows, but does not answer, or not yet. */
+    /** The node is running as far as Quorumbook knows, but does not answer. It may still be starting. */
     SILENT,
     /** The node is not running. */
     DOWN

@@ -8,9 +8,9 @@ public final class ServerLog {
     private ServerLog() {}
 
     /**
-     * The lines after the last line that is older than that moment.
+     * Returns the lines that follow the last line that was logged before {@code moment}.
      *
-     * @param lines the current end of the log, oldest first; each has a time but no date
+     * @param lines the last lines of the log, oldest first; each has a time but no date
      */
     public static List<String> since(Instant moment, List<String> lines) {
         Instant now = Instant.now();
@@ -21,7 +21,7 @@ public final class ServerLog {
         return lines.subList(from, lines.size());
     }
 
-    /** False for a line without a timestamp, such as a line of a stack trace. */
+    /** Whether the line was logged before {@code moment}. False for a line without a timestamp, such as a line of a stack trace. */
     private static boolean isOlder(String line, Instant moment, Instant now) {
         return LogTime.toInstant(line.split(" ", 2)[0], now).isBefore(moment);
     }

@@ -25,7 +25,7 @@ public record SessionSight(long session, NodeId server, List<String> watches) {
     /**
      * Every session that is connected to one of the servers. Sessions on a server that does not answer in time are omitted.
      *
-     * @param watchers each server's reply to {@code wchp}
+     * @param watchers each server's reply to the four-letter command {@code wchp}, which lists watches by path
      */
     public static List<SessionSight> all(
             Map<NodeId, Endpoint> servers, Map<NodeId, String> watchers, Duration timeout) {

@@ -16,7 +16,7 @@ import quorumbook.labs.cluster.NodeId;
 public final class Settling {
     private Settling() {}
 
-    /** Whether a cluster with that specification has settled in this observation. */
+    /** Whether the cluster has settled in the observation. The members of the ensemble are the initial members in {@code spec}. */
     public static boolean isOver(ClusterSpec spec, Observation seen) {
         return isOver(Members.atFirst(spec), seen);
     }
@@ -27,7 +27,8 @@ public final class Settling {
     }
 
     private static boolean isOver(Members configured, List<ServerSight> running) {
-        // Ignore standalone servers, even if they are misconfigured members: they take part in no election.
+        // Ignore standalone servers, which take part in no election. This includes a member that runs standalone by
+        // misconfiguration.
         List<ServerSight> members = running.stream()
                 .filter(server -> server.role() != Role.STANDALONE)
                 .toList();
@@ -67,7 +68,7 @@ public final class Settling {
     /** Whether, in {@code seen}, every follower and observer has the last transaction that the leader had in {@code leaderAsked}. */
     public static boolean haveCaughtUp(Observation leaderAsked, Observation seen) {
         if (count(running(leaderAsked, NodeId.Kind.ZK), Role.LEADER) > 1) {
-            // In a split brain, the zxids of one side say nothing about the other.
+            // With two leaders (a split brain), the zxids of their groups cannot be compared.
             return true;
         }
         Optional<Zxid> goal = leaderAsked.servers().stream()

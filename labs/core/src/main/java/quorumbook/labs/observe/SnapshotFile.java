@@ -38,7 +38,7 @@ final class SnapshotFile {
             SortedMap<String, StoredTree.Entry> znodes = new TreeMap<>();
             for (String path = in.readString("path"); !END.equals(path); path = in.readString("path")) {
                 byte[] data = in.readBuffer("data");
-                // The open ACL has an id that the file does not list.
+                // The file does not list the id of the open ACL, so an unknown id means the open ACL.
                 List<ACL> acl = acls.getOrDefault(in.readLong("acl"), ZooDefs.Ids.OPEN_ACL_UNSAFE);
                 StatPersisted stat = new StatPersisted();
                 stat.deserialize(in, "stat");
@@ -70,7 +70,9 @@ final class SnapshotFile {
         return byId;
     }
 
-    /** Negative values in the ephemeral owner field mark containers and hold TTLs (see ZooKeeper's {@code EphemeralType}). */
+    /**
+     * Creates a znode's entry. A negative ephemeral owner marks a container znode or encodes a TTL (see ZooKeeper's {@code EphemeralType}).
+     */
     private static StoredTree.Entry entry(byte @Nullable [] data, StatPersisted stat, List<ACL> acl) {
         long owner = stat.getEphemeralOwner();
         String kind = owner == Long.MIN_VALUE

@@ -15,8 +15,8 @@ import quorumbook.labs.cluster.NodeId;
 
 /**
  * The transactions on a ZooKeeper server's disk, whether the server runs or not. A transaction is stored before any client learns of it.
- * The file names come from the server log, unless that has become too long to read. Each file is read only once, because copying one out of
- * a container takes about 60 ms.
+ * The names of the data files come from the server's text log, or from a listing of the data folder if that log is too long to read
+ * completely. Each file is read only once, because copying a file out of a container takes about 60 ms.
  */
 public final class Stored {
     private static final String FOLDER = "version-2/";
@@ -40,7 +40,7 @@ public final class Stored {
                 : inFolder(cluster, server);
     }
 
-    /** Whether the server log goes back to the server's first file, the empty snapshot. Only the end of a long log can be read. */
+    /** Whether the server log still mentions the server's first file, the empty snapshot. Only the end of a long log can be read. */
     static boolean namesAllFiles(List<String> serverLog) {
         return serverLog.isEmpty() || names(serverLog, SNAPSHOT).anyMatch("snapshot.0"::equals);
     }
@@ -57,7 +57,11 @@ public final class Stored {
                 file -> cluster.dataFile(server, FOLDER + file));
     }
 
-    /** @param disk returns the content of a file by its name, or empty if the file no longer exists */
+    /**
+     * Reads the files that the server log mentions.
+     *
+     * @param disk returns the content of a file by its name, or empty if the file no longer exists
+     */
     static Stored of(List<String> serverLog, Function<String, Optional<byte[]>> disk) {
         return read(names(serverLog, LOG_FILE), names(serverLog, SNAPSHOT), disk);
     }
@@ -81,14 +85,14 @@ public final class Stored {
     }
 
     /**
-     * The transaction that ended each session, oldest first. A client cannot distinguish a session's end from a deletion of its znodes in
-     * one transaction.
+     * The transaction that ended each session, oldest first. A client cannot observe this, because the end of a session looks the same as
+     * one transaction that deletes the session's ephemeral znodes.
      */
     public List<SessionEnd> sessionEnds() {
         return logs.stream().flatMap(log -> TxnLog.sessionEnds(log).stream()).toList();
     }
 
-    /** The values that the znode was given after that transaction, oldest first. */
+    /** The values that were written to the znode after the transaction {@code since}, oldest first. */
     public List<ValueWritten> valuesOf(String path, Zxid since) {
         return logs.stream()
                 .flatMap(log -> TxnLog.valuesWritten(log).stream())
@@ -96,7 +100,7 @@ public final class Stored {
                 .toList();
     }
 
-    /** The creations and deletions of that znode after that transaction, oldest first. */
+    /** The creations and deletions of the znode after the transaction {@code since}, oldest first. */
     public List<TreeChange> changesOf(String path, Zxid since) {
         return logs.stream()
                 .flatMap(log -> TxnLog.treeChanges(log).stream())
@@ -105,9 +109,9 @@ public final class Stored {
     }
 
     /**
-     * What each transaction since that time did to these znodes and their descendants, oldest first.
+     * The writes to {@code roots} and their descendants since the given time, with one list for each transaction, oldest first.
      *
-     * @param clients the names of some sessions, whose ends are listed too
+     * @param clients client names by session id. The result also lists the ends of these sessions.
      */
     public List<List<Write>> transactionsBelow(Set<String> roots, Instant since, Map<Long, String> clients) {
         return ZnodeWrites.of(logs, since, roots, clients);
