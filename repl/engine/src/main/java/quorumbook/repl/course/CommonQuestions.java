@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 import quorumbook.lessons.LessonId;
 
-/** Reads the rows of {@code lessons/questions.md}, which every edition has. */
+/** Reads the table of common questions in {@code lessons/questions.md}. */
 public final class CommonQuestions {
     private static final Pattern LESSON = Pattern.compile("]\\(([a-z0-9/-]+)\\.md\\)");
 
-    /** @param english one line of Markdown */
+    /**
+     * One row of the table: a question, and the lessons that the row links to.
+     *
+     * @param english the question, as one line of Markdown
+     */
     public record Entry(String english, List<LessonId> lessons) {}
 
     private CommonQuestions() {}

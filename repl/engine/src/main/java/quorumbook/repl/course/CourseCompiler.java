@@ -51,7 +51,9 @@ final class CourseCompiler {
         return load(classes, sources);
     }
 
-    /** Part of the cache key. javac inlines the kit's constants, so another build of the kit needs a new compilation. */
+    /**
+     * Identifies the build of the exercise API (the kit), for the cache key. javac inlines its constants, so a new build must recompile.
+     */
     private static String kitVersion() throws IOException {
         java.net.URLConnection kit =
                 Objects.requireNonNull(Lab.class.getResource("Lab.class")).openConnection();
@@ -117,7 +119,7 @@ final class CourseCompiler {
                 return Optional.empty();
             }
             Lab lab = type.asSubclass(Lab.class).getConstructor().newInstance();
-            // Call these now, because a mistake in them would otherwise show only in the middle of a lesson.
+            // Call these methods now, because a mistake in them would otherwise show only in the middle of a lesson.
             lab.cluster(lab.given(1));
             lab.checks();
             return Optional.of(lab);

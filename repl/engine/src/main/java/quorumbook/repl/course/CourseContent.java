@@ -58,7 +58,7 @@ public final class CourseContent {
     }
 
     /**
-     * The course in that folder, or else the built-in one.
+     * Opens the course in {@code folder}, or the built-in course if {@code folder} is empty.
      *
      * @throws quorumbook.repl.course.CourseException for a mistake in the course
      */
@@ -131,7 +131,10 @@ public final class CourseContent {
         return lesson;
     }
 
-    /** Empty for a lesson that cannot be read, so that an author's draft does not stop the grading of other exercises. */
+    /**
+     * The lesson's Java run blocks. Empty if the lesson cannot be read, so that an author's draft does not stop the grading of other
+     * exercises.
+     */
     public List<Block.Run> javaExamples(LessonId id) {
         try {
             return lesson(id).runs().stream()
@@ -142,7 +145,7 @@ public final class CourseContent {
         }
     }
 
-    /** The lesson as the core path shows it. A chapter's first and last lesson may differ there, which moves the chapter's texts. */
+    /** The lesson as the core path shows it. A chapter's opening and closing texts go to its first and last lesson on that path. */
     public Lesson lessonOnCorePath(LessonId id) {
         return syllabus.withChapterText(new LessonReader(folderWith(id + ".md")).read(id), syllabus.core()::contains);
     }
@@ -179,7 +182,7 @@ public final class CourseContent {
         return stageBefore(id).map(this::firstStage).orElse(id);
     }
 
-    /** The exercise, or else the cluster that the lesson names for its run blocks. */
+    /** The {@link Lab} that provides the lesson's servers: its exercise, or else the cluster that the lesson names for its run blocks. */
     public Optional<Lab> servers(LessonId id) {
 
         return lab(id).or(() ->
@@ -200,7 +203,10 @@ public final class CourseContent {
         return answer(id, 0);
     }
 
-    /** The model answer for the attempt with that seed: a drill has one for each cause. */
+    /**
+     * The model answer for the attempt with that seed. In a {@link Drill}, the seed selects the cause to diagnose, and each cause has its
+     * own answer.
+     */
     public Optional<String> answer(LessonId id, long seed) {
         String name = lab(id).orElse(null) instanceof Drill drill
                 ? drill.answerName("answer", drill.causes().drawnBy(seed))
@@ -218,12 +224,12 @@ public final class CourseContent {
         return read(folder.resolve(file)).map(Translator.current()::comments);
     }
 
-    /** For the site's front page: a line that names a wrong answer, and then those of its lines that may be published. */
+    /** Code for the site's front page: a line that names a wrong answer, followed by the lines of that answer that may be published. */
     public Optional<String> failureExcerpt(LessonId id) {
         return read(lesson(id).source().resolveSibling(id.name() + ".failure.jsh"));
     }
 
-    /** The inputs of the site's recorded run, with its captions as comments. */
+    /** The script of the demo on the course's web site: the input lines, with the captions as comments. */
     public Optional<String> demoScript(LessonId id) {
         return read(lesson(id).source().resolveSibling(id.name() + ".demo.jsh"));
     }

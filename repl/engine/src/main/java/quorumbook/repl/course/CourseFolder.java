@@ -25,9 +25,9 @@ import quorumbook.repl.file.Sha256;
 /**
  * A course that has been compiled and validated. Its code runs in this process, with the user's rights.
  *
- * @param sources its Java files
- * @param labs the exercises that they define
- * @param digest a hash of the syllabus and the sources, which decide verdicts; it excludes the lessons' text
+ * @param sources the course's Java files
+ * @param labs the exercises that those files define
+ * @param digest a hash of what decides verdicts: the syllabus and the sources, but not the lessons' text
  */
 public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, List<Lab> labs, String digest) {
     /** Folders of a course that hold no exercises: its answers, and what an IDE builds. */
@@ -86,7 +86,9 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
                 .toList();
     }
 
-    /** Whether the other folder contains the course, or is within one of its tracks. Reads only the syllabus. */
+    /**
+     * Whether {@code other} contains the course at {@code root}, or is inside one of the course's track folders. Reads only the syllabus.
+     */
     public static boolean overlaps(Path root, Path other) {
         try {
             Path real = other.toRealPath();
@@ -99,7 +101,7 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
         }
     }
 
-    /** The folders that hold its lessons and its Java. */
+    /** The track folders, which hold the course's lessons and Java. */
     public List<Path> tracks() {
         return tracks(root, syllabus);
     }

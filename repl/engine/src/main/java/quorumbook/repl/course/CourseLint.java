@@ -26,7 +26,10 @@ import quorumbook.repl.file.SavedText;
 
 /** Verifies that a course's syllabus, lessons and exercises refer to the same things. */
 final class CourseLint {
-    /** Only the ids of the built-in lessons of 1.0.0 are reserved. A course may have used an id before a later built-in lesson did. */
+    /**
+     * Only the ids of the built-in lessons of release 1.0.0 (generation 1) are reserved. A course may already use the id of a newer
+     * built-in lesson.
+     */
     private static final int LAST_RESERVED_GENERATION = 1;
 
     private final CourseFolder course;
@@ -57,7 +60,10 @@ final class CourseLint {
         return CourseCompiler.source(lab.getClass().getName(), course.sources());
     }
 
-    /** Checks that a project lists all exercises whose id begins with its own, because the grader gives them the project's package. */
+    /**
+     * Checks that a project (an exercise in several stages) lists as its stages all exercises whose id begins with the project's id. The
+     * grader gives all those exercises the project's Java package.
+     */
     private void stages(Lab lab) {
         Project.containing(lab).ifPresent(project -> {
             Set<LabId> named = course.labs().stream()

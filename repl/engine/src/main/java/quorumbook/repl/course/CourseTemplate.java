@@ -26,7 +26,7 @@ public final class CourseTemplate {
 
     private CourseTemplate() {}
 
-    /** Writes into a folder that is empty or does not exist, and returns the files. */
+    /** Writes the course into a folder that is empty or does not exist, and returns the written files. */
     public static List<Path> write(Path folder) throws IOException {
         List<Path> written = new ArrayList<>();
         for (String name : FILES) {

@@ -32,7 +32,7 @@ public final class Glossary {
     private static final String INFO_TEXT =
             "\\bINFO\\b.*?(?=\\b(?:WARN|ERROR|FATAL|[\\w.$]{1,200}(?:Exception|Error))\\b|$)";
 
-    /** The parts of a log line that contain a term, but are not about it. */
+    /** Matches the parts of a log line that contain a glossary term, but are not about that term. */
     public static final Pattern FALSE_TERMS =
             Pattern.compile(String.join("|", KAFKA_LOG_FIELD, JDK_CLASS_NAME, ZOOKEEPER_RECONNECTS, INFO_TEXT));
 
@@ -54,9 +54,11 @@ public final class Glossary {
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
     /**
+     * The explanation of one error or setting.
+     *
      * @param terms names of exceptions, error codes and settings
      * @param messages regular expressions for the letters and digits of the error's messages, in lower case
-     * @param symptoms the same for messages that accompany many errors
+     * @param symptoms regular expressions of the same form, for messages that accompany many errors
      * @param english one paragraph of Markdown
      */
     public record Entry(
@@ -92,10 +94,11 @@ public final class Glossary {
     }
 
     /**
-     * A row of {@code synonyms.yaml}.
+     * A row of {@code synonyms.yaml}: a subject that a learner can search for under several names.
      *
      * @param english the names, separated by commas
-     * @param entry a term of the entry that explains it, or empty
+     * @param entry a term of the glossary entry that explains the subject, or empty
+     * @param isIgnored whether the names are stop words, which are left out of a search query
      */
     public record Subject(String english, List<LessonId> lessons, String entry, boolean isIgnored) {
         /** The text to translate. It has a label, because a bare name would share its translation with the same word in a lesson. */
@@ -103,7 +106,7 @@ public final class Glossary {
             return SUBJECT_LABEL + english;
         }
 
-        /** In English and in that language. */
+        /** The subject's names, in English and in {@code language}. */
         public List<String> names(Translator language) {
             return Stream.of((english + "," + language.lookUp(source()).replace(SUBJECT_LABEL, "")).split("[,，、]"))
                     .map(String::strip)
@@ -182,7 +185,7 @@ public final class Glossary {
         return Stream.of(message.split("…")).map(Glossary::lettersAndDigits).collect(Collectors.joining(GAP));
     }
 
-    /** An entry, and the one of its terms that fits the error. */
+    /** An entry, and its term that best fits the error. */
     public record Explanation(String term, Entry entry) {}
 
     /**

@@ -29,9 +29,9 @@ import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.JavaParsing;
 
 /**
- * Finds the sentences of {@code onFailure} and {@code promise} that would never be shown. A sentence is selected by the exact wording of an
- * expectation, so that wording must occur elsewhere in the exercise's code, or in the kit. Only literals are compared, because a constant
- * that both places share cannot differ.
+ * Finds the failure headlines that an exercise declares with {@code onFailure} or {@code promise}, but that would never be shown. A
+ * headline is selected by the exact wording of a check's expectation, so that wording must occur elsewhere in the exercise's code, or in
+ * the exercise API (the kit). Only literals are compared, because a constant that both places share cannot differ.
  */
 public final class UnmatchedHeadlines {
     private static final List<String> FOLDERS_WITH_EXPECTATIONS = List.of("kit", "search", "search/inject", "worker");
@@ -91,7 +91,7 @@ public final class UnmatchedHeadlines {
         }.scan(unit, null);
     }
 
-    /** In both methods, the expectation is the argument before the last. */
+    /** Whether the literal is the expectation in a call of {@code onFailure} or {@code promise}, that is, the argument before the last. */
     private static boolean selectsSentence(TreePath literal) {
         return literal.getParentPath().getLeaf() instanceof MethodInvocationTree call
                 && call.getMethodSelect() instanceof MemberSelectTree method
@@ -101,7 +101,10 @@ public final class UnmatchedHeadlines {
                         == call.getArguments().size() - 2;
     }
 
-    /** The kit's class files as one string, a character per byte. A distribution has no sources, but these have all constants. */
+    /**
+     * The kit's class files as one string, a character per byte. A distribution has no sources, but the class files contain all string
+     * constants.
+     */
     private static String classFilesOfKit() throws IOException, URISyntaxException {
         Path location = Path.of(Headline.class
                 .getProtectionDomain()
@@ -128,7 +131,7 @@ public final class UnmatchedHeadlines {
         return bytes.toString();
     }
 
-    /** The encoding begins with the length, so a part of a constant does not match. */
+    /** Encodes the text as a class file does. The encoding begins with the length, so a substring of a constant does not match. */
     private static String asInClassFile(String text) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new DataOutputStream(bytes).writeUTF(text);
