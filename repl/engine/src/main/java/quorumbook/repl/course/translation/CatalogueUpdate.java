@@ -22,8 +22,9 @@ import org.fedorahosted.tennera.jgettext.MessageHashKey;
 import quorumbook.repl.i18n.PoFiles;
 
 /**
- * The catalogues of one language, merged with the current English texts as {@code msgmerge} would. A translation follows its text to
- * another file. It becomes fuzzy if the text has changed, and obsolete if the text is gone, so none is lost.
+ * The gettext catalogues of one language, merged with the current English texts as {@code msgmerge} would. If an English text moves to
+ * another file, its translation moves too. A translation becomes fuzzy if the text has changed, and obsolete if the text is gone, so no
+ * translation is lost.
  */
 public final class CatalogueUpdate {
     private static final double MIN_SIMILARITY = 0.6;
@@ -43,7 +44,11 @@ public final class CatalogueUpdate {
     /** @param problem empty unless the translation is invalid */
     public record Finding(Path file, Kind kind, String english, String problem) {}
 
-    /** @param folder named after its language; it need not exist */
+    /**
+     * Merges the catalogues in {@code folder} with the English texts, which are grouped by catalogue name.
+     *
+     * @param folder named after its language; it need not exist
+     */
     public CatalogueUpdate(Path folder, Map<String, List<SourceText>> english) {
         Map<Path, Catalog> before = new TreeMap<>();
         PoFiles.in(folder).forEach(file -> before.put(file, PoFiles.read(file)));
@@ -112,7 +117,7 @@ public final class CatalogueUpdate {
                 .filter(old -> similarity(old, entry) >= MIN_SIMILARITY);
     }
 
-    /** The Dice coefficient of their words. */
+    /** The Dice coefficient of the words in the two English texts. */
     private static double similarity(Message one, Message other) {
         Set<String> words = Set.copyOf(List.of(one.getMsgid().split("\\W+")));
         Set<String> others = Set.copyOf(List.of(other.getMsgid().split("\\W+")));
@@ -154,7 +159,7 @@ public final class CatalogueUpdate {
         return findings.stream().filter(finding -> finding.kind() == kind).toList();
     }
 
-    /** Lists the entries that need an update after the English has changed. It omits missing ones if there are many. */
+    /** Lists the entries that need an update after the English has changed. If many entries have no translation, they are only counted. */
     public String entriesToUpdate() {
         boolean fewAreMissing = findings(Kind.MISSING).size() <= MAX_MISSING_LISTED;
         String advice = findings(Kind.OUTDATED).isEmpty()

@@ -100,7 +100,10 @@ public final class Extractor {
 
     private Extractor() {}
 
-    /** For a teacher's course, its own lessons and Java. For the built-in course, also the program's messages. */
+    /**
+     * Returns the texts by catalogue name: those of the course's own lessons and Java and, for the built-in course, also Quorumbook's
+     * messages.
+     */
     public static Map<String, List<SourceText>> extract(CourseContent content, Path home) throws IOException {
         Extractor extractor = new Extractor();
         if (content.customFolder().isEmpty()) {
@@ -127,7 +130,7 @@ public final class Extractor {
         return extractor.catalogues;
     }
 
-    /** The teacher's pages describe the mistakes of a class with these sentences. */
+    /** Adds the description of each wrong answer in the folder. The teacher's pages use these descriptions for the mistakes of a class. */
     private void addWrongAnswers(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return;
