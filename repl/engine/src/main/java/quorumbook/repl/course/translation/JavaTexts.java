@@ -37,8 +37,8 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the translatable string literals of Java files: phrases, and single words that are passed as text. It uses heuristics, because
- * claims and phase names are unmarked literals in the authors' API.
+ * Finds the translatable string literals of Java files: phrases, and single words that are passed to a method that displays them. It uses
+ * heuristics, because exercises pass texts such as a check's claim as plain literals, with no marker for translation.
  */
 final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private static final Pattern TAKES_TEXT = Pattern.compile(
@@ -94,7 +94,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return found;
     }
 
-    /** The string fields of the top-level classes, by their qualified names. */
+    /** Adds the string fields of the file's top-level classes to {@code constants}, by their qualified names. */
     private static void addConstants(CompilationUnitTree unit, Map<String, String> constants) {
         for (Tree declaration : unit.getTypeDecls()) {
             if (declaration instanceof ClassTree type) {
@@ -109,7 +109,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         }
     }
 
-    /** A choice of a question may be a constant of the same package. */
+    /** Collects the choices in {@code AnswerType.oneOf(…)} that are not literals, but constants from the same package. */
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         if (callee(call).equals("AnswerType.oneOf")) {
@@ -130,7 +130,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return null;
     }
 
-    /** The parser has already joined literals that are concatenated with +. */
+    /** Collects a string literal if it is translatable. The parser has already joined literals that are concatenated with +. */
     @Override
     public @Nullable Void visitLiteral(LiteralTree literal, @Nullable Void unused) {
         if (literal.getValue() instanceof String text) {
@@ -139,7 +139,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 value = value.getParentPath();
             }
             if (isText(text, value)) {
-                // Note.of appends a subject to a name that ends with a space, so the text needs a placeholder.
+                // Note.of appends its argument to a text that ends with a space, so such a text needs a placeholder.
                 boolean takesSubject = text.endsWith(" ")
                         && NAMES_A_NOTE
                                 .matcher(callee(value.getParentPath().getLeaf()))
@@ -186,7 +186,10 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 && call.getArguments().indexOf(value.getLeaf()) == 0;
     }
 
-    /** The words of {@code oneOf("a", "b")}, and those that a form such as "a, b or c" lists. */
+    /**
+     * Adds the words that a learner can give as an answer: those of {@code oneOf("a", "b")}, and those in a description such as "a, b or
+     * c".
+     */
     private void addAnswerWords(String text, TreePath value) {
         String callee = callee(value.getParentPath().getLeaf());
         if (callee.equals("AnswerType.oneOf") || (callee.equals("AnswerType.of") && isFirstArgument(value))) {
@@ -206,7 +209,10 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return tree instanceof NewClassTree creation ? creation.getIdentifier().toString() : "";
     }
 
-    /** The translator's note: the call with its arguments. For a span it is the enclosing call, as a span may be part of a sentence. */
+    /**
+     * The note for the translator: the call that takes the literal, with its arguments. For a {@code Span} (styled text) the note shows the
+     * enclosing call, because a span may be only part of a sentence.
+     */
     private String note(LiteralTree literal, TreePath user) {
         Tree shown = (callee(user.getLeaf()).startsWith("Span.") ? user.getParentPath() : user).getLeaf();
         if (!(shown instanceof MethodInvocationTree call)) {

@@ -5,13 +5,17 @@ import java.util.regex.Pattern;
 /**
  * An English text that needs a translation.
  *
- * @param note what a translator should know: where it is used, and what its arguments are
+ * @param isAnswer whether the text is a word that a learner can type as the answer to a question
+ * @param note what a translator should know: where the text is used, and what its arguments are
  */
 public record SourceText(String english, boolean isAnswer, String note) {
     private static final Pattern NO_PROSE = Pattern.compile("`[^`]*`|\\$\\{[\\w-]+}");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
 
-    /** Matches a template without words. It needs a translation too, because its full stop or semicolon differs by language. */
+    /**
+     * Matches a template that has only placeholders and a full stop or semicolon. It is translated too, because punctuation differs by
+     * language.
+     */
     private static final Pattern PUNCTUATED = Pattern.compile("(\\{\\d} ?)*[.;]( ?\\{\\d})*");
 
     public SourceText {
