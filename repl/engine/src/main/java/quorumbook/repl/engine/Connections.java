@@ -46,7 +46,10 @@ public record Connections(
         return new Connections("", "", Map.of());
     }
 
-    /** Placeholder addresses, which only determine the imports and predefined names for such a cluster. Nothing can connect to them. */
+    /**
+     * Placeholder addresses for the kinds of server in {@code cluster}. They only select the imports and predefined names, and cannot be
+     * connected to.
+     */
     public static Connections ofShape(ClusterSpec cluster) {
         return new Connections(placeholder(cluster, NodeId.Kind.ZK), placeholder(cluster, NodeId.Kind.KAFKA), Map.of());
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Receives a running program's output, and supplies its input. The engine's threads call it while {@code evaluate}
- * waits. {@link #line} may block, and is interrupted when the program is.
+ * Receives a running program's output, and supplies its input. The engine's threads call it while the learner's Java is being evaluated.
+ * {@link #line} may block, and is interrupted when the program is interrupted.
  */
 public interface Output {
     /** Receives text from standard output. It may be any fragment, not only whole lines. */
@@ -14,12 +14,12 @@ public interface Output {
     /** Receives text from standard error. */
     void err(String text);
 
-    /** Whole lines that say why a job has failed. */
+    /** Receives whole lines that say why a background job has failed. */
     default void failure(String text) {
         err(text);
     }
 
-    /** The stack trace of a tool's error, whose cause has been printed. */
+    /** Receives the stack trace of a command-line tool's error, after the cause has been printed. */
     default void stackTrace(List<String> lines) {}
 
     /** Supplies the next line of the program's standard input. Empty means the end of input. */
@@ -35,10 +35,10 @@ public interface Output {
         return 0;
     }
 
-    /** An asynchronous event, such as a watch that fired. It may come at any time. */
+    /** Receives an asynchronous event, such as a watch that fired. It may be called at any time. */
     void event(String sentence);
 
-    /** An event that only reports a change of a client's connection. */
+    /** Receives an event that only reports a change of a client's connection. */
     default void connectionEvent(String sentence) {
         event(sentence);
     }

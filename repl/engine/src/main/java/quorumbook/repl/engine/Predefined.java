@@ -12,8 +12,8 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.PredefinedImports;
 
 /**
- * The Java that exists before the learner types any: imports, the variables {@code zk} and {@code admin}, and methods.
- * Their implementations are in {@code quorumbook.agent}, and {@code Preloader} declares each when it is first needed.
+ * The Java that is already declared when the learner starts typing: imports, the variables {@code zk} and {@code admin}, and methods. Their
+ * implementations are in {@code quorumbook.agent}, and {@code Preloader} adds each declaration when it is first needed.
  */
 public final class Predefined {
     public static final List<String> IMPORTS = imports(PredefinedImports.JDK);
@@ -25,7 +25,9 @@ public final class Predefined {
     public static final List<String> GIVEN =
             List.of("String given(String name) { return quorumbook.agent.Given.value(name); }");
 
-    /** For programs that create their own clients. Each worker may be given other addresses. */
+    /**
+     * Methods that return the servers' addresses, for programs that create their own clients. Each worker may be given different addresses.
+     */
     public static final List<String> ADDRESSES = List.of(
             "String connectString() { return quorumbook.agent.Given.connectString(); }",
             "String bootstrapServers() { return quorumbook.agent.Given.bootstrapServers(); }");
@@ -46,8 +48,8 @@ public final class Predefined {
             CONSUMER + "(String group, " + MORE + ") { return quorumbook.agent.GivenKafka.consumer(group, more); }");
 
     /**
-     * A new predefined variable needs a constant here and its name in {@link #NAMES}. {@code Preloader} declares it,
-     * {@link #CLIENTS} must name it, and {@code HelpCommand} lists its help page.
+     * To add a predefined variable, add a constant like this one, and its name to {@link #NAMES} and {@link #CLIENTS}. Also declare the
+     * variable in {@code Preloader}, and list its help page in {@code HelpCommand}.
      */
     public static final PredefinedVariable ZK = new PredefinedVariable(
             "zk", "org.apache.zookeeper.ZooKeeper zk;", "zk = quorumbook.agent.GivenZooKeeper.open();");
@@ -84,7 +86,10 @@ public final class Predefined {
 
     /** A variable that is declared early but initialized only when it is first mentioned, since connecting takes time. */
     public record PredefinedVariable(String name, String declaration, String initializer) {
-        /** A variant that opens the client without assigning it, because a program of source files gets the client from the agent. */
+        /**
+         * A variant that opens the client without assigning the variable, because a program made of .java files gets the client from the
+         * agent JVM.
+         */
         public PredefinedVariable forSourceFilesOnly() {
             return new PredefinedVariable(
                     name, declaration, "{" + initializer.substring(initializer.indexOf('=') + 1) + "}");
@@ -121,7 +126,10 @@ public final class Predefined {
         return names;
     }
 
-    /** Detects clients by name, because JShell does not report the types inside a snippet. Programs use javac's types instead. */
+    /**
+     * Whether the snippet mentions a client. This compares names, because JShell does not report the types inside a snippet. For programs,
+     * javac's types are used instead.
+     */
     public static boolean namesAClient(String snippet) {
         return new JavaWords(snippet).names().anyMatch(CLIENT_WORDS::contains);
     }
@@ -130,7 +138,7 @@ public final class Predefined {
         return importsFor(BOTH);
     }
 
-    /** A class that has the predefined names as static members, for source files. */
+    /** A class that has the predefined names as static members, for use in the learner's .java files. */
     public static JavaFile workbookClass() {
         return new JavaFile(
                 "Workbook.java",
