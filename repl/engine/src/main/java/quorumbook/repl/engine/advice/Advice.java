@@ -13,7 +13,7 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.MainMethod;
 
-/** Adds advice to the results of one shell. */
+/** Adds advice for beginners to the compiler errors and other results of one JShell session. */
 public final class Advice {
     /** Error codes that can follow from an unresolved name, because javac then does not know its exceptions and methods. */
     public static final Set<String> AFTER_UNRESOLVED =
@@ -39,7 +39,7 @@ public final class Advice {
     }
 
     /**
-     * Adds the explanation and the repair to a message of javac's, if there are any.
+     * Adds advice to a javac error, if any is known: an explanation and how to correct the code.
      *
      * @param source what the problem's offsets refer to
      */
@@ -64,7 +64,7 @@ public final class Advice {
                 .orElse(problems);
     }
 
-    /** Where a brace is probably missing or extra, if their numbers differ. */
+    /** The error for a brace that is probably missing or extra, if the numbers of opening and closing braces differ. */
     public static Optional<CompileProblem> unbalancedBrace(String source) {
         return Braces.problem(source);
     }
@@ -72,7 +72,7 @@ public final class Advice {
     /**
      * The errors of a program, without those that only say that another of its declarations has failed or comes later.
      *
-     * @param declared the names that it declares outside of classes
+     * @param declared the names that the program declares outside of classes
      */
     public static List<CompileProblem> causes(List<CompileProblem> errors, List<String> declared) {
         boolean hasUnresolved =
@@ -86,7 +86,11 @@ public final class Advice {
         return causes.isEmpty() ? direct : causes;
     }
 
-    /** @param missing the unresolved references of a declaration, as JShell names them: {@code class NoNodeException} */
+    /**
+     * Advice on the first unresolved reference for which any is known.
+     *
+     * @param missing the unresolved references of a declaration, as JShell names them: {@code class NoNodeException}
+     */
     public static Optional<String> aboutMissing(List<String> missing) {
         return missing.stream()
                 .flatMap(each ->
@@ -110,7 +114,7 @@ public final class Advice {
         return advice.isEmpty() ? clause : Texts.of("{0}. {1}", clause, advice);
     }
 
-    /** The rejection of source files, with improved messages. */
+    /** The result for source files that do not compile, with improved error messages. */
     public static Result rejection(String input, List<CompileProblem> errors) {
         String source = JavaSources.of(input)
                 .flatMap(sources -> sources.textOf(errors.get(0).file()))

@@ -16,7 +16,7 @@ final class AmbiguousImports {
 
     /**
      * The single-type import that resolves the ambiguity. The learner's own import wins. If both imports are predefined, as for
-     * {@code Consumer}, the type arguments decide: Kafka's type has two and the JDK's has one.
+     * {@code Consumer}, the number of type arguments decides: Kafka's type has two and the JDK's type has one.
      */
     static Optional<String> importFor(CompileProblem problem, List<String> ownImports) {
         Matcher both = BOTH.matcher(problem.message());

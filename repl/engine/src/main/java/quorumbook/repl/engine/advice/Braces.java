@@ -18,7 +18,11 @@ final class Braces {
     private final List<Line> lines;
     private final Deque<Block> open = new ArrayDeque<>();
 
-    /** @param code without indentation and comments; it begins at the offset {@code start} */
+    /**
+     * One line of the source that contains code.
+     *
+     * @param code without indentation and comments; it begins at the offset {@code start}
+     */
     private record Line(int indent, int start, String code) {
         int end() {
             return start + code.length();
@@ -58,7 +62,9 @@ final class Braces {
         return code.chars().map(each -> each == '{' ? 1 : each == '}' ? -1 : 0).sum();
     }
 
-    /** The declarations up to this offset have all their closing braces, however they are indented. */
+    /**
+     * The end offset of the last line after which all braces are closed. No brace is missing before it, whatever the indentation suggests.
+     */
     private int endOfBalancedCode() {
         int depth = 0;
         int end = 0;
@@ -134,7 +140,10 @@ final class Braces {
         return indent < margin || (indent == margin && !line.closes());
     }
 
-    /** The error for an unmatched closing brace. An indented body above it shows that the opening brace is missing. */
+    /**
+     * The error for an unmatched closing brace. If an indented body is above that brace, the error may report a missing opening brace
+     * instead.
+     */
     private CompileProblem unopened(Line closing, int at) {
         int header = lines.indexOf(closing) - 1;
         while (header >= 0 && lines.get(header).indent() > closing.indent()) {

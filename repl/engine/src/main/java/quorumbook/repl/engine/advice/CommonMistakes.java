@@ -19,8 +19,8 @@ import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.Placeholders;
 
 /**
- * The explanation and the repair for an error that beginners often get. javac's diagnostic code selects them. Its API does not give a
- * message's arguments, so names and types are read from the English text.
+ * Gives advice on a compiler error that beginners often get: an explanation, and how to correct the code. javac's diagnostic code selects
+ * the advice. javac's API does not give a message's arguments, so names and types are read from the English text.
  *
  * @param source what the problem's offsets refer to
  */
@@ -94,7 +94,7 @@ record CommonMistakes(CompileProblem problem, String source) {
         };
     }
 
-    /** Inspects the source line, because the parser's error codes only name the token that it expected. */
+    /** Advice on a syntax error. It inspects the source line, because the parser's error codes only name the expected token. */
     private Optional<String> syntax() {
         String line = problem.lineText().strip();
         Optional<String> placeholder = found(new JavaWords(line).code(), "[(,=]\\s*(" + Placeholders.PATTERN + ")");
@@ -275,8 +275,8 @@ record CommonMistakes(CompileProblem problem, String source) {
                         each -> each.chars().filter(c -> c == ',').count()))
                 .limit(MAX_OVERLOADS)
                 .toList();
-        // JShell's wrapper class, which is the type of a misplaced "this", has an empty name. That error has its own
-        // advice.
+        // ",," is an argument type with an empty name: JShell's wrapper class, the type of a misplaced "this". That
+        // error has its own advice.
         return forms.isEmpty() || problem.summary().contains(",,")
                 ? Optional.empty()
                 : message("The arguments must fit one of its forms, such as {0}.", String.join("; ", forms));

@@ -10,7 +10,7 @@ import quorumbook.lessons.Nearest;
 
 /** Finds the class or member of the JDK or a client library that the learner may have meant. It loads but never initializes classes. */
 final class LibraryNames {
-    /** Imported classes whose nested classes and constants tutorials use by their simple names. */
+    /** Imported classes that contain nested classes or constants which tutorials often write without the outer class's name. */
     private static final List<String> OWNERS = List.of(
             "org.apache.zookeeper.KeeperException",
             "org.apache.zookeeper.CreateMode",
@@ -27,7 +27,7 @@ final class LibraryNames {
             "java.util.concurrent.TimeUnit",
             "java.util.Map");
 
-    /** Packages that are not imported. */
+    /** Packages that are not imported by default, and in which an unresolved class name is looked up. */
     private static final List<String> PACKAGES = List.of(
             "java.util.concurrent.atomic",
             "java.util.concurrent.locks",
@@ -45,7 +45,7 @@ final class LibraryNames {
 
     private LibraryNames() {}
 
-    /** How to write a class or a constant that is not found by its simple name. */
+    /** Advice on how to qualify or import a class or a constant that the compiler does not find by its simple name. */
     static Optional<String> advice(String name) {
         if (!name.matches("[A-Z]\\w+")) {
             return Optional.empty();
@@ -64,7 +64,7 @@ final class LibraryNames {
                         .findFirst());
     }
 
-    /** Suggests a public member of that class for one that it does not have. */
+    /** Suggests the public member of the class that the learner may have meant by {@code written}. */
     static Optional<String> memberMeant(String className, String written) {
         List<String> members = members(className);
         return members.stream()
