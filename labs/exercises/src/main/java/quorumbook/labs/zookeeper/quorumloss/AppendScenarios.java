@@ -30,7 +30,7 @@ import quorumbook.labs.workload.TreeWalk;
  * @param reader a client that is connected to the leader, as the workers are, so that no read is stale
  */
 record AppendScenarios(NodeId leader, ZooKeeper reader) {
-    /** How many requests are lost in a row. This exceeds the retry limits that programs usually have: 3, 5, 10 or 20 attempts. */
+    /** How many requests are lost in a row: more than the usual retry limits of 3, 5, 10 and 20 attempts. */
     private static final int LOSSES = 22;
 
     static final String ID = "order-1";
@@ -40,7 +40,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
 
     private static final String OTHER_ID = "reorder-1";
 
-    /** Connects a new reader to the current leader, which may have changed. The reader's new session sees all earlier writes. */
+    /** Connects a new reader to the current leader, which may have changed. A new session sees all earlier writes. */
     static AppendScenarios withCurrentLeader(Trial trial) throws Exception {
         NodeId leader = Ensembles.awaitLeader(trial.cluster());
         return new AppendScenarios(

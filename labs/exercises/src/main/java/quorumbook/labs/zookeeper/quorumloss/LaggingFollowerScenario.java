@@ -23,10 +23,7 @@ import quorumbook.labs.program.Halt;
  * itself is delayed, by pausing the other two followers.
  */
 final class LaggingFollowerScenario {
-    /**
-     * Limits each wait while two followers are paused. After {@code syncLimit} ticks the leader would step down, and the lagging follower
-     * would close its connections.
-     */
+    /** Limits each wait for the lag. After {@code syncLimit} ticks the leader steps down, and the follower closes its connections. */
     private static final Duration MAX_LAG = Duration.ofSeconds(2);
 
     private final Case run;
@@ -83,10 +80,7 @@ final class LaggingFollowerScenario {
         AppendScenarios.withCurrentLeader(run).expectOnce(run, log, AppendScenarios.ID);
     }
 
-    /**
-     * Whether this request is the program's first write. This method sees each request before the server does, so it also sets
-     * {@link #waitsForLeader} when a later request is a write or a sync.
-     */
+    /** Also sets {@link #waitsForLeader} at a later write or sync, because this predicate sees each request before the server. */
     private boolean isFirstWrite(ClientRequest request) {
         boolean writes = request.is(RequestKind.WRITE);
         if (firstWrite.isDone() && (writes || request.operation().equals("sync"))) {

@@ -47,10 +47,7 @@ final class OutageScript {
     static final Note<Boolean> RETURNED_EARLY = Note.flag("append returned without a majority");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    /**
-     * Long enough for a connection attempt to fail. A client with one address tries to connect at least every two seconds, and fails its
-     * waiting requests after a failed attempt.
-     */
+    /** Time for one connection attempt to fail the waiting requests. A client with one address retries at least every two seconds. */
     private static final Duration FAILED_ATTEMPT = Duration.ofMillis(2_500);
 
     private final Trial trial;
