@@ -43,10 +43,7 @@ import quorumbook.labs.workload.Counter;
 
 /** The learner restarts three servers, one at a time and the leader last, while a client writes. */
 public final class RollingRestart extends Exercise {
-    /**
-     * The first leader. It is the same in every attempt, because a submission refers to servers by name. It is not zk3, so that restarting
-     * in numeric order is wrong.
-     */
+    /** Fixed for every attempt, because a submission names its servers. Not zk3, so that restarting in numeric order is wrong. */
     private static final NodeId LEADER = NodeId.zk(2);
 
     private static final List<NodeId> SERVERS = List.of(NodeId.zk(1), LEADER, NodeId.zk(3));
@@ -259,10 +256,7 @@ public final class RollingRestart extends Exercise {
                         .actual("the order was {0}, which can force a second election", order);
     }
 
-    /**
-     * Checks that each follower was back before the next server stopped. A follower that rejoined in the first epoch was back in time,
-     * because the first leader still had its majority then.
-     */
+    /** A follower that rejoined in the first epoch was back in time, because the first leader still had its majority then. */
     private static Verdict majorityWasKept(Evidence evidence) {
         Elections elections = new Elections(evidence);
         elections.requireSettled();
