@@ -3,10 +3,7 @@ package quorumbook.labs.zookeeper.scheduler;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Polling;
 
-/**
- * The scenarios of the scheduler's first stage, in which a single master assigns tasks to workers, and no worker dies while the master
- * runs.
- */
+/** The scenarios of the scheduler's first stage: one master assigns tasks to workers, and no worker dies while the master runs. */
 final class AssignScenarios extends SchedulerScenario {
     AssignScenarios(Case run) throws Exception {
         super(run);

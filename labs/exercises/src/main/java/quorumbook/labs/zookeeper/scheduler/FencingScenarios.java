@@ -6,10 +6,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Worker;
 
-/**
- * Scenarios in which the scheduler's first master is paused and replaced. Cases share JVMs, so a pause does not stop the master's process,
- * but only blocks its traffic in both directions.
- */
+/** Scenarios that pause and replace the first master. Cases share JVMs, so a pause only blocks its traffic, in both directions. */
 final class FencingScenarios extends SchedulerScenario {
     /** How the paused master loses its znode in the election. */
     enum Loss {
@@ -62,10 +59,7 @@ final class FencingScenarios extends SchedulerScenario {
         masters.expectInElection(second);
     }
 
-    /**
-     * Pauses the first master before a request. Its successor is killed before it assigns a task, so that only fencing can make the paused
-     * master's late request fail.
-     */
+    /** Pauses the first master. Its successor is killed before it assigns a task, so that only fencing can reject the late request. */
     private Disturbance pause() {
         return Disturbance.change(
                         "{0} pauses, with its next request on the way",
@@ -103,8 +97,8 @@ final class FencingScenarios extends SchedulerScenario {
         try {
             first.link().pass();
         } catch (ClusterException e) {
-            // The link forwards again, but pass() throws because the link has delayed no traffic: the master's only
-            // request is blocked in the disturbance.
+            // The link forwards again, but throws because it has delayed nothing: the master's only request is blocked
+            // in the disturbance.
         }
     }
 

@@ -38,9 +38,7 @@ final class Jobs {
         this.root = root;
     }
 
-    /**
-     * Creates the znodes that any stage of the scheduler project needs, so that a solution of a later stage also passes the earlier stages.
-     */
+    /** Creates the znodes of all stages of the project, so that a solution of a later stage also passes the earlier stages. */
     void createLayout() throws KeeperException, InterruptedException {
         apply(Stream.of(TASKS, WORKERS, ASSIGN, DONE, ELECTION, "epoch")
                 .map(name -> create(path(name), "", CreateMode.PERSISTENT))

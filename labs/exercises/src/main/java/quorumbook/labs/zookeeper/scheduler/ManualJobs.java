@@ -20,10 +20,7 @@ import quorumbook.labs.kit.Project;
 import quorumbook.labs.kit.RunningSystem;
 import quorumbook.labs.kit.Trial;
 
-/**
- * Simulates the scheduler's clients and workers for the {@code /system} command. These workers finish their tasks on a timer, whereas in a
- * fault search the scenario decides when a task finishes.
- */
+/** Simulates the scheduler's clients and workers for the {@code /system} command. These workers finish their tasks on a timer. */
 final class ManualJobs implements AutoCloseable {
     private static final int TASK_SECONDS = 5;
 

@@ -11,10 +11,7 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 import quorumbook.labs.kit.Worker;
 
-/**
- * The actions that a random walk (a case with randomly chosen steps) may apply to the scheduler's masters. Also checks that only one master
- * writes.
- */
+/** The actions that a random walk (a case with random steps) applies to the scheduler's masters. Checks that only one master writes. */
 final class MasterActions {
     private static final int MAX_RUNNING = 3;
 
@@ -24,11 +21,7 @@ final class MasterActions {
     private final Set<Worker> removedByOperator = new HashSet<>();
     private Map<Worker, MasterState> lastSeen = Map.of();
 
-    /**
-     * A master's state at one call of {@link #expectOneWriter}.
-     *
-     * @param isActive whether the master has changed an assignment while it owned these election znodes
-     */
+    /** A master's state at one call of {@link #expectOneWriter}. It is active if it has changed an assignment while owning these znodes. */
     private record MasterState(List<Masters.ElectionZnode> owned, int requests, boolean isActive) {}
 
     private interface Condition {
@@ -96,10 +89,7 @@ final class MasterActions {
         return election.stream().anyMatch(znode -> znode.belongsTo(master));
     }
 
-    /**
-     * Whether the master is first in the election. The walk deletes only that master's znode, because the lesson does not require a standby
-     * to notice such a deletion.
-     */
+    /** The walk deletes only the first master's znode, because the lesson does not require a standby to notice such a deletion. */
     private boolean isFirst(Worker master, List<Masters.ElectionZnode> election) {
         return election.stream().limit(1).anyMatch(znode -> znode.belongsTo(master));
     }

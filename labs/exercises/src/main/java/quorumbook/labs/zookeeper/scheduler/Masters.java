@@ -20,10 +20,7 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.text.WorkerNames;
 
-/**
- * The scheduler's masters in one case, which are the instances of the learner's program. Each master is a {@link Worker} of the kit. The
- * scheduler's own workers, which run tasks, are simulated by {@link Jobs}.
- */
+/** The scheduler's masters in one case. Each is a {@link Worker} that runs the learner's program. {@link Jobs} simulates task workers. */
 final class Masters {
     private static final Set<String> WRITES = Set.of("create", "delete", "setData", "multi");
 
@@ -66,10 +63,7 @@ final class Masters {
         return List.copyOf(running);
     }
 
-    /**
-     * Starts the master, and waits briefly until it has set a watch or sent a few requests, so that its start-up does not count against the
-     * next timeout.
-     */
+    /** Starts the master, and waits for a watch or a few requests, so that its start-up does not count against the next timeout. */
     Worker start(Worker master) throws Exception {
         launch(master);
         run.bench()
@@ -83,10 +77,7 @@ final class Masters {
         return master;
     }
 
-    /**
-     * Ignores an exception of this master until {@link #expectToRun} is called. The caller can then count the exception against a different
-     * claim.
-     */
+    /** Ignores an exception of this master until {@link #expectToRun} is called, so that it can count against a different claim. */
     void ignoreFailure(Worker master) {
         running.remove(master);
     }
@@ -124,10 +115,7 @@ final class Masters {
         }
     }
 
-    /**
-     * Reads the failure first, because a disturbance may kill the master between the two calls, and that kill is not a failure of the
-     * program.
-     */
+    /** Reads the failure first, because a disturbance may kill the master between the two calls, and a kill must not count. */
     private boolean hasFailed(Worker master) {
         return master.failure().isPresent() && isRunning(master);
     }
@@ -215,16 +203,13 @@ final class Masters {
         return writtenPaths(master, from, to).anyMatch(path -> path.startsWith(jobs.path(Jobs.ASSIGN, "")));
     }
 
-    /** Whether all sessions of the master are alive. A master may have several, and any of them may have owned its election znode. */
+    /** Tests every session of the master, because a master may have several, and any of them may have owned its election znode. */
     private boolean hasSession(Worker master) {
         Set<Long> alive = SessionProbe.alive(run.cluster(), run.bench().clock()).alive();
         return master.link().handshakes().stream().allMatch(each -> alive.contains(each.granted()));
     }
 
-    /**
-     * The paths of the master's successful writes. A multi has either only reads or only writes, and its recorded path is that of its first
-     * operation that is not a version check.
-     */
+    /** A multi has only reads or only writes. Its recorded path is the path of its first operation that is not a version check. */
     private Stream<String> writtenPaths(Worker master, int from, int to) {
         return run.requests(master).stream()
                 .limit(to)

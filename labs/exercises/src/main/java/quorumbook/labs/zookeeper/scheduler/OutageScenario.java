@@ -9,10 +9,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.zookeeper.scheduler.SchedulerWalk.Stage;
 
-/**
- * The scenario of the extended check (an optional, stricter check) of every scheduler stage. A master loses requests or its session. It
- * must keep working, or throw an exception without blocking the other masters.
- */
+/** The extended check of each stage: a master loses requests or its session, and must keep working or throw without blocking others. */
 final class OutageScenario extends SchedulerScenario {
     private final ZooKeeperFaults faults;
     private final Stage stage;
@@ -29,7 +26,7 @@ final class OutageScenario extends SchedulerScenario {
             return outages;
         }
         // Only the extended check starts two masters at once. In the ordinary check, the first master is active before
-        // a second master starts.
+        // a second starts.
         Search overtaking = Claim.EXTENDED
                 .holdsWhen("two masters start at the same time", run -> new OlderSessionScenario(run).play())
                 .independent()
@@ -97,10 +94,7 @@ final class OutageScenario extends SchedulerScenario {
         die(Stream.of("w1", "w2").filter(tracker::isBusy).findFirst().orElse("w3"));
     }
 
-    /**
-     * Ends the faults, and expects the master to work. The new task is submitted last, because its watch event could make a master catch up
-     * on work that it had dropped.
-     */
+    /** The new task is submitted last, because its watch event could make a master catch up on work that it had dropped. */
     private void expectWorking() throws Exception {
         then(faults::end);
         expectRecovered();

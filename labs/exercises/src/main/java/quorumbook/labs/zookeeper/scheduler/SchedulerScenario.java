@@ -11,10 +11,7 @@ import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/**
- * The steps, disturbances and expectations for the scenarios of the scheduler project, in which the learner's master assigns tasks to
- * workers.
- */
+/** The steps, disturbances and expectations for the scenarios of the scheduler project, whose master assigns tasks to workers. */
 abstract class SchedulerScenario {
     final Case run;
     final Jobs jobs;
@@ -31,10 +28,7 @@ abstract class SchedulerScenario {
         this.first = masters.add();
     }
 
-    /**
-     * Starts the first master with two workers. Afterwards worker w1 runs two tasks and w2 has no task, whichever way the master chooses
-     * workers.
-     */
+    /** Starts the first master. Afterwards worker w1 runs two tasks and w2 has no task, whichever way the master chooses workers. */
     final void startWithBusyWorker() throws Exception {
         join("w1");
         submit();

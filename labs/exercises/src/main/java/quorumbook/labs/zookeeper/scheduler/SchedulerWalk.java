@@ -8,10 +8,7 @@ import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 
-/**
- * A random walk (a case with randomly chosen steps) over the actions of the scheduler's clients and workers, and the invariants that it
- * checks. Each stage of the project allows more actions than the previous stage.
- */
+/** A random walk (a case with random steps) by clients and workers, with its invariants. Later scheduler stages allow more actions. */
 final class SchedulerWalk extends SchedulerScenario {
     enum Stage {
         ASSIGN,
@@ -85,8 +82,8 @@ final class SchedulerWalk extends SchedulerScenario {
                         "worker {0} finishes its oldest task", this::busyWorkers, jobs::finishTask)
                 .weight(2);
         if (stage == Stage.ASSIGN) {
-            // In the first stage a task finishes only while the master is idle, because the race with a finishing task
-            // is taught in the second stage.
+            // The race with a finishing task is only taught in the second stage, so here a task finishes only while the
+            // master is idle.
             finish.whenIdle();
         }
     }

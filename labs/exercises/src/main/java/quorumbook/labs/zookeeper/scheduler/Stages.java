@@ -90,10 +90,7 @@ final class Stages {
                 .setUp(bench -> new Jobs(bench, bench.given().value(ROOT)).createLayout());
     }
 
-    /**
-     * The claim that the requirements of the earlier stages still hold. It depends on {@code added}, the stage's new claim, so that the
-     * solution of the previous stage earns no points.
-     */
+    /** Depends on {@code added}, the stage's new claim, so that the solution of the previous stage earns no points. */
     static Claim earlierPromises(Claim added) {
         return Claim.of("earlier-promises-hold", "the promises of the earlier stages still hold")
                 .after(added);

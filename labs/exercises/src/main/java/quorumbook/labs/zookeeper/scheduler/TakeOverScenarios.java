@@ -7,10 +7,7 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/**
- * The scenarios of the scheduler's third stage, in which one of several masters crashes. The first master is active before the second
- * starts.
- */
+/** The scenarios of the scheduler's third stage: one of several masters crashes. The first master is active before the second starts. */
 final class TakeOverScenarios extends SchedulerScenario {
     private final Worker second;
 
@@ -34,10 +31,7 @@ final class TakeOverScenarios extends SchedulerScenario {
         expectWaiting(third);
     }
 
-    /**
-     * Expects the standby to change nothing. The active master is killed first but keeps its session, because otherwise it could do all
-     * work before a wrong standby does, and the standby's mistake would go unnoticed.
-     */
+    /** Kills the active master first. Otherwise it could do all work before a wrong standby does, and so hide the standby's mistake. */
     private void expectWaiting(Worker standby) throws Exception {
         masters.kill(first);
         submit();

@@ -51,10 +51,7 @@ final class TaskTracker {
         return tracker;
     }
 
-    /**
-     * Waits until the tracker has processed all changes so far. The callback of a sync runs after the watch events that arrived before its
-     * reply.
-     */
+    /** Waits until all changes so far are processed. The sync callback runs after the watch events that preceded its reply. */
     void catchUp() throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
         client.sync(
@@ -83,10 +80,7 @@ final class TaskTracker {
                 .toList();
     }
 
-    /**
-     * Lets this worker's folder remain for a while after its death, because a master never sees a worker that joins and dies between two of
-     * the master's requests.
-     */
+    /** Lets this worker's folder remain for now, because a master can miss a worker that joins and dies between two requests. */
     synchronized void mayGoUnnoticed(String worker) {
         unnoticed.add(worker);
     }
