@@ -27,10 +27,7 @@ import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Trial;
 
-/**
- * The experiment that the learner's predictions are compared with. A client requests a session timeout below the server's minimum, creates
- * an ephemeral znode, and stops sending.
- */
+/** The experiment that tests the predictions: a client requests too short a timeout, creates an ephemeral znode, and stops sending. */
 final class KilledClient {
     static final Question<Long> GRANTED =
             new Question<>("timeout-granted", "Which session timeout does the client get, in ms?", AnswerType.millis());
@@ -108,8 +105,8 @@ final class KilledClient {
         Prediction<Long> prediction = prediction(evidence, GONE);
         long granted = evidence.get(GRANTED_MILLIS);
         long measured = evidence.get(GONE_MILLIS);
-        // The client's last message may have been a ping a third of the timeout before the kill, so the znode can be
-        // deleted that much earlier.
+        // The client's last message may have been a ping a third of the timeout before the kill, so the session can
+        // expire earlier.
         long least = (granted * 2 + 2) / 3;
         long most = granted + 2 * TICK_MILLIS;
         long answer = prediction.value();

@@ -28,10 +28,7 @@ final class Registration {
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(8);
     private static final Duration REGISTER_WITHIN = Duration.ofSeconds(15);
 
-    /**
-     * The connection is cut for the session timeout minus this margin. The margin also covers the client's idle time before the cut, and
-     * its delay before it reconnects.
-     */
+    /** A cut lasts the session timeout minus this margin, which covers the client's idle time before the cut and its reconnect delay. */
     private static final Duration CUT_MARGIN = Duration.ofMillis(4500);
 
     /** The time that a wrong program gets to register a second time in reaction to an event. */
@@ -190,10 +187,7 @@ final class Registration {
         return awaitNewEntry();
     }
 
-    /**
-     * Makes the client report Expired while its old znode still exists. The exercise allows the program to create a new znode beside the
-     * old znode.
-     */
+    /** Makes the client report Expired while its old znode still exists. The exercise allows a new znode beside the old znode. */
     void renewAfterEarlyExpiry(Entry entry) throws Exception {
         present.remove(entry.znode().path());
         EarlyExpiry.inflict(run, worker, folder);
