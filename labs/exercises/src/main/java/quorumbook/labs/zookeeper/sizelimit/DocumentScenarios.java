@@ -13,11 +13,11 @@ import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.probe.SessionProbe;
 
-/** The scenarios for store and load. They use small documents where they can, because a server keeps large writes in memory. */
+/** The scenarios for the learner's store and load. Most use small documents, because a server keeps large writes in memory. */
 final class DocumentScenarios {
     private static final int LARGEST = 3_000_000;
 
-    /** Needs two chunks or more, and leaves a remainder with the usual chunk sizes. */
+    /** A document of this length needs two chunks or more, and its last chunk is not full with the usual chunk sizes. */
     private static final int LARGE = 1_050_001;
 
     private static final int SMALL = 20_000;
@@ -56,7 +56,7 @@ final class DocumentScenarios {
         }
     }
 
-    /** Selects only some writes: a program with small chunks sends many of one kind, and a load after each would take too long. */
+    /** Selects only some writes, because a program with small chunks sends many, and a load after each write would take too long. */
     private static Predicate<ClientRequest> sampled() {
         Map<String, Integer> counts = new ConcurrentHashMap<>();
         return request -> {
@@ -72,7 +72,8 @@ final class DocumentScenarios {
         loadWith(run, documents, Disturbance.change("reader pauses here, and writer stores twice", () -> {
             long began = System.nanoTime();
             documents.storeDuringPause(SMALL);
-            // Each store may take the whole pause, and after two slow ones the paused reader would lose its connection.
+            // Each store may take the whole pause, and after two slow stores the paused reader would lose its
+            // connection.
             if (System.nanoTime() - began < Documents.PAUSE.toNanos() / 2) {
                 documents.storeDuringPause(LARGE);
             }
@@ -103,7 +104,7 @@ final class DocumentScenarios {
         documents.loadAndStoreAtOnce(SMALL);
     }
 
-    /** After a store that threw, either document may be the current one. Its leftover chunks must not get into the next document. */
+    /** If store throws, the old or the new document may be current. Leftover chunks must not become part of the next document. */
     static void storeSurvives(Case run, ZooKeeperFaults faults) throws Exception {
         Documents documents = new Documents(run);
         documents.store(SMALL);

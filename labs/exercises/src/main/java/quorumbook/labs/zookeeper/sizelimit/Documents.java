@@ -13,9 +13,9 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
 
-/** The writer and the reader of one case. They generate and hash the documents themselves, so a history holds only digests. */
+/** The writer and the reader of one case. Both workers generate or hash documents in their own code, so a history holds only digests. */
 final class Documents {
-    /** The time for a call during a pause. After 6.7 s, the paused client would give up its connection. */
+    /** The timeout for one client's call while the other client is paused. After 6.7 s, the paused client would drop its connection. */
     static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final String DROP_PADDING = """
@@ -23,7 +23,7 @@ final class Documents {
             while (end > 0 && loaded[end - 1] == 0) end--;
             if (loaded != null) loaded = java.util.Arrays.copyOf(loaded, end);""";
 
-    /** Set once the first claim has failed, so that a program that pads its last chunk with zeros fails only that claim. */
+    /** Set if {@link SizeLimit#LOADED} has failed, so that a program that pads its last chunk with zeros fails only that claim. */
     private final boolean ignoresPadding;
 
     private final Case run;

@@ -7,7 +7,9 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Znodes;
 
-/** The experiment for both questions: the largest value that fits into a request, and one byte more. */
+/**
+ * Tests the learner's predictions about ZooKeeper's packet limit: writes the largest value that fits into a request, then one byte more.
+ */
 final class PacketLimit {
     /** The default of jute.maxbuffer. */
     static final int BYTES = 0xfffff;
@@ -16,7 +18,7 @@ final class PacketLimit {
     static final Note<Long> LARGEST = Note.number("largest value");
     static final Note<String> RESULT_BEYOND_LIMIT = Note.text("result of one byte more");
 
-    /** The request's id and type, the lengths of path and value, and the version. */
+    /** The bytes for the request's id and type, for the lengths of path and value, and for the version. */
     private static final int SET_DATA_OVERHEAD = 5 * Integer.BYTES;
 
     private PacketLimit() {}

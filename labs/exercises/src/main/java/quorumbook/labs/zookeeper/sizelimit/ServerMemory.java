@@ -7,7 +7,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.kit.Trial;
 
-/** Frees the memory in which a server keeps chunks that have been deleted. */
+/** Frees the memory in which a ZooKeeper server still caches the deleted chunks of the learner's large documents. */
 final class ServerMemory {
     /** A server keeps its last 500 writes and its last 400 replies to getData in memory, whatever their size. */
     private static final int KEPT_BY_THE_SERVER = 500;

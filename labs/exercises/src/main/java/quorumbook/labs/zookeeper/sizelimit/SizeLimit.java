@@ -12,7 +12,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** The limit of about 1 MB on a packet, and a larger document that is stored as chunks and a manifest. */
+/** Teaches ZooKeeper's packet limit of about 1 MB. The learner stores a larger document as chunks and a manifest. */
 public final class SizeLimit extends Exercise {
     /** The cases share JVMs, which have 128 MB in the sandbox. */
     private static final int PARALLELISM = 4;
