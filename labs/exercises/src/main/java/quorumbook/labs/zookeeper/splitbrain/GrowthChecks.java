@@ -20,7 +20,7 @@ import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.Role;
 
-/** Judges the learner's steps, and the ensemble that they have led to. */
+/** Judges how the learner grew an ensemble from three servers to five: whether each step was safe, and whether the result is right. */
 final class GrowthChecks {
     static final Note<Long> LOST = Note.number("acknowledged writes lost");
 

@@ -19,7 +19,7 @@ import quorumbook.labs.observe.Role;
  * needs a majority of its own list.
  */
 record ServerLists(Map<String, List<String>> byServer) {
-    /** The list in a server's file, recorded before each start. It applies only if that start succeeds. */
+    /** The server list in a server's configuration file, recorded before each start. The list applies only if that start succeeds. */
     static final Note<List<String>> IN_FILE = Note.words("server list of ", " ");
 
     static final List<String> OLD = List.of("zk1", "zk2", "zk3");
@@ -48,7 +48,7 @@ record ServerLists(Map<String, List<String>> byServer) {
         return byServer.getOrDefault(server, List.of());
     }
 
-    /** Two quorums without a common server, if any way to cut the network in two leaves one on each side. */
+    /** Two quorums without a common server, if some split of the network into two sides leaves a quorum on each side. */
     Optional<List<Quorum>> disjointQuorums() {
         return IntStream.range(0, 1 << ALL.size())
                 .mapToObj(cut -> Stream.of(cut, ~cut)

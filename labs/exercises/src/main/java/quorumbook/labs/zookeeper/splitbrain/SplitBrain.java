@@ -43,8 +43,8 @@ import quorumbook.labs.workload.Counter;
 import quorumbook.labs.workload.ZooKeeperClient;
 
 /**
- * The learner grows an ensemble from three servers to five by editing their files. The checks judge the server lists after each step, so an
- * unsafe step fails even if no network failure occurred at that moment.
+ * The learner grows an ensemble from three servers to five by editing their configuration files. The checks judge the server lists after
+ * each step, so an unsafe step fails even if no network failure occurred at that moment.
  */
 public final class SplitBrain extends Exercise {
     private static final NodeId LEADER = NodeId.zk(2);
@@ -104,7 +104,7 @@ public final class SplitBrain extends Exercise {
         return EditableSettings.NONE.with("server.N", "\\{(zk[1-5])}(:participant)?(;\\{\\1\\.client})?");
     }
 
-    /** Records the server's list before it starts. Rejects a mistyped line, because the list would then not show who can vote. */
+    /** Records the server's member list before it starts. Rejects a mistyped server.N setting, which would falsify the list of voters. */
     @Override
     public void supply(Bench bench, NodeId server) {
         ServerConfig config = new ServerConfig(bench, server);
