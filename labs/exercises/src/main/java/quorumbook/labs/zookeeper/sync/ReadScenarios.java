@@ -25,16 +25,16 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.program.Reach;
 
 /**
- * The scenarios, in which the program reads from one follower. The follower is isolated until a request waits for the leader, so no
- * amount of sleeping or reading again gets a newer value.
+ * The scenarios for the learner's {@code readLatest}, which reads from one follower. To make the follower lag, a scenario isolates it until
+ * a request waits for the leader, so a program cannot get a newer value by sleeping or by reading again.
  *
  * @param writer a client of the leader
- * @param followerClient a client of the follower, which proves that it lags
+ * @param followerClient a client of the follower, used to prove that the follower lags
  */
 record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient) {
     private static final String MISSING = "null";
     private static final Duration INTERVAL = Duration.ofMillis(50);
-    /** A request that is outstanding in this many polls in a row waits for the leader: the follower answers others sooner. */
+    /** A request that is outstanding in this many consecutive polls waits for the leader, because local reads are answered sooner. */
     private static final int POLLS_IN_A_ROW = 4;
 
     static ReadScenarios in(Trial trial) throws Exception {
@@ -117,8 +117,8 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient
                 () -> run.step(
                         "another client sets the znode to 12", () -> writer.setData(path, "12".getBytes(UTF_8), -1)));
         if (run.hasFailed(Sync.WORKS)) {
-            // The first claim may have failed on a missing znode, so skip the steps that would count that mistake
-            // again.
+            // Sync.WORKS may have failed because the program mishandles a missing znode, so skip the steps that would
+            // count that again.
             expectNoWrite(run, reader);
             return;
         }
@@ -128,7 +128,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient
                 reader,
                 path,
                 () -> run.step("another client creates the znode with 15", () -> create(path, "15")));
-        // The new znode has the same version as the old one, which exposes a program that relies on the version.
+        // The new znode has the same version as the deleted znode, which exposes a program that relies on the version.
         readAfter(
                 run,
                 reader,
@@ -173,7 +173,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient
                 result);
     }
 
-    /** Also returns if the call ends. Polling the server detects every way to wait for the leader, such as opening a session. */
+    /** Waits until the call ends or waits for the leader. Polling the server detects every such wait, even for a new session. */
     private void awaitRequestToLeader(Case run, Worker reader) throws Exception {
         AtomicInteger inARow = new AtomicInteger();
         run.await(

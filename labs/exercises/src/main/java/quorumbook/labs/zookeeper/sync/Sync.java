@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** A read that sees other clients' writes, although its server lags behind the leader. */
+/** The learner writes {@code readLatest}, which must see other clients' writes even if its server lags behind the leader. */
 public final class Sync extends Exercise {
     private static final NodeId LEADER = NodeId.zk(2);
 
