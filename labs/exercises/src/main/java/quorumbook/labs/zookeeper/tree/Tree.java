@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.TreeChecks;
 
-/** Paths, data and children. The root's czxid proves that the learner did not delete everything and rebuild the tree from scratch. */
+/** The learner edits a tree of znodes. The root's czxid proves that the learner did not delete the whole tree and rebuild it. */
 public final class Tree extends Exercise {
     private static final Note<Long> ROOT_CZXID = Note.number("root-czxid");
     private static final String OLD = "$root/$old";
