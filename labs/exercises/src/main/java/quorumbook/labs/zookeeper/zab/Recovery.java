@@ -15,7 +15,7 @@ import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.TreeChange;
 import quorumbook.labs.observe.Zxid;
 
-/** Reads the transaction logs, and lets two different majorities recover from the same files. */
+/** Reads the transaction logs after the learner's two writes, and restarts two different majorities from the same data files. */
 final class Recovery {
     static final NodeId LEADER = NodeId.zk(3);
     static final String MAJORITY = "majority";
@@ -26,7 +26,7 @@ final class Recovery {
     static final Note<List<String>> ALIVE = Note.words("servers that are not down", " ");
     static final Note<List<String>> CHILDREN = Note.words("znodes on zk2 after the recovery", " ");
 
-    /** This server has logged neither write, so the data that it serves has come from the new leader. */
+    /** This server has logged neither of the learner's two writes, so any such write that it serves has come from the new leader. */
     private static final NodeId BEHIND = NodeId.zk(2);
 
     private static final List<NodeId> SERVERS = List.of(NodeId.zk(1), BEHIND, LEADER);

@@ -28,7 +28,7 @@ import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.kit.Znodes;
 
-/** The learner gets one write logged by a majority and one only by the leader, and predicts which writes survive two recoveries. */
+/** The learner makes two writes, one logged by a majority and one only by the leader, and predicts which survive two recoveries. */
 public final class Zab extends Exercise {
     /** The leader waits a day for paused followers, so that the outcome does not depend on how fast the learner types. */
     private static final ServerSettings SETTINGS =
