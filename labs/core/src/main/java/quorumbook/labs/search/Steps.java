@@ -18,7 +18,7 @@ public final class Steps {
 
     private Steps() {}
 
-    /** The steps of these events alone, without what the workers' diagnostics add. */
+    /** The steps of these events alone, without the Kafka client calls that the workers recorded as diagnostics. */
     public static List<Step> of(List<Event> events) {
         List<Step> steps = new ArrayList<>();
         int requests = 0;
@@ -34,7 +34,7 @@ public final class Steps {
         return steps;
     }
 
-    /** The request's text. A history stores the version -1 as it was sent, and this shows it as "any version". */
+    /** The request's text, in which the znode version -1 is shown as "any version". */
     public static String textOf(Event.Requested request) {
         String text = request.describe();
         return text.endsWith(ANY_VERSION)

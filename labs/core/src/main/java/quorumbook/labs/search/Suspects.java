@@ -11,7 +11,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Step;
 
-/** Finds the steps that a failure probably concerns. A heuristic is enough: they only decide what a shortened example keeps. */
+/** Guesses which steps are related to a failure. A wrong guess only affects which steps a shortened timeline keeps. */
 final class Suspects {
     private static final int MAX_COMPARED = 20;
 
@@ -23,7 +23,10 @@ final class Suspects {
         this.values = values;
     }
 
-    /** The indices of the writes, reports and calls that the failure names, of the last error, and of a default watcher's last event. */
+    /**
+     * Returns the indices of the related steps: the writes, reports and calls that the failure message mentions, the last error, and the
+     * last event that only a default watcher got.
+     */
     static Set<Integer> among(List<Step> steps, FailureValues values) {
         Suspects all = new Suspects(steps, values);
         return Stream.of(
@@ -36,7 +39,10 @@ final class Suspects {
                 .collect(Collectors.toSet());
     }
 
-    /** Among the steps that best match the failure's names: the same write by two different workers, or else the last two steps. */
+    /**
+     * Takes the steps that best match the words and ids that differ between the expected and the actual text. Of those steps, it returns
+     * the same write by two different workers, or else the last two.
+     */
     private List<Integer> writes() {
         Set<String> wrong = values.wrongNames();
         long[] matches = steps.stream()
@@ -59,7 +65,7 @@ final class Suspects {
         return first.text().equals(second.text()) && !first.worker().equals(second.worker());
     }
 
-    /** The text in which the failure's names are searched. Polls count too, because a lost record occurs only in a poll. */
+    /** The text of a step in which the differing words and ids are searched. Polls count too: a lost record occurs only in a poll. */
     private String data(Step step) {
         if (Dependencies.isWrite(step)) {
             return step.event() instanceof Event.Requested request ? request.path() + " " + step.text() : step.text();
@@ -70,7 +76,7 @@ final class Suspects {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Whether the step reports a wrong state. {@link #writes} cannot find a state such as {@code []}, because it contains no name. */
+    /** Whether the step reports a wrong state. {@link #writes} cannot match a state such as {@code []}, which has no word or id. */
     private boolean isWrongState(Step step) {
         return step.event() instanceof Event.Reported report
                 && !report.what().equals("processed")

@@ -11,7 +11,9 @@ import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** Adds thread names to the steps of a worker whose threads race. Two threads alone are no race: most programs with a watcher have two. */
+/**
+ * Adds thread names to the steps of a worker whose threads race. Having two threads is not a race: most programs with a watcher have two.
+ */
 public final class ThreadRaces {
     /** The expected text of the failure that occurs when two calls of {@code report} overlap. */
     public static final String ORDERED_REPORTS = "an older report cannot come after a newer one";
@@ -32,7 +34,7 @@ public final class ThreadRaces {
                 .toList();
     }
 
-    /** The later one of the two reports that have overlapped. */
+    /** If the failure is an overlap of two {@code report} calls, returns the later report as the cause. */
     static Optional<Findings.Cause> cause(List<Step> steps, Event failure) {
         int[] reports = IntStream.range(0, steps.size())
                 .filter(index -> steps.get(index).event() instanceof Event.Reported)
@@ -65,7 +67,7 @@ public final class ThreadRaces {
         return step.event() instanceof Event.ClientCalled called ? called.call().thread() : Optional.empty();
     }
 
-    /** Whether, within one call, another thread acted on the same subject between this step and the next step of the same thread. */
+    /** Whether another thread acted on the same {@link #subject} between this step and its thread's next step or the call's end. */
     private static boolean isOvertaken(List<Step> steps, int index) {
         Step first = steps.get(index);
         for (int next = index + 1; next < steps.size() && !first.thread().isEmpty(); next++) {
@@ -89,7 +91,7 @@ public final class ThreadRaces {
                 && subject(one).equals(subject(other));
     }
 
-    /** The znode, the kind of report, or the client's method. */
+    /** The thing that a step acts on: the znode, the kind of report, or the client's method. */
     private static String subject(Step step) {
         if (step.event() instanceof Event.Requested request) {
             return request.path().isEmpty() ? request.operation() : request.path();

@@ -2,13 +2,16 @@ package quorumbook.labs.search;
 
 import java.util.List;
 
-/** The points that a case has passed, in order. */
+/** The points at which a fault could be injected, in the order in which one case passed them. */
 public record Trace(Plan plan, List<Visit> visits) {
     public Trace {
         visits = List.copyOf(visits);
     }
 
-    /** The visits that this case's disturbance caused: those after it, except the final ones that the undisturbed case also has. */
+    /**
+     * The points that the program passed while it recovered from the first fault: all points after that fault, except the common suffix
+     * with the run without faults.
+     */
     List<Visit> recovery(Trace undisturbed) {
         Point disturbed = firstPoint();
         List<Visit> now = after(disturbed);
@@ -23,12 +26,12 @@ public record Trace(Plan plan, List<Visit> visits) {
         return now.subList(0, now.size() - common);
     }
 
-    /** Where the first disturbance was planned. */
+    /** The point at which the plan injects its first fault or pause. */
     Point firstPoint() {
         return plan.injections().get(0).point();
     }
 
-    /** Whether the first disturbance was the pause of an interleaved call. */
+    /** Whether the first injection paused a worker, so that another worker's call could interleave with it. */
     boolean isInterleaved() {
         return visits.stream()
                 .anyMatch(visit -> visit.point().equals(firstPoint()) && visit.kind() != Visit.Kind.PLAIN);

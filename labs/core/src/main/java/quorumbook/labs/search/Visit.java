@@ -2,9 +2,9 @@ package quorumbook.labs.search;
 
 import java.util.List;
 
-/** A point that a run has passed, with everything that could have been injected there. */
+/** A point that a run has passed, with the faults and pauses that could have been injected there. */
 public record Visit(Point point, List<Injection> possible, Kind kind) {
-    /** For two interleaved calls, the choice of cases depends on which requests only read. */
+    /** Whether the point is a read or a write in one of two interleaved calls, or else {@code PLAIN}. The planner skips some reads. */
     public enum Kind {
         PLAIN,
         INTERLEAVED_READ,

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The random choices for one step of a walk. Each choice is a hash, and not the next value of a generator. So if an action is possible in
- * one run and not in another, the other choices stay the same.
+ * The random choices for one step of a random walk (a random sequence of actions). Each choice is a hash, not the next value of a
+ * generator. So if an action is possible in one run and not in another, the other choices stay the same.
  */
 public record WalkDraws(int walk, int position) {
-    /** Some bugs need many actions of one kind, or none of another. So each walk scales the weight of each kind by one of these. */
+    /** Each walk multiplies each action kind's weight by one of these factors, as some bugs need many or no actions of a kind. */
     private static final List<Double> EMPHASIS = List.of(0.3, 1.0, 1.0, 2.5);
 
     private static final double SHARE_AT_ONCE = 0.25;
     private static final double SHARE_WHEN_IDLE = 0.2;
 
-    /** See {@link WalkStep#requests}. */
+    /** Draws how many requests each worker may send before this step, or {@link WalkStep#IDLE}. */
     public int requests(int most) {
         SplittableRandom random = random(position, "requests");
         double kind = random.nextDouble();
@@ -24,7 +24,7 @@ public record WalkDraws(int walk, int position) {
         return kind < SHARE_WHEN_IDLE + SHARE_AT_ONCE ? 0 : 1 + random.nextInt(most);
     }
 
-    /** The kind with the lowest rank is chosen. That happens in proportion to its weight, as in weighted rendezvous hashing. */
+    /** Draws a rank for a kind of action. The lowest rank wins, with a probability proportional to the weight (rendezvous hashing). */
     public double rankOfKind(String kind, int weight) {
         double emphasis = EMPHASIS.get(random(-1, kind).nextInt(EMPHASIS.size()));
         return -StrictMath.log(1 - random(position, kind).nextDouble()) / (weight * emphasis);

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A random walk.
+ * The plan of a random walk: a case that performs a random sequence of actions.
  *
- * @param number its seed, counted from 1
- * @param steps empty if they are still to be drawn from the seed
+ * @param number the walk's seed, counted from 1
+ * @param steps empty if the steps are still to be drawn from the seed
  */
 public record WalkPlan(int number, List<WalkStep> steps) {
     public WalkPlan {
@@ -30,7 +30,7 @@ public record WalkPlan(int number, List<WalkStep> steps) {
         return new WalkPlan(number, kept);
     }
 
-    /** The steps that both plans contain. Both must be parts of the same walk. */
+    /** The steps that both plans contain. Both plans must be subsequences of the same walk. */
     WalkPlan intersection(WalkPlan other) {
         return without(step -> other.steps.stream().noneMatch(each -> each.position() == step.position()));
     }

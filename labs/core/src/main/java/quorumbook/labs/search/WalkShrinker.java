@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 public final class WalkShrinker {
     private static final int CHUNKS = 8;
 
-    /** Runs candidates. */
+    /** Runs shortened walks. */
     public interface Runner {
-        /** Returns those that failed like the original, each with only the steps that happened. Returns none once the time is up. */
+        /** Returns the candidates that failed like the original walk, each with only its executed steps. Empty once the time is up. */
         List<WalkPlan> failing(List<WalkPlan> candidates) throws Exception;
     }
 
@@ -40,7 +40,7 @@ public final class WalkShrinker {
         return (walk.steps().size() + CHUNKS - 1) / CHUNKS;
     }
 
-    /** Suffixes of the walk, as the cause is usually near its end. They include the whole walk: if that passes, shrinking is useless. */
+    /** Suffixes of the walk, as the cause is usually near its end. The whole walk is included: if it passes, shrinking is useless. */
     private static Stream<WalkPlan> suffixes(WalkPlan walk) {
         int size = walk.steps().size();
         return IntStream.iterate(size, kept -> kept > 1, kept -> kept / 2)
@@ -65,7 +65,7 @@ public final class WalkShrinker {
                 .toList();
     }
 
-    /** Chunks that can be removed one at a time can often be removed together. The shortest candidate comes first. */
+    /** Combines the failing candidates, shortest result first: chunks that can be removed singly can often be removed together. */
     private static List<WalkPlan> intersections(List<WalkPlan> failing) {
         List<WalkPlan> common = new ArrayList<>();
         for (WalkPlan each : failing) {

@@ -8,10 +8,10 @@ package quorumbook.labs.search;
  * @param requests how many requests each worker may send after the previous step, or {@link #IDLE}
  */
 public record WalkStep(int position, String action, int requests) {
-    /** The step waits until the program has finished its work, and the invariants are checked before it. */
+    /** A value of {@code requests}: the step waits until the program is idle, and the invariants are checked before the step. */
     public static final int IDLE = -1;
 
-    /** This step after its predecessor is removed. It adds the predecessor's requests, to keep its place among the program's requests. */
+    /** Adds the request count of a removed previous step, so that this step keeps its place among the program's requests. */
     WalkStep delayedBy(int earlier) {
         return new WalkStep(position, action, earlier == IDLE || requests == IDLE ? IDLE : earlier + requests);
     }

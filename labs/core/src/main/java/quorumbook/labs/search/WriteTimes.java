@@ -12,8 +12,9 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 
 /**
- * Assigns times to the servers' writes, to order them among the events of a case. A server records whole milliseconds, and a program sends
- * several requests in one millisecond. So a write gets the time of the event that shows it, or else the end of its millisecond.
+ * Assigns times to the writes in the servers' logs, to order them among the events of a case. A server records whole milliseconds, and a
+ * program sends several requests in one millisecond. So a write gets the time of the reply or other event that reveals the write, or else
+ * the end of its millisecond.
  */
 public final class WriteTimes {
     static final Set<String> ZOOKEEPER_WRITES = Set.of("create", "setData", "delete", "multi");
@@ -58,7 +59,7 @@ public final class WriteTimes {
                 .toList();
     }
 
-    /** The transactions of a worker are in the order of its successful writes. */
+    /** The time of the reply to this write. A worker's transactions are matched, in order, with its successful write requests. */
     private Optional<Instant> replyTo(Write write) {
         for (int index = nextOfWorker.getOrDefault(write.client(), 0); index < events.size(); index++) {
             if (events.get(index) instanceof Event.Requested request

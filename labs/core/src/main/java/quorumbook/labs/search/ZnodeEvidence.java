@@ -42,7 +42,7 @@ final class ZnodeEvidence {
         };
     }
 
-    /** Whether the reply depends on that write. A write request that the server refused also counts as a read. */
+    /** Whether the request's reply depends on the write. A write request that the server refused also counts as a read. */
     static boolean reads(Event.Requested request, Write write) {
         boolean isSameZnode = write.target().equals(request.path());
         boolean isWholeList = request.reply().endsWith("]");
@@ -61,7 +61,7 @@ final class ZnodeEvidence {
         return Set.of("NoNode", "NodeExists", "BadVersion").contains(request.reply());
     }
 
-    /** Whether the reply fits the state of the znode directly after that write. */
+    /** Whether the read's reply is consistent with the state of the znode directly after the write. */
     static boolean fitsAfter(Event.Requested read, Write write) {
         if (isDeletion(write) || !showsZnode(read, write)) {
             return isDeletion(write) && !showsZnode(read, write);

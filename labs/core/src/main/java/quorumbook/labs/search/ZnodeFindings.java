@@ -12,7 +12,7 @@ import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Findings.Cause;
 import quorumbook.labs.text.Texts;
 
-/** Finds the request that left a wrong znode, value or watch. */
+/** Finds the ZooKeeper request that caused a case to fail, by leaving a wrong znode, value or watch. */
 record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
     private static final Pattern SEQUENCE_NUMBER = Pattern.compile("\\d{10}$");
     private static final Pattern WRITTEN_DATA = Pattern.compile("\"(.+)\" v(-?\\d+)");
@@ -86,13 +86,13 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
                         && intervention.cause() == Event.Intervention.DISTURBANCE;
     }
 
-    /** A failure may abbreviate a sequential znode to its number. */
+    /** Whether the failure's actual text mentions this sequential znode. The text may abbreviate the znode to its sequence number. */
     private boolean isNamed(String znode) {
         Matcher number = SEQUENCE_NUMBER.matcher(znode);
         return number.find() && values.actual().contains(number.group());
     }
 
-    /** The index of the worker's last such request; else -1. */
+    /** The index of the worker's last request before {@code end} that passes the test; -1 if there is none. */
     private int lastBefore(int end, String worker, Predicate<Event.Requested> test) {
         return IntStream.range(0, end)
                 .filter(index -> steps.get(index).event() instanceof Event.Requested request
