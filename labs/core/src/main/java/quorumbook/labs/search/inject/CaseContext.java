@@ -18,7 +18,7 @@ import quorumbook.labs.history.Waited;
 import quorumbook.labs.worker.LabAction;
 import quorumbook.labs.worker.ScenarioContext;
 
-/** The context of one case: its history, the way it fails, and its timeouts, which count from the last disturbance. */
+/** The context of one case of a fault search. It records events and failures, and counts timeouts from the last injected fault. */
 public final class CaseContext extends ScenarioContext {
     public static final String CALL_WORKS = "{0}(…) works";
 
@@ -43,7 +43,7 @@ public final class CaseContext extends ScenarioContext {
         return exceptionScopes;
     }
 
-    /** Lengthens all shorter timeouts of this case. */
+    /** Sets a minimum for the timeouts of this case. */
     public void waitAtLeast(Duration timeout) {
         minimumTimeout = timeout;
     }
@@ -63,7 +63,7 @@ public final class CaseContext extends ScenarioContext {
         continueIf(false);
     }
 
-    /** A failure on this thread during the action counts against that check. */
+    /** Runs the action. A failure on this thread during the action is attributed to the given check. */
     public void attributeTo(String check, LabAction action) throws Exception {
         String outer = checkOfThread.put(Thread.currentThread(), check);
         try {
@@ -132,7 +132,7 @@ public final class CaseContext extends ScenarioContext {
         return seen;
     }
 
-    /** The program's own processor time counts too, since most of it goes to the other cases in its JVMs. */
+    /** Whether the machine was busy: it had little idle CPU time, or the program's JVMs used much CPU time, mostly for other cases. */
     private static boolean wasBusy(Waited waited, Duration timeout) {
         return waited.sparedMillis() < timeout.toMillis() / 2 || waited.ownMillis() > waited.millis() / 3;
     }

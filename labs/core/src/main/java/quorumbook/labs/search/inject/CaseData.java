@@ -22,17 +22,17 @@ import quorumbook.labs.observe.TopicWrites;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.search.WriteTimes;
 
-/** The znodes and topics of one case. Their writes are read from the servers' files after a failure, which does not affect any case. */
+/** The znodes and topics of one case. After a failure, their writes are read from the servers' files, which affects no case. */
 public final class CaseData {
     private static final Logger LOG = LoggerFactory.getLogger(CaseData.class);
 
-    /** A case with more writes keeps none of them, because an incomplete list would show a wrong state. */
+    /** If a case has more writes than this, none are recorded, because an incomplete list would show a wrong state. */
     private static final int MAX_WRITES = 2_000;
 
     /** Files are read whole, and a reused server's log can be larger than this JVM's heap. */
     private static final long MAX_FILE_BYTES = 16 << 20;
 
-    /** Excludes an earlier attempt's writes to the same paths in a reused cluster's log. Such writes are older than this. */
+    /** Writes more than this long before the case's start are ignored. In a reused cluster, they come from an earlier attempt. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(1);
 
     private final Bench bench;
@@ -64,7 +64,7 @@ public final class CaseData {
         }
     }
 
-    /** The znodes of a failed case stay until the next search, so that the learner can look at them. */
+    /** Deletes the znodes of the last failed case. They stay until the next search, so that the learner can inspect them. */
     public static void deleteZnodesOfLastFailure(Bench bench) throws InterruptedException {
         deleteZnodesOf(bench, bench.history().last(Event.WritesSeen.class));
     }
@@ -87,7 +87,7 @@ public final class CaseData {
         }
     }
 
-    /** If the writes cannot be read, the event has none, so that the trial still gets its verdict. */
+    /** Reads the case's writes up to the failure. If that fails, the result has no writes, so that the trial still gets its verdict. */
     Event.WritesSeen writesUntil(List<Event> failure) {
         WriteTimes times = new WriteTimes(failure);
         List<Write> writes = new ArrayList<>();
@@ -123,7 +123,7 @@ public final class CaseData {
                 .sum();
     }
 
-    /** Throws if the segment is too large, because skipping only that segment would show a wrong state. */
+    /** Reads a Kafka log segment. Throws if it is too large, because skipping only that segment would show a wrong state. */
     private Optional<byte[]> segment(NodeId broker, String file) {
         if (bench.cluster().dataFileSize(broker, file).orElse(0) > MAX_FILE_BYTES) {
             throw new IllegalStateException("The topics have too many records.");

@@ -10,7 +10,7 @@ import quorumbook.labs.search.Trace;
 import quorumbook.labs.search.run.CaseResult;
 import quorumbook.labs.worker.TrialOutput;
 
-/** Stores the first reason for which a case ends. Thread-safe, because disturbances can end the case from the proxy's threads. */
+/** Stores the first reason for which a case ends. Thread-safe, because injected faults can end it from the proxy's threads. */
 final class CaseEnd {
     // Guarded by this.
     private final List<Function<Instant, Event>> notes = new ArrayList<>();
@@ -23,7 +23,7 @@ final class CaseEnd {
         return over;
     }
 
-    /** Cuts the events off after the one that shows the failure, because other threads may have recorded more since then. */
+    /** Ends the case as failed. Events after the last failure event are dropped, because other threads may have recorded more. */
     synchronized void fail(List<Event> events, Optional<String> failedCheck) {
         int end = events.size();
         while (end > 0 && !showsFailure(events.get(end - 1))) {
@@ -45,7 +45,7 @@ final class CaseEnd {
                 || (event instanceof Event.Awaited wait && !wait.actual().equals(wait.expected()));
     }
 
-    /** Stores a note that the trial records when it judges this case. Until then, the trial may still be in an earlier phase. */
+    /** Stores an event that the trial adds to its history when it judges this case. Until then, it may be in an earlier phase. */
     synchronized void note(Function<Instant, Event> note) {
         notes.add(note);
     }

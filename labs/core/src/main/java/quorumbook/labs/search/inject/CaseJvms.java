@@ -12,7 +12,7 @@ import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.SharedJvm;
 
-/** The JVMs that cases share: one for the first worker of every case, one for the second, and so on. */
+/** The JVMs that the cases of a fault search share: one JVM for the first worker of every case, one for the second, and so on. */
 public final class CaseJvms implements AutoCloseable {
     private final Programs programs;
     // Guarded by this.

@@ -25,15 +25,15 @@ import quorumbook.labs.worker.LabAction;
 import quorumbook.labs.worker.Timeouts;
 import quorumbook.labs.worker.WorkerBackend;
 
-/** Owns the state of one case. It runs the scenario, places its workers, and knows when they have stopped sending requests. */
+/** Owns the state of one case. It runs the scenario, assigns workers to JVMs, and detects when they stop sending requests. */
 public final class CaseRuntime {
     /** A program that has work left usually sends its next request within this time. */
     static final Duration QUIET = Duration.ofMillis(50);
 
-    /** All other cases are derived from the undisturbed one, so it must not miss a request. */
+    /** The quiet time in a case without faults. It is longer: all other cases are planned from that case, so no request may be missed. */
     private static final Duration QUIET_IF_UNDISTURBED = Duration.ofMillis(120);
 
-    /** Limits the wait for the workers to become quiet, because a program that polls never does. */
+    /** Limits the wait for the workers to stop sending requests, because a program that polls never stops. */
     static final Duration MAX_SETTLING = Duration.ofSeconds(1);
 
     private final CaseSetting setting;
@@ -74,7 +74,7 @@ public final class CaseRuntime {
         return result;
     }
 
-    /** The znodes of the case that ends the trial stay, so that the learner can look at them. */
+    /** Releases the case's resources. The znodes of a failed case that may be shown are kept, so that the learner can inspect them. */
     private void cleanUp(CaseResult result, AutoCloseable resources) {
         injector.closeWindows();
         try {
@@ -101,7 +101,7 @@ public final class CaseRuntime {
         return setting.plan();
     }
 
-    /** Turns this case into a random walk. Call it before the case has a worker. */
+    /** Turns this case into a random walk (a random sequence of actions). Call it before the case has a worker. */
     void walkWith(RequestGate walkGate, Supplier<Trace> stepsTaken) {
         gate = walkGate;
         trace = stepsTaken;
@@ -113,7 +113,7 @@ public final class CaseRuntime {
         if (traffic.putIfAbsent(name, own) != null) {
             throw new IllegalArgumentException("The case has two workers named \"%s\".".formatted(name));
         }
-        // A walk may replace its workers many times, and a new JVM for each would take too long.
+        // A random walk may replace its workers many times, and starting a JVM for each worker would take too long.
         int jvms = setting.plan().walk().isPresent() ? Math.max(1, mostAtOnce) : Integer.MAX_VALUE;
         return new HostedBackend(context, setting, own, placement.next(jvms));
     }
@@ -126,7 +126,7 @@ public final class CaseRuntime {
         return Objects.requireNonNull(traffic.get(worker));
     }
 
-    /** Offers a point for a disturbance, as if the worker had called {@code report(what)}. */
+    /** Lets the injector apply a planned fault now, as if the worker had called {@code report(what)}. */
     public void visitAsReport(String worker, String what) {
         Objects.requireNonNull(traffic.get(worker))
                 .reported(new Report(context.bench().clock().instant(), worker, what, ""));
@@ -162,8 +162,8 @@ public final class CaseRuntime {
         Patience patience = context.bench().patience();
         boolean isBaseline = setting.plan().isUndisturbed() && injector.hasWindows();
         Duration quiet = isBaseline ? QUIET_IF_UNDISTURBED : QUIET;
-        // Measuring the spare processor time is itself expensive, so it is done only in the case from which the others
-        // are derived.
+        // Measuring idle CPU time is expensive, so only the case without faults, from which the others are planned,
+        // does it.
         if (isBaseline) {
             patience.pauseForProgram(quiet, "the workers send their next requests");
         } else {

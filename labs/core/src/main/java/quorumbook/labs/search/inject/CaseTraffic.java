@@ -15,7 +15,7 @@ import quorumbook.labs.program.Report;
 import quorumbook.labs.search.inject.DisturbanceRule.Timing;
 import quorumbook.labs.text.Texts;
 
-/** Records what one worker of a case sends and receives, and applies the disturbances that the {@link Injector} chooses. */
+/** Records what one worker of a case sends and receives, and applies the faults and pauses that the {@link Injector} chooses. */
 final class CaseTraffic implements Interceptor {
     /** A program that sends requests in a loop must not fill the memory. */
     private static final int MAX_EVENTS = 5_000;

@@ -9,7 +9,7 @@ import quorumbook.labs.worker.Timeouts;
 import quorumbook.labs.worker.WorkerDriver;
 import quorumbook.labs.worker.WorkerExpectations;
 
-/** Waits until a worker's result is correct and stays correct. Each disturbance may change the expected result. */
+/** Waits until a worker's result is correct and stays correct. Each injected fault may change the expected result. */
 public record Convergence(CaseRuntime run) {
     public static final String STAYS = "the result becomes {0} and keeps that value";
     private static final int MAX_REGRESSIONS = 5;
@@ -45,7 +45,11 @@ public record Convergence(CaseRuntime run) {
         fail(expected.call(), Optional.of(patience.waited()));
     }
 
-    /** @param waited makes the verdict unknown if the program was starved of CPU, because it may still have been catching up */
+    /**
+     * Fails the case because the result was correct and then changed.
+     *
+     * @param waited the CPU usage during the wait. If the program was starved of CPU, it may only be late, so the verdict is unknown.
+     */
     public void fail(Object expected, Optional<Waited> waited) {
         run.context()
                 .violated(
