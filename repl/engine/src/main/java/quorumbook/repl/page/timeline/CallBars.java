@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.ExampleText.Line;
 
-/** Shows calls that are not linearizable as bars on a time line. Starts and ends are evenly spaced, since only their order matters. */
+/** Shows calls that are not linearizable as bars on a time axis. Starts and ends are evenly spaced, since only their order matters. */
 public final class CallBars {
     private static final int MAX_BARS = 8;
     private static final int WIDTH = 78;
@@ -42,7 +42,7 @@ public final class CallBars {
         this.omitted = all.size() - calls.size();
     }
 
-    /** @param failure the indices of the events at which a check failed */
+    /** The bars of the conflicting calls, or empty if the failure at these event indices is not about linearizability. */
     public static Optional<CallBars> at(History history, List<Integer> failure) {
         return ConflictingCalls.at(history, failure).map(conflict -> new CallBars(conflict.calls()));
     }

@@ -39,7 +39,7 @@ final class CheckCalls {
     }
 
     /**
-     * The last call of each method, with names shortened as in the steps. If a call ignored its argument and used a name from the lesson
+     * The last call of each method, with long ids shortened. If a call ignored its argument and used a path or topic from the lesson
      * instead, only that call is listed.
      */
     List<String> lines() {
@@ -77,7 +77,8 @@ final class CheckCalls {
     }
 
     /**
-     * The lesson's name that the program used instead of the argument, if any. A check passes the lesson's paths and topics with a suffix.
+     * The path or topic from the lesson that the program used instead of the call's argument, if any. The argument is the same name with a
+     * suffix.
      */
     private Optional<String> exampleInPlaceOfArgument(Event.CallStarted call) {
         return phase.given().values().values().stream()

@@ -15,7 +15,7 @@ import quorumbook.labs.output.ThreadState;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.text.Texts;
 
-/** The facts about the workers' clients and threads that belong to one failure. */
+/** Describes the workers' Kafka clients and threads in the phase in which a check failed. */
 final class ClientDetails {
     private final History history;
     private final List<Event> named;
@@ -38,7 +38,8 @@ final class ClientDetails {
     }
 
     /**
-     * Describes the settings of the clients created in this phase or, if there are none, of the clients that the workers created earlier.
+     * Describes the settings of the clients created in the failed phase or, if that phase created no client, of the workers' earlier
+     * clients.
      */
     List<String> settings() {
         Set<String> workers = diagnostics.stream().map(Event.Diagnostic::worker).collect(Collectors.toSet());
@@ -57,7 +58,7 @@ final class ClientDetails {
         List<String> summary = ClientText.summary(all(Event.ClientCalled.class).stream()
                 .filter(each -> !each.call().is("report"))
                 .toList());
-        // If the send of a lost record succeeded, the settings explain the loss, so no call is listed.
+        // If the send of a lost record succeeded, the client's settings explain the loss, so no call is listed.
         return reportedSend()
                 .map(send -> send.getValue().call().state() == ClientCall.State.OK
                         ? List.<String>of()
@@ -65,7 +66,9 @@ final class ClientDetails {
                 .orElse(summary);
     }
 
-    /** The first record that the check names as acknowledged, and its last send. */
+    /**
+     * Finds a record that a worker reported as acknowledged and that the failed check refers to. Returns its value and its last send call.
+     */
     private Optional<Map.Entry<String, Event.ClientCalled>> reportedSend() {
         Set<Long> operations = named.stream()
                 .filter(Event.Ended.class::isInstance)

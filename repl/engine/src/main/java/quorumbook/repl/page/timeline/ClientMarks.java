@@ -14,8 +14,8 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.OutputEntry;
 
 /**
- * Converts the events of clients and workers to timeline marks. An operation is normally shown as one moment, at its end. Its start gets a
- * separate moment only if an event other than an operation or output happened while it was running.
+ * Converts the events of clients and workers to timeline marks. A client operation normally gets one timeline entry ({@link Moment}), at
+ * its end. Its start gets a separate entry only if an event other than an operation or output happened while it was running.
  */
 final class ClientMarks {
     private static final int MAX_OUTPUT_WIDTH = 120;
@@ -50,7 +50,9 @@ final class ClientMarks {
         return mergedStartIndices.contains(index);
     }
 
-    /** The events that this event's moment shows: the event itself and, if an operation's start was merged into it, that start. */
+    /**
+     * The events that share a timeline entry with this event: the event itself and, if an operation's start was merged into it, that start.
+     */
     List<Event> eventsShownWith(Event event) {
         return event instanceof Event.Ended ended && mergedOperations.contains(ended.operation())
                 ? List.of(begun.get(ended.operation()), ended)

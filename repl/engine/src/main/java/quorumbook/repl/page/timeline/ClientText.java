@@ -18,12 +18,12 @@ import quorumbook.labs.output.ThreadState;
 final class ClientText {
     /** The agent JVM records at most this many calls of one worker. */
     private static final int MAX_CALLS = 2_000;
-    /** If a setting has more different values, only their number is shown. A program may give each of many clients a random id. */
+    /** If a setting has more distinct values than this, only their count is shown. A program may give each of many clients a random id. */
     private static final int MAX_VALUES = 3;
 
     private ClientText() {}
 
-    /** One text for each type of client, in which each setting occurs once. */
+    /** Describes the clients' settings, with one text for each type of client. Equal settings of several clients are listed once. */
     static List<String> settings(List<Event.ClientCreated> clients, Given given) {
         boolean transactional = clients.stream()
                 .anyMatch(each -> each.client().value("transactional.id").isPresent());
@@ -67,7 +67,10 @@ final class ClientText {
         return texts;
     }
 
-    /** Unless all clients have the setting, appends the source lines that created the clients which have it, or else their workers. */
+    /**
+     * Unless all clients have the setting, appends the source lines that created the clients with this setting. If those lines are unknown
+     * or ambiguous, appends the names of the clients' workers instead.
+     */
     private static String withOwners(String setting, List<Event.ClientCreated> owners, List<Event.ClientCreated> all) {
         if (owners.size() == all.size()) {
             return setting;
@@ -130,7 +133,7 @@ final class ClientText {
         };
     }
 
-    /** Counts the calls by source line and outcome, and lists the failed ones first. */
+    /** Counts the calls by source line and outcome, and lists the failed calls first. */
     static List<String> summary(List<Event.ClientCalled> calls) {
         Map<ClientCall.Key, Event.ClientCalled> similar = new LinkedHashMap<>();
         calls.forEach(each -> similar.merge(each.call().similarity(), each, Event.ClientCalled::followedBy));

@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The picture of a timeline in HTML. Time runs down and each lane is a column, so a longer attempt never makes it wider. Each
- * row is a small SVG with its label beside it as text, which the browser wraps.
+ * The picture of a timeline in HTML. Time runs down and each participant has a column (a lane), so a longer attempt never makes the picture
+ * wider. Each row is a small SVG with its label beside it as text, which the browser wraps.
  */
 public final class Drawing {
-    /** This many rows fit a laptop's screen. There are more only if the learner's own actions and the faults need them. */
+    /**
+     * This many rows fit a laptop's screen. There are more only if the important rows, such as faults and the learner's actions, need them.
+     */
     private static final int USUAL_ROWS = 28;
 
     private static final int LANES_WIDTH = 520;
@@ -90,7 +92,7 @@ public final class Drawing {
         return CHARACTER_WIDTH * (longestName + 2);
     }
 
-    /** Maps the number of each drawn moment to the first moment of its row. */
+    /** Maps the number of each drawn timeline entry ({@link Moment}) to the first entry of its row. */
     public Map<Integer, Moment> rowStarts() {
         Map<Integer, Moment> starts = new HashMap<>();
         rows.forEach(row -> row.moments().forEach(moment -> starts.put(moment.number(), row.first())));
@@ -111,7 +113,7 @@ public final class Drawing {
         return String.format(Locale.ROOT, "%.2f%%", 100 * (lanes.indexOf(lane) + 0.5) / lanes.size());
     }
 
-    /** The CSS classes of the lane's lines after the moment with that number. */
+    /** The CSS classes of the lane's vertical lines after the timeline entry with that number. */
     public List<String> lines(Lane lane, int number) {
         List<String> lines = new ArrayList<>();
         if (timeline.hasFault(lane, number)) {

@@ -11,9 +11,9 @@ import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.text.Texts;
 
 /**
- * The failing case of a fault search, as lines of text.
+ * The failing case of a fault search, as lines of text that list its steps, such as the workers' requests and the injected faults.
  *
- * @param quotes the learner's code at the lines that the steps refer to, with the line nearest to the failure first
+ * @param quotes the learner's code at the source lines that the steps refer to, with the source line nearest to the failure first
  */
 public record ExampleText(List<Line> lines, List<Quote> quotes) {
 
@@ -26,7 +26,10 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
     /** A line of code, truncated to fit one row, and the location by which the steps refer to it, such as "line 12". */
     public record Quote(SourceLine source, String place, String text) {}
 
-    /** Has no lines unless the failure is that of a search's case, or of calls that are not linearizable. */
+    /**
+     * Formats the failure at these event indices. The result has no lines unless a case of a fault search failed, or the failure is about
+     * calls that are not linearizable.
+     */
     public static ExampleText of(History history, List<Integer> failure, int rows) {
         List<Line> bars = CallBars.at(history, failure).map(CallBars::lines).orElse(List.of());
         int left = rows - bars.size();

@@ -48,7 +48,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
             this.lines = lines;
         }
 
-        /** The method and file name can take half of a row, so the most relevant line of code may take two rows. */
+        /** The width for the most relevant stack frame. It may take two rows, because its method and file name can fill half of a row. */
         private int codeWidth() {
             return Math.max(width, 120);
         }
@@ -65,7 +65,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                 .filter(index -> index >= 0 && index < events.size())
                 .reduce(Math::max)
                 .orElse(-1);
-        // A missing or wrong prediction has nothing to do with the program.
+        // A failure before the trial began, such as a missing or wrong prediction, has nothing to do with the program.
         if (last < history.lastNoted(History.TRIAL).orElse(0)) {
             return NONE;
         }
@@ -73,7 +73,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                 phases(events.subList(last + 1, events.size())).findFirst().orElse(Instant.MAX);
         Instant phaseBegin = phases(events.subList(0, last)).reduce(Instant.MIN, (earlier, later) -> later);
         Optional<Counterexample> example = Counterexample.at(history, failure);
-        // Each case of a search starts new workers, which may have the same names as earlier ones. So use only the
+        // Each case of a fault search starts new workers, which may reuse earlier workers' names. So use only the
         // output of this phase.
         List<Event.Output> output = history.all(Event.Output.class).stream()
                 .filter(event -> event.at().isBefore(phaseEnd)
@@ -131,7 +131,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
     }
 
     /**
-     * If there is a counterexample, it selects the workers whose threads are shown, and the calls are omitted because its steps show them.
+     * Adds the rows about the workers' threads, client settings and client calls. If there is a counterexample, it selects the workers
+     * whose threads are shown, and the calls are omitted because the counterexample already lists them.
      */
     private static void addClients(List<Row> rows, ClientDetails clients, Optional<Counterexample> example, Size size) {
         clients.secondsWaited().ifPresent(seconds -> {
@@ -157,8 +158,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
     }
 
     /**
-     * Selects the exception that ended a call, and the last uncaught one of a callback, thread or task. If there is neither, selects the
-     * last exception that the program caught and printed.
+     * Selects the exception that ended a call, and the last uncaught exception of a callback, thread or task. If there is neither, selects
+     * the last exception that the program caught and printed.
      */
     private static List<Event.Output> exceptions(List<Event.Output> all, History untilFailure, Size size) {
         List<Event.Output> output =

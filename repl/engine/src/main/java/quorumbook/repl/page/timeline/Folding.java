@@ -7,13 +7,13 @@ import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.text.Texts;
 
-/** Merges a series of consecutive acknowledged operations into one moment, and renumbers the moments. */
+/** Merges each series of consecutive acknowledged operations into one timeline entry ({@link Moment}), and renumbers the entries. */
 final class Folding {
     private static final int MIN_MERGED = 4;
 
     private final Timeline timeline;
     private final List<Moment> moments = new ArrayList<>();
-    /** The new number for each old moment, by index, and in the last element for the end of the timeline. */
+    /** The new number of each old moment, by the moment's index. The last element is the new number for the end of the timeline. */
     private final int[] numbers;
 
     private Folding(Timeline timeline) {

@@ -11,8 +11,8 @@ import java.util.Set;
 import quorumbook.labs.cluster.Proof;
 
 /**
- * Groups the moments into summary rows. The same action on several servers shares a row, and so do operations with the same outcome between
- * two faults or phases.
+ * Groups a timeline's entries ({@link Moment}s) into summary rows. The same action on several servers shares a row, and so do operations
+ * with the same outcome between two faults or phases.
  */
 final class Grouping {
     private static final Duration MAX_GAP_WITHIN_ACTION = Duration.ofSeconds(3);
@@ -22,7 +22,9 @@ final class Grouping {
     private final Ranking ranking;
     private final List<List<Moment>> groups = new ArrayList<>();
     private final Map<Outcome, List<Moment>> operations = new HashMap<>();
-    /** The last group that is important enough to separate two server actions. Role changes and details do not separate them. */
+    /**
+     * The group that the next server action may join. Minor entries, such as role changes, do not replace it unless a check failed at them.
+     */
     private List<Moment> previous = new ArrayList<>();
 
     private record Outcome(Sign sign, List<String> broken) {}

@@ -3,7 +3,7 @@ package quorumbook.repl.page.timeline;
 import quorumbook.repl.net.http.Templates;
 
 /**
- * A timeline as one HTML file: the picture, its legend, and a table of all moments for readers who cannot see the picture. The page runs no
+ * A timeline as one HTML file: the picture, its legend, and a table of all entries for readers who cannot see the picture. The page runs no
  * script and loads no resources, and its Content Security Policy forbids both.
  */
 public record HtmlPage(String title, HtmlTimeline view) {

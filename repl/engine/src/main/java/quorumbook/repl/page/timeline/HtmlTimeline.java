@@ -32,7 +32,7 @@ public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
         }
     }
 
-    /** The timeline's introduction, which gives the number of moments, the duration and the start time. */
+    /** The timeline's introduction, which gives the number of entries ({@link Moment}s), the duration and the start time. */
     public String about() {
         int count = timeline.moments().size();
         String length = count == 0

@@ -2,7 +2,7 @@ package quorumbook.repl.page.timeline;
 
 import quorumbook.labs.text.Texts;
 
-/** The kinds of rows in a summary, most important first. A summary that lacks room drops the last kinds. */
+/** The kinds of rows in a timeline's summary, most important first. A summary that lacks room drops the last kinds. */
 enum Importance {
     FIRST_VIOLATION("{0} failed check", "{0} failed checks"),
     TRUNCATION("{0} truncation", "{0} truncations"),
@@ -12,7 +12,7 @@ enum Importance {
     PREDICTION("{0} prediction", "{0} predictions"),
     ACQUISITION("{0} lock acquisition", "{0} lock acquisitions"),
     FAULT("{0} fault", "{0} faults"),
-    /** A server's first vote in the last election. It shows the epoch and zxid that the server itself has. */
+    /** A server's first vote in the last election. This vote shows the server's own epoch and zxid. */
     OPENING_VOTE("{0} vote", "{0} votes"),
     CHANGED_VOTE("{0} vote", "{0} votes"),
     PHASE("{0} phase", "{0} phases"),
@@ -26,7 +26,7 @@ enum Importance {
     HEALED("{0} healed fault", "{0} healed faults"),
     EARLIER_VOTE("{0} vote", "{0} votes"),
     ROLE("{0} role change", "{0} role changes"),
-    /** Notes of a trial, requests whose outcome has its own row, and commands whose effect has its own row. */
+    /** Values that a trial recorded, requests whose outcome has its own row, and commands whose effect has its own row. */
     DETAIL("{0} detail", "{0} details");
 
     private final String singular;

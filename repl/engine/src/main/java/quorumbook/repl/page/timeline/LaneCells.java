@@ -5,14 +5,17 @@ import java.util.Optional;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 
-/** The pieces of a row in the terminal: its number and time, and the character of each lane. */
+/**
+ * Renders the cells of a timeline row in the terminal: the number and time of the row's entry ({@link Moment}), and one character for each
+ * participant's column ({@link Lane}).
+ */
 final class LaneCells {
     private final Timeline timeline;
     private final int laneWidth;
     private final int numberColumns;
     private final int timeColumns;
 
-    /** @param laneWidth the columns that one lane takes */
+    /** @param laneWidth the width of one lane, in terminal columns */
     LaneCells(Timeline timeline, int laneWidth) {
         this.timeline = timeline;
         this.laneWidth = laneWidth;
@@ -22,7 +25,7 @@ final class LaneCells {
                 moments.isEmpty() ? 0 : time(moments.get(moments.size() - 1)).length();
     }
 
-    /** The columns before the first lane. */
+    /** The number of terminal columns before the first lane. */
     int indent() {
         return numberColumns + timeColumns + 5;
     }

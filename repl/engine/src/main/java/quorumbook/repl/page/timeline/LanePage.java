@@ -16,8 +16,8 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Columns;
 
 /**
- * Renders a timeline as a {@link Page}. Time runs down, each lane is a column, and each moment is a row with a description in text. A long
- * time without events is shown as one row, and so is a series of consecutive acknowledged operations.
+ * Renders a timeline as a {@link Page}. Time runs down, each participant has a column ({@link Lane}), and each entry ({@link Moment}) is a
+ * row with a description. A long time without events is shown as one row, and so is a series of consecutive acknowledged operations.
  */
 public final class LanePage {
     private static final Duration LONG_PAUSE = Duration.ofSeconds(3);
@@ -51,7 +51,10 @@ public final class LanePage {
                 .then(NearbyActions.outside(timeline, first, last));
     }
 
-    /** Each lane's heading takes a row. So if there are many lanes, those without events in the excerpt are left out. */
+    /**
+     * Selects the lanes of an excerpt. Each lane's heading takes a row, so if there are many lanes, a lane without events in the excerpt is
+     * left out unless it belongs to a server or a lock holder.
+     */
     private static List<Lane> lanesOfExcerpt(Timeline timeline, int first, int last) {
         if (timeline.lanes().size() <= FEW_LANES) {
             return timeline.lanes();

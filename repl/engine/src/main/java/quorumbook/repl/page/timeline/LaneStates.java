@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Tracks the state of each lane while a timeline is built, one moment after the other. */
+/** Tracks the state of each participant's column ({@link Lane}) while a timeline is built, one entry ({@link Moment}) after the other. */
 final class LaneStates {
     private final Map<Lane, StateInterval> open = new TreeMap<>();
     private final List<StateInterval> closed = new ArrayList<>();
@@ -33,14 +33,14 @@ final class LaneStates {
         open.put(lane, new StateInterval(lane, state, now, now));
     }
 
-    /** Notes an event in the lane. A participant that is not a server counts as present from its first event on. */
+    /** Records that the lane has an event. A participant that is not a server counts as present from its first event on. */
     void markPresent(Lane lane) {
         if (lane.kind() != Lane.Kind.SERVER && !open.containsKey(lane)) {
             begin(lane, State.IS_THERE);
         }
     }
 
-    /** All intervals. One that is still open ends after the last moment. */
+    /** All intervals. An interval that is still open ends after the last moment. */
     List<StateInterval> all() {
         List<StateInterval> all = new ArrayList<>(closed);
         open.values().forEach(each -> all.add(new StateInterval(each.lane(), each.state(), each.from(), now + 1)));

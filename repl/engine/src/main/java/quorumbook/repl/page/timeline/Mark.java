@@ -3,10 +3,10 @@ package quorumbook.repl.page.timeline;
 import java.util.Locale;
 
 /**
- * One event, as it is shown in a lane.
+ * One event, as it is shown in a participant's column ({@link Lane}) of a timeline.
  *
  * @param glyph the character that is drawn: the sign's symbol or, for a vote, the number of the server that is voted for
- * @param words the description, a sentence without a full stop that names the lane's participant
+ * @param words a sentence without a full stop that names the lane's participant
  */
 public record Mark(Lane lane, Sign sign, char glyph, String words) {
     static Mark of(Lane lane, Sign sign, String words) {

@@ -7,10 +7,10 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.text.Texts;
 
 /**
- * One entry of a timeline: the marks that are shown together for one point in time.
+ * One entry of a timeline: the marks (symbols with a description) that are shown together for one point in time.
  *
  * @param number counted from 1, in the order of time
- * @param events the history's events that it shows: one event, or the start and the end of an operation
+ * @param events the history's events that the entry shows, such as one event, or the start and the end of an operation
  * @param broken the claims that failed at this moment, in the last run of the checks
  */
 public record Moment(int number, Instant at, List<Mark> marks, List<Event> events, List<String> broken) {
@@ -24,7 +24,7 @@ public record Moment(int number, Instant at, List<Mark> marks, List<Event> event
         return marks.stream().map(Mark::words).filter(words -> !words.isEmpty()).collect(Texts.joining("; "));
     }
 
-    /** The sign of the first mark. Only an observation of several servers has different signs. */
+    /** The kind of the first mark. The marks differ in kind only if the moment is an observation of several servers. */
     Sign sign() {
         return marks.get(0).sign();
     }

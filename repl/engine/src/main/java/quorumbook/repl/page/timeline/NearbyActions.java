@@ -5,13 +5,15 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Lists the kills, stops and starts before and after an excerpt of a timeline. They often explain what the excerpt shows. */
+/** Lists the server kills, stops and starts before and after an excerpt of a timeline. They often explain what the excerpt shows. */
 final class NearbyActions {
     private static final int MAX_LISTED = 3;
 
     private NearbyActions() {}
 
-    /** Lists the actions outside the moments {@code first} to {@code last}. The page is empty if there are none. */
+    /**
+     * Lists the actions outside the timeline entries numbered {@code first} to {@code last}. The page is empty if there is no such action.
+     */
     static Page outside(Timeline timeline, int first, int last) {
         List<SummaryRow> actions = Grouping.rows(timeline).stream()
                 .filter(row -> !Ranking.serverActions(row.first()).isEmpty())

@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.search.ConflictingCalls;
 import quorumbook.labs.text.Texts;
 
-/** Converts the trial's observations and notes to timeline marks. */
+/** Converts the trial's observations and notes (named values in the history) to the marks that a timeline shows. */
 final class ObservationMarks {
     private ObservationMarks() {}
 

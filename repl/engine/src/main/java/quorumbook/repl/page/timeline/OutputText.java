@@ -24,7 +24,7 @@ public final class OutputText {
         return Translator.current().value(WorkerNames.translatable(name));
     }
 
-    /** The workers that have any output or other diagnostics. */
+    /** The workers for which the history has diagnostics: output, client settings, calls or thread states. */
     public static List<String> workers(History history) {
         return history.all(Event.Diagnostic.class).stream()
                 .map(Event.Diagnostic::worker)

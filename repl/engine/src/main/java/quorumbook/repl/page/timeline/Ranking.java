@@ -8,7 +8,9 @@ import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 
-/** Decides how important each moment of a timeline is. Failed checks are not considered here: {@link Grouping} ranks them. */
+/**
+ * Decides how important each entry ({@link Moment}) of a timeline is. Failed checks are not considered here: {@link Grouping} ranks them.
+ */
 final class Ranking {
     private static final Set<Verb> SERVER_ACTIONS = Set.of(
             Verb.STARTED,
@@ -34,7 +36,10 @@ final class Ranking {
         }
     }
 
-    /** The index of the last server failure that was followed by votes. Failures without a new leader between them count as one. */
+    /**
+     * The index of the last server failure that was followed by votes. Of several failures without a new leader between them, only the
+     * first counts.
+     */
     private static int lastElectionFrom(List<Moment> moments) {
         int from = 0;
         int lastFailure = 0;

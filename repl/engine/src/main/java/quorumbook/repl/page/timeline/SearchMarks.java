@@ -5,7 +5,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.search.Steps;
 
-/** The timeline's marks for a fault search, and for the steps of its failing case. */
+/** Converts the events of a fault search, such as the requests and faults of its failing case, to the marks that a timeline shows. */
 final class SearchMarks {
     private static final int MAX_SOURCE_WIDTH = 80;
 

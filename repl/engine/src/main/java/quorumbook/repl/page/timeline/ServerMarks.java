@@ -136,7 +136,9 @@ final class ServerMarks {
         return marks;
     }
 
-    /** Whether the observation is out of date. One that was in progress during an action on the server may show the earlier state. */
+    /**
+     * Whether the observation is out of date. An observation that overlapped an action on the server may show the state before that action.
+     */
     private boolean isStale(ServerSight observed, Instant at) {
         Proof last = proofs.get(observed.node());
         if (last == null || Duration.between(last.at(), at).compareTo(MAX_OBSERVATION_TIME) > 0) {

@@ -2,7 +2,7 @@ package quorumbook.repl.page.timeline;
 
 import quorumbook.labs.text.Texts;
 
-/** The kind of a {@link Mark}, with its symbol and its text for the legend. */
+/** The kind of a {@link Mark}, which shows one event in a timeline. Each kind has a symbol and a text for the legend. */
 public enum Sign {
     LEADS('★', Texts.of("leads")),
     SERVES('●', Texts.of("serves")),

@@ -2,10 +2,11 @@ package quorumbook.repl.page.timeline;
 
 import quorumbook.labs.text.Texts;
 
-/** The state of a lane's participant between two marks. */
+/** The state of a participant in a timeline, such as a server or a client, between two of its events. */
 public enum State {
     LEADS(Texts.of("leads")),
     SERVES(Texts.of("serves")),
+    /** ZooKeeper's LOOKING state: the server takes part in a leader election. */
     LOOKS("looks for a leader"),
     /** The server is running, and its role has not been observed yet. */
     RUNS(Texts.of("runs")),
@@ -14,6 +15,7 @@ public enum State {
     ISOLATED("is cut off"),
     DOWN("is down"),
     WAITS(Texts.of("waits")),
+    /** The client holds a resource, such as a lock. */
     HOLDS(Texts.of("holds")),
     IS_THERE("is there"),
     GONE("is gone");

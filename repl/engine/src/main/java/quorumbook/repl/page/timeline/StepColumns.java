@@ -18,7 +18,10 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.ExampleText.Line;
 
-/** Lays steps out in columns: number, worker, request, reply and source line. What does not fit continues on a second line. */
+/**
+ * Lays out the steps of a fault search's failing case, such as requests and injected faults, in columns: number, worker, request, reply and
+ * source line. Text that does not fit continues on the next line.
+ */
 final class StepColumns {
     private static final int WIDTH = 78;
     private static final int NUMBER_WIDTH = 5;
@@ -124,7 +127,7 @@ final class StepColumns {
         };
     }
 
-    /** A step is truncated to one line, unless it would then look the same as a different step. */
+    /** The step's request and reply as lines. The text is truncated, unless it would then look the same as that of a different step. */
     private List<String> body(Step step) {
         List<String> body = cutBody(step);
         boolean isAmbiguous = body.get(0).contains("…")
@@ -154,7 +157,7 @@ final class StepColumns {
         return lines;
     }
 
-    /** Cached, because {@link #body} compares each step with all others. */
+    /** The step's text, cut to the available width. Cached, because {@link #body} compares each step with all other steps. */
     private List<String> cutBody(Step step) {
         return cutBodies.computeIfAbsent(step, this::cutToWidth);
     }
@@ -167,8 +170,8 @@ final class StepColumns {
         String reply = names.apply(step.reply());
         String separator = step.text().startsWith("multi ") ? ", " : " \"";
         if (Columns.of(text) > width && text.contains(separator)) {
-            // Wrap instead of cutting out the middle. Otherwise a multi would seem to check another version, and a
-            // write would lose its path.
+            // Wrap instead of cutting out the middle. Otherwise a ZooKeeper multi request could seem to check the wrong
+            // version, and a write would lose its path.
             return wrapped(step, separator);
         }
         String request = fitted(text, reply);
@@ -181,7 +184,7 @@ final class StepColumns {
     }
 
     /**
-     * A request that must be truncated anyway is shortened further to fit a short reply. The spaces around SQL operators are removed first.
+     * Shortens a request that is too wide, and then also leaves room for a short reply. The spaces around SQL operators are removed first.
      */
     private String fitted(String request, String reply) {
         if (Columns.of(request) <= width) {
@@ -208,12 +211,17 @@ final class StepColumns {
         return step.source().map(this::place).orElse("");
     }
 
-    /** A Java file is always named, because the program may have several files even if all of these steps come from one. */
+    /**
+     * Formats a source location. A Java file is always named, because the program may have several files even if all steps come from one
+     * file.
+     */
     private String place(SourceLine line) {
         return hasSeveralFiles || line.file().endsWith(".java") ? sourceWithFile(line) : source(line);
     }
 
-    /** The line number, or the method's name for typed code, which has no line numbers. The line's text is left to the timeline. */
+    /**
+     * The line number or, for code typed at the prompt, which has no line numbers, the method's name. The timeline shows the code itself.
+     */
     private static String source(SourceLine line) {
         if (line.line() > 0) {
             return Translator.current().value(Message.of("line {0}", line.line()));

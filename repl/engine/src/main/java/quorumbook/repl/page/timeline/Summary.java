@@ -10,20 +10,21 @@ import java.util.List;
 import quorumbook.labs.text.Texts;
 
 /**
- * The key moments of a timeline: its most important rows, and the rows that are left out.
+ * A summary of a timeline. Each row has one timeline entry (a moment) or several similar entries, and only the most important rows are
+ * shown.
  *
- * @param ranked all rows, most important first; among equals the later row comes first
- * @param size how many of them are shown
+ * @param ranked all rows, most important first; of equally important rows, the later row comes first
+ * @param size the number of rows that are shown
  */
 record Summary(List<SummaryRow> ranked, int size) {
-    /** An exercise that only takes notes has few key moments, so details fill a summary up to this size. */
+    /** Minor rows fill a summary up to this size, because an exercise that only records values has few important rows. */
     private static final int MIN_ROWS = 12;
 
     private static final int MAX_LINE_LENGTH = 80;
     private static final Comparator<SummaryRow> BY_TIME =
             Comparator.comparingInt(row -> row.first().number());
 
-    /** All key moments, however many there are. */
+    /** Creates a summary that shows all important rows, however many there are. */
     static Summary of(Timeline timeline) {
         Summary all = new Summary(
                 Grouping.rows(timeline).stream()

@@ -19,8 +19,8 @@ import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
- * Renders the key moments of a timeline on one screen of 80 by 24. Each server has a column. All other participants share the last column,
- * because a row's text names who acted.
+ * Renders the most important entries (moments) of a timeline on one screen of 80 columns and 24 rows. Each server has a column. All other
+ * participants share the last column, because a row's text names who acted.
  */
 public final class SummaryPage {
     private static final int COLUMNS = 80;
@@ -46,7 +46,7 @@ public final class SummaryPage {
         this.cells = new LaneCells(timeline, laneWidth);
     }
 
-    /** The whole timeline if it fits on one screen, otherwise as many key moments as fit. */
+    /** The whole timeline if it fits on one screen, otherwise as many of the most important rows as fit. */
     public static Page of(Timeline timeline) {
         if (timeline.moments().size() <= ROWS) {
             Page whole = LanePage.of(timeline);
@@ -136,7 +136,10 @@ public final class SummaryPage {
         return below;
     }
 
-    /** Truncates most rows to one line. A failed check, a server action and a data loss get two, because the end of their text matters. */
+    /**
+     * The row's description, usually truncated to one line. A failed check, a server action and a data loss get two lines, because the end
+     * of their text matters.
+     */
     private Span words(SummaryRow row) {
         boolean mayWrap = !row.broken().isEmpty()
                 || row.importance() == Importance.SERVER_ACTION

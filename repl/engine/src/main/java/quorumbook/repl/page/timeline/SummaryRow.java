@@ -12,7 +12,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.text.Texts;
 
 /**
- * One row of a summary: a moment, or several similar ones such as the starts of three servers.
+ * One row of a timeline's summary: one entry ({@link Moment}), or several similar entries such as the starts of three servers.
  *
  * @param moments in the order of time; the same claims failed at all of them
  */
@@ -38,12 +38,15 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
         return moments.stream().flatMap(moment -> moment.markIn(lane).stream()).findFirst();
     }
 
-    /** The number of the moment whose states are drawn below the row. Operations may go on during the following rows. */
+    /**
+     * The number of the moment whose lane states are drawn below the row. A row of operations uses its first moment, because its later
+     * operations may overlap the following rows.
+     */
     public int lastNumber() {
         return (first().operations() > 0 ? first() : moments.get(moments.size() - 1)).number();
     }
 
-    /** What happened, without evidence such as process ids. */
+    /** Describes what happened, without evidence such as process ids. */
     public String words() {
         Event event = first().events().get(0);
         int operations = moments.stream().mapToInt(Moment::operations).sum();

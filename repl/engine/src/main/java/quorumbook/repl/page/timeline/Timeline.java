@@ -13,17 +13,20 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.search.CausalOrder;
 
 /**
- * An attempt's history, arranged in lanes and numbered moments. Every event belongs to one moment, except for the older part of long output
- * and the other diagnostics, which {@code /logs} shows.
+ * An attempt's history, arranged in lanes (one column for each participant) and moments (numbered entries in the order of time). Older
+ * output of the workers and diagnostics such as client settings and thread states are left out, and {@code /logs} shows them.
  */
 public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterval> states, List<FaultInterval> faults) {
     /** The name of an {@link Event.Noted} that holds a line which the learner typed. */
     public static final String TYPED = "typed by the learner";
 
-    /** The note with the sentence that describes a log truncation. The note's subject is the broker. */
+    /**
+     * The name under which a history stores the sentence that describes a log truncation. The note's subject is the broker that truncated
+     * its log.
+     */
     public static final Note<String> DISCARDED = Note.text("discarded:");
 
-    /** The number of output entries that are shown. More would hide the other events, and the workers' logs have the rest. */
+    /** The number of the workers' output entries that are shown. More would hide the other events, and the workers' logs have the rest. */
     private static final int MAX_OUTPUT = 100;
 
     public Timeline {
@@ -38,7 +41,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
         return of(history, violations, event -> false);
     }
 
-    /** Leaves out what an exercise has noted for its own checks, unless a failed claim refers to it. */
+    /** Builds the timeline without the values that an exercise has recorded for its own checks, unless a failed claim refers to them. */
     public static Timeline withoutInternalNotes(History history, List<ClaimViolation> violations) {
         return of(history, violations, ObservationMarks::isInternalNote);
     }
@@ -71,8 +74,8 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
     }
 
     /**
-     * Returns this timeline if it has at most {@code maxMoments} moments, or else one in which consecutive acknowledged operations share a
-     * moment.
+     * Returns this timeline if it has at most {@code maxMoments} moments, or else a copy in which consecutive acknowledged operations share
+     * a moment.
      */
     public Timeline folded(int maxMoments) {
         return moments.size() <= maxMoments ? this : Folding.of(this);
@@ -85,7 +88,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
                 .findFirst();
     }
 
-    /** The time from the first moment to the given one. */
+    /** The time from the first moment to {@code moment}. */
     public Duration since(Moment moment) {
         return Duration.between(begin(), moment.at());
     }

@@ -17,7 +17,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.invariant.SentRecords;
 import quorumbook.labs.text.Texts;
 
-/** Builds a timeline's moments, state intervals and fault intervals from a history's events, in the order of time. */
+/** Builds a timeline's entries ({@link Moment}s), state intervals and fault intervals from a history's events, in the order of time. */
 final class TimelineBuilder {
     /** Maps each action to the earlier actions whose effect it ends. */
     private static final Map<Verb, Set<Verb>> UNDOES = Map.of(
@@ -151,8 +151,8 @@ final class TimelineBuilder {
     }
 
     /**
-     * An exercise may leave a server crashed or paused for the learner to restart or resume. The history then has no event that heals the
-     * fault, so the learner's action ends it.
+     * Ends the faults that this action undoes. An exercise may leave a server crashed or paused for the learner to restart or resume, and
+     * the history then has no event that heals the fault.
      */
     private void endFaultsUndoneBy(Proof done) {
         Set<Verb> undone = UNDOES.getOrDefault(Verb.of(done), Set.of());

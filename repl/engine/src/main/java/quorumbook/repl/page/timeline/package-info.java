@@ -1,6 +1,6 @@
 /**
  * The timeline of an attempt: what each server, each client and the learner did, and when. It is built from a history alone, and rendered
- * as a page for the terminal or as an HTML file. This package measures pages but does not print them, and does not depend on clusters or
+ * as a page for the terminal or as an HTML file. This package lays pages out but does not print them, and does not depend on clusters or
  * verdicts.
  */
 @NullMarked
