@@ -10,12 +10,12 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.input.Comments;
 
 /**
- * A submission whose verdict is known in advance.
+ * A submission whose verdict is known in advance. It is used to test an exercise.
  *
- * @param folder the folder of its file, its recording and its approved page
+ * @param folder the folder with the answer's file, its recording (a stored run) and its approved page (the expected failure text)
  * @param text the text that is submitted
- * @param portable the seed and the text without the lesson's given values. Some of those values are local paths, so only this form is the
- *     same on every machine.
+ * @param portable the seed and the text, with the lesson's given values not filled in. Some of those values are local paths, so only this
+ *     form is the same on every machine.
  */
 public record Answer(
         Lab lab, String name, Path folder, String text, String portable, long seed, Expectation expectation) {
@@ -28,7 +28,7 @@ public record Answer(
     /** A line that stands for the exercise's {@code answer.jsh}. The lines after it can replace single methods. */
     public static final String MODEL_ANSWER = "// the model answer";
 
-    /** In a project, a line that stands for the {@code answer.jsh} of the previous stage. */
+    /** In a project (a series of exercises, called stages), a line that stands for the {@code answer.jsh} of the previous stage. */
     public static final String PREVIOUS_STAGE = "// the previous stage";
 
     public static final String RECORDING_SUFFIX = ".recording.gz";
@@ -68,12 +68,12 @@ public record Answer(
         return expectation instanceof Expectation.Passes || expectation instanceof Expectation.PassesExtended;
     }
 
-    /** Whether its run includes the extended check. */
+    /** Whether the answer's run includes the exercise's optional extended check. */
     public boolean isExtended() {
         return expectation instanceof Expectation.PassesExtended || failsOnlyExtended();
     }
 
-    /** Whether it is a wrong answer that passes the ordinary check. */
+    /** Whether this is a wrong answer that only the extended check catches. */
     public boolean failsOnlyExtended() {
         return caughtBy().isPresent() && caughtBy().equals(lab.extendedCheck().map(Check::id));
     }

@@ -22,9 +22,9 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.SavedText;
 
-/** Reads the answers of exercises: right ones from {@code TRACK/NAME/*.jsh}, wrong ones from {@code wrong/} below it. */
+/** Reads the answers of exercises: right answers from {@code TRACK/NAME/*.jsh}, and wrong answers from {@code TRACK/NAME/wrong/}. */
 public record AnswerFolder(Path root, CourseContent content) {
-    /** The empty submission, which every exercise is proved with. It has a recording but no file. */
+    /** The name of the empty submission, with which every exercise is tested. It has a recorded run but no {@code .jsh} file. */
     public static final String NOTHING_DONE = "nothing-done";
 
     private static final long SEED = 4711;

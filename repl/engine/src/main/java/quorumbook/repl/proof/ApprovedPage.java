@@ -11,8 +11,8 @@ import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.file.SavedText;
 
 /**
- * The text that a learner sees for a wrong answer, as its author has read and approved it. For the answer that runs the
- * lesson's own lines, the page begins with the lines that fail.
+ * Writes and compares approved pages. An approved page is the text that a learner sees for a wrong answer, as the exercise's author has
+ * read and accepted it. If the answer runs the lesson's example commands, the page begins with the commands that fail.
  */
 final class ApprovedPage {
     private static final String NO_ERRORS = "All lines of the lesson work.";
@@ -29,7 +29,9 @@ final class ApprovedPage {
         }
     }
 
-    /** The first line that differs from the approved page. Empty if none does, or no page is approved. */
+    /**
+     * Describes the first line in which the run's page differs from the approved page. Empty if the pages match, or if no page is approved.
+     */
     static Optional<String> difference(Answer answer, AnswerRun run) {
         return approved(answer).flatMap(approved -> {
             // An approved page without "called" rows stays valid: the current page is compared without those rows too.
@@ -44,14 +46,14 @@ final class ApprovedPage {
     }
 
     /**
-     * Whether the page has the older format, with a failed check's claim (no full stop) instead of a headline. Such a page stays valid as
-     * long as the failures are the same.
+     * Whether the page has the older format, which shows a failed check's claim (without a full stop) instead of a headline. Such a page
+     * stays valid as long as the failures are the same.
      */
     private static boolean lacksHeadlines(List<String> page) {
         return page.stream().anyMatch(line -> line.matches("✗ .*[^.。] {2}\\S+"));
     }
 
-    /** Compares only the list of the lesson's failing lines. Unlike the wording of a verdict, that list does not depend on timing. */
+    /** Compares only the list of the lesson's failing commands. Unlike the wording of a verdict, that list does not depend on timing. */
     static Optional<String> differenceInLessonErrors(Answer answer, AnswerRun run) {
         List<String> approved = approved(answer).orElse(List.of(NO_ERRORS)).stream()
                 .takeWhile(line -> !line.isEmpty())

@@ -9,7 +9,7 @@ import quorumbook.labs.Verdict.Outcome;
 
 /** The verdict that an answer declares for itself. */
 public sealed interface Expectation {
-    /** How the report differs from this expectation; empty if it meets it. */
+    /** Describes how the report differs from this expectation. Empty if the report meets the expectation. */
     Optional<String> mismatch(Report report);
 
     /** The expectation as a phrase for the output, such as "passes" or "is caught". */
@@ -28,7 +28,7 @@ public sealed interface Expectation {
         }
     }
 
-    /** A right answer that passes the extended check too. */
+    /** A right answer that also passes the exercise's optional extended check. */
     record PassesExtended() implements Expectation {
         @Override
         public Optional<String> mismatch(Report report) {
@@ -61,7 +61,7 @@ public sealed interface Expectation {
         }
     }
 
-    /** An empty attempt: it fails, and exactly the safety checks pass. */
+    /** An empty attempt. It fails, and only the safety checks pass, which assert that nothing bad has happened. */
     record NoProgress() implements Expectation {
         @Override
         public Optional<String> mismatch(Report report) {

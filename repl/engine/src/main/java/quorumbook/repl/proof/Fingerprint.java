@@ -15,8 +15,9 @@ public record Fingerprint(List<Failed> failed) {
     private static final Pattern GIVEN = Pattern.compile("-[0-9a-f]{4}(?![0-9a-z])");
 
     /**
-     * A given name outside a path, or a list of such names. It is masked completely, because the choice of keys, such as those that move,
-     * also depends on the seed. The quantifier is possessive, because backtracking over a long list would need a deep stack.
+     * Matches a given name outside a path, or a list of such names. The match is masked completely, because the seed also decides which
+     * names a text lists, such as the keys that move to another partition. The quantifier is possessive, because backtracking over a long
+     * list would need a deep stack.
      */
     private static final Pattern GIVEN_WORDS =
             Pattern.compile("(?<![/\\w-])[a-z]+-[0-9a-f]{4}(?![0-9a-z/-])(?:, [a-z]+-[0-9a-f]{4}(?![0-9a-z/-]))*+");
@@ -31,7 +32,10 @@ public record Fingerprint(List<Failed> failed) {
     /** Earlier releases wrote "get(…) in copy 2 is" for "get(…) on copy 2 returns". */
     private static final Pattern RETURNS = Pattern.compile("\\(…\\) (?:in [\\w -]+? is|on [\\w -]+? returns) ");
 
-    /** The steps of a round of kafka/acks depend on timing. Earlier releases named records instead. */
+    /**
+     * Matches the description of a round of the exercise kafka/acks. It is replaced by a fixed text, because the faults that it lists
+     * depend on timing, and earlier releases listed records instead.
+     */
     private static final Pattern ROUND = Pattern.compile(
             "^(?:In )?(round \\d+)(?:, the check paused | lost records that your program had reported).*");
 

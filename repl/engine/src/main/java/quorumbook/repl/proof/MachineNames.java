@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import quorumbook.repl.file.Places;
 
 /**
- * The folders, user name and host name of a machine. Recordings are published, so these are replaced in them.
+ * The folders, user name and host name of a machine. These names are replaced in recorded runs, because the recordings are published.
  *
  * @param folders the replacement for each folder
  */
 public record MachineNames(Map<Path, String> folders, String user, String host) {
-    /** If such a character is directly before or after a name, that name is only a part of a longer one. */
+    /** If such a character is directly before or after a name, that name is only a part of a longer name. */
     private static final String NAME_CHARACTER = "[\\w.-]";
 
     public MachineNames {
@@ -62,7 +62,9 @@ public record MachineNames(Map<Path, String> folders, String user, String host) 
         return result.replaceAll("(?<!" + NAME_CHARACTER + ")" + Pattern.quote(host) + "(?=[:/]\\d)", "localhost");
     }
 
-    /** On Windows a separator may be written as a slash, a backslash, or a backslash escaped for JSON. */
+    /**
+     * A regular expression for the folder. On Windows a separator may be written as a slash, a backslash, or a backslash escaped for JSON.
+     */
     private static String pattern(Path folder) {
         return Stream.of(folder.toString().split("[/\\\\]", -1))
                 .map(Pattern::quote)

@@ -7,8 +7,8 @@ import quorumbook.labs.Verdict;
 import quorumbook.repl.file.Sha256;
 
 /**
- * A short hash of a {@link Fingerprint}. An installation without the answers can compute it, and one with the answers can look up which
- * wrong answer it belongs to.
+ * A short hash of a {@link Fingerprint}, which identifies a mistake by its failed checks. Any installation can compute the hash. An
+ * installation that has the exercises' answers can also look up which wrong answer it belongs to.
  */
 public final class MistakeDigest {
     private static final int HEX_DIGITS = 16;
@@ -25,7 +25,7 @@ public final class MistakeDigest {
         return of(new Fingerprint(failed));
     }
 
-    /** The digest of the mistake that an approved page shows. */
+    /** The digest of the mistake that these lines of a verdict page show. */
     public static String ofPage(List<String> lines) {
         return of(Fingerprint.ofPage(String.join("\n", lines)));
     }

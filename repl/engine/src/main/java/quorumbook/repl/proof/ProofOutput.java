@@ -17,12 +17,17 @@ public final class ProofOutput {
 
     private final boolean namesCases;
 
-    /** @param namesCases whether to print which case of a search has failed, so that an author can add that random walk to the fixed set */
+    /**
+     * @param namesCases whether to print the id of a fault search's failing case, so that an author can add a randomly generated case to
+     *     the cases that always run
+     */
     public ProofOutput(boolean namesCases) {
         this.namesCases = namesCases;
     }
 
-    /** Counts the result and returns its line. Its detail is omitted if the previous result had the same one. */
+    /**
+     * Counts the result and returns the text to print for it. The result's detail is omitted if the previous result had the same detail.
+     */
     public Page add(ProofResult result) {
         boolean repeats =
                 !results.isEmpty() && results.get(results.size() - 1).detail().equals(result.detail());
@@ -84,7 +89,7 @@ public final class ProofOutput {
                 .build();
     }
 
-    /** 0 if all results are as declared, 2 if the only others are inconclusive, else 1. */
+    /** 0 if all answers got their declared verdict, 2 if the remaining answers are all inconclusive, else 1. */
     public int exitCode() {
         if (count(Status.DIFFERS) + count(Status.STALE) > 0) {
             return 1;

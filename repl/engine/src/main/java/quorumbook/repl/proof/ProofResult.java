@@ -15,7 +15,7 @@ public record ProofResult(Answer answer, Status status, String detail, Optional<
     /** Ordered from best to worst. */
     public enum Status {
         AS_DECLARED,
-        /** A live run had too little evidence for a verdict. */
+        /** A run on real servers had too little evidence for a verdict. */
         UNKNOWN,
         /** The recording is missing, unreadable or out of date. */
         STALE,
@@ -40,7 +40,10 @@ public record ProofResult(Answer answer, Status status, String detail, Optional<
         return status == Status.AS_DECLARED;
     }
 
-    /** For a live run: also requires that exactly those lines of the lesson fail which the approved page lists. */
+    /**
+     * Returns this result of a run on real servers, changed to {@code DIFFERS} if the lesson's example commands that failed are not those
+     * in the answer's approved page (its stored expected output).
+     */
     public ProofResult withLessonLinesCompared() {
         return run.filter(live -> isAsDeclared())
                 .flatMap(live -> ApprovedPage.differenceInLessonErrors(answer, live))

@@ -21,7 +21,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The bytes of a recording file: gzip of one JSON header line, followed by a history file. */
+/** Encodes and decodes the file of a recorded run: gzip of one JSON header line, followed by a history file. */
 final class RecordingFormat {
     static final int VERSION = 1;
 
@@ -42,7 +42,10 @@ final class RecordingFormat {
         return compress(filter.apply(text));
     }
 
-    /** Changes only the header, so that the history stays as its release wrote it. */
+    /**
+     * Adds the digest of the answer's code to the header. The history is not encoded again, so it stays as the release that recorded it
+     * wrote it.
+     */
     static byte[] withCode(byte[] recording, String digest) throws IOException {
         String[] parts = headerAndHistory(recording);
         JsonNode header = JSON.readTree(parts[0]);

@@ -16,10 +16,10 @@ import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.proof.ProofResult.Status;
 
-/** Stores live runs beside their answers, and judges them again without servers. */
+/** Stores each answer's run on real servers (a live run) as a recording beside the answer, and judges recordings again without servers. */
 public record Recordings(Versions versions, String command) {
 
-    /** For the built-in exercises and those of the course, if there is one. */
+    /** Creates the recordings of the built-in exercises and, if {@code course} is present, of that course's exercises. */
     public static Recordings of(Optional<CourseFolder> course) {
         return new Recordings(
                 Versions.built(),
@@ -31,9 +31,9 @@ public record Recordings(Versions versions, String command) {
     static final int MAX_KILOBYTES = 256;
 
     /**
-     * Stores a live run if its verdict is the declared one. Otherwise the existing recording is kept.
+     * Stores a live run if it got the verdict that the answer declares. Otherwise the existing recording is kept.
      *
-     * @return the live result, or why it could not be stored
+     * @return the live result, or a result that says why the run could not be stored
      */
     public ProofResult store(ProofResult live, MachineNames names) {
         if (!live.isAsDeclared()) {
@@ -69,7 +69,9 @@ public record Recordings(Versions versions, String command) {
         return RecordingFormat.decode(StoredFile.bytes(answer.recordingFile()));
     }
 
-    /** Judges the answer's recording with the current checks, and compares the page with the approved one. */
+    /**
+     * Judges the answer's recording with the current checks, and compares the verdict's text with the page that the author has approved.
+     */
     public ProofResult replay(Answer answer) {
         Recording recording;
         try {
@@ -103,8 +105,9 @@ public record Recordings(Versions versions, String command) {
     }
 
     /**
-     * Compares a live run with the approved page's failing lesson lines, and with the recording. If the verdicts or phases differ from the
-     * recording's, that is only a remark, because the point where a wrong answer first fails can depend on timing.
+     * Compares a live run with the recording, and the lesson's commands that failed with those in the approved page. If the verdicts or
+     * phases differ from the recording's, the result only gets a remark, because the point where a wrong answer first fails can depend on
+     * timing.
      */
     public ProofResult compare(ProofResult live) {
         ProofResult result = live.withLessonLinesCompared();
@@ -137,7 +140,7 @@ public record Recordings(Versions versions, String command) {
                 : Optional.of("it is of revision %d, and the exercise is now at %d".formatted(recorded, current));
     }
 
-    /** Writes the page of a wrong answer from its recording, if that is current and the answer is caught as declared. */
+    /** Writes the approved page of a wrong answer from its recording, if the recording is up to date and the declared check fails. */
     public void approvePage(Answer answer) {
         if (answer.caughtBy().isPresent()) {
             replay(answer)
@@ -147,7 +150,10 @@ public record Recordings(Versions versions, String command) {
         }
     }
 
-    /** Adds the digest of the code to a current recording of an earlier release, so that the answer's comments can change. */
+    /**
+     * Adds the digest of the answer's code to an up-to-date recording of an earlier release, so that editing the answer's comments does not
+     * make the recording stale.
+     */
     public void addCodeDigest(Answer answer) {
         if (replay(answer).status() == Status.STALE) {
             return;

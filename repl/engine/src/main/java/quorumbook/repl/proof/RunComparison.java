@@ -8,7 +8,10 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 
-/** Compares a live run of a trial with its recording. Only verdicts and phases count, because times and values differ in every run. */
+/**
+ * Compares a trial's run on real servers with its recorded run. Only verdicts and phases count, because times and values differ in every
+ * run.
+ */
 final class RunComparison {
     private RunComparison() {}
 

@@ -1,4 +1,7 @@
-/** An exercise's right and wrong answers, their recordings and approved pages, and judging them again without servers. */
+/**
+ * Tests an exercise with its right and wrong answers. It reads the answers, stores their runs (recordings) and expected failure texts
+ * (approved pages), and judges the recordings again without servers.
+ */
 @NullMarked
 package quorumbook.repl.proof;
 
