@@ -34,8 +34,8 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /**
- * The resources of one running Quorumbook process: its {@link Run} with its folder, its backend, and its clusters, which start on first
- * use.
+ * The resources of one running Quorumbook process: its {@link Run} (the process's identity and working folder), its backend, and its
+ * clusters, which start on first use.
  */
 public final class AppContext implements AutoCloseable {
     private static final String CLOSING = "The workbook is closing.";
@@ -65,7 +65,7 @@ public final class AppContext implements AutoCloseable {
         this.mainResources = new AttemptResources(() -> chosen().backend(), run);
     }
 
-    /** Starts a run. A shutdown hook closes it however the JVM exits, except on SIGKILL. */
+    /** Starts a run and returns its context. A shutdown hook closes the context on any exit of the JVM, except on SIGKILL. */
     public static AppContext begin(Places places, RuntimeChoice choice) {
         AppContext app = new AppContext(places, choice, Run.begin(places.state()));
         NativeCodecs.unpackInto(app.run.folder());
@@ -107,7 +107,7 @@ public final class AppContext implements AutoCloseable {
     }
 
     /**
-     * Chooses a runtime on the first call, which may take a second.
+     * The runtime for servers (containers or processes) and its backend. The first call chooses them, which may take a second.
      *
      * @throws quorumbook.labs.cluster.ClusterException if no runtime works on this machine
      */
@@ -119,7 +119,7 @@ public final class AppContext implements AutoCloseable {
         return chosen.get();
     }
 
-    /** Reports a change of the runtime above the line that is being typed. */
+    /** Makes this screen report any later change of the runtime, above the line that is being typed. */
     public void reportTo(Screen screen) {
         notices = message -> screen.showEvent(Page.of(Span.warning(message)));
     }
@@ -137,7 +137,7 @@ public final class AppContext implements AutoCloseable {
         }
     }
 
-    /** Whether servers can be started now, and also sandboxes if any was requested earlier. May take some seconds. */
+    /** Whether servers can be started now. If a sandbox was requested earlier, sandboxes must be available too. May take some seconds. */
     public boolean isRuntimeAvailable() {
         return chosen().backend().availability() instanceof Availability.Available
                 && requestedProvider()
@@ -149,7 +149,9 @@ public final class AppContext implements AutoCloseable {
         return provider;
     }
 
-    /** The clusters of this run. Call {@link #removeLeftovers} first, because the leftovers of a killed run may occupy their ports. */
+    /**
+     * The clusters of this run. Call {@link #removeLeftovers} first, because servers left by a killed run may occupy the clusters' ports.
+     */
     public Clusters clusters() {
         return mainResources.clusters();
     }
@@ -172,7 +174,7 @@ public final class AppContext implements AutoCloseable {
         return newResources(onStandardPorts.get());
     }
 
-    /** Starts a Kafka node that belongs to no exercise, always as a process. It stops when it or this object is closed. */
+    /** Starts a Kafka node that belongs to no exercise, always as a process. Closing this context also stops the node. */
     public synchronized StandaloneBroker broker(Map<String, String> settings) {
         if (closed) {
             throw new ClusterException(CLOSING);
@@ -193,7 +195,8 @@ public final class AppContext implements AutoCloseable {
     }
 
     /**
-     * Removes the leftovers of killed runs, with every backend. This is done once, and a concurrent call waits for the first.
+     * Removes the processes, containers and folders that killed runs have left, with every backend. This is done once, and a concurrent
+     * call waits for the first call.
      *
      * @return a sentence for each thing that was removed or could not be removed; empty if there was nothing, and for a later call
      */
@@ -202,8 +205,8 @@ public final class AppContext implements AutoCloseable {
             if (leftoversRemoved) {
                 return List.of();
             }
-            // List the dead runs first. A run that dies after this keeps its folder, by which the next start finds its
-            // servers.
+            // List the dead runs first. A run that dies after this line keeps its folder, so that the next start can
+            // find that run's servers.
             List<String> dead = run.dead();
             List<String> messages = new ArrayList<>();
             boolean allRemoved = true;
@@ -214,13 +217,16 @@ public final class AppContext implements AutoCloseable {
                 tryRemoval(() -> dead.forEach(each -> remove(run.folder(each))), messages);
             }
             // This thread is interrupted if the learner leaves the exercise that began the cleanup. A later call then
-            // completes it.
+            // completes the cleanup.
             leftoversRemoved = !Thread.currentThread().isInterrupted();
             return messages;
         }
     }
 
-    /** Runs one removal, and returns whether it succeeded. A failure is added to the messages, and does not prevent the start. */
+    /**
+     * Runs one removal, and returns whether it succeeded. A failure is added to the messages instead of thrown, so that Quorumbook still
+     * starts.
+     */
     private static boolean tryRemoval(Runnable removal, List<String> messages) {
         try {
             removal.run();

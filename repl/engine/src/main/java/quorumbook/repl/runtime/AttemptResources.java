@@ -9,7 +9,7 @@ import quorumbook.repl.engine.launch.ProcessLauncher;
 import quorumbook.repl.engine.tools.kafka.ToolsJvmCache;
 import quorumbook.repl.engine.worker.WorkerJvmPool;
 
-/** The cluster and the pre-started JVMs of one prompt, playground or grading job. Its attempts use them in turn. */
+/** The cluster and the pre-started JVMs of one prompt, playground or grading job. Consecutive attempts reuse them. */
 public final class AttemptResources implements AutoCloseable {
     private final Supplier<Backend> backend;
     private final Run run;
@@ -41,12 +41,10 @@ public final class AttemptResources implements AutoCloseable {
         return warmPool;
     }
 
-    /** The launcher that starts the workers' JVMs. */
     public ProcessLauncher workers() {
         return workers;
     }
 
-    /** The JVM of Kafka's tools. */
     public ToolsJvmCache warmTools() {
         return toolsJvms;
     }

@@ -15,7 +15,10 @@ import quorumbook.labs.text.Texts;
 
 /** Selects the jars for the class paths of child JVMs. */
 public final class ClassPaths {
-    /** The libraries that the learner's Java may use. They exclude the workbook, its prompt and the code that runs clusters. */
+    /**
+     * The libraries that the learner's Java may use. They exclude Quorumbook's own jars, such as the prompt and the code that runs
+     * clusters.
+     */
     private static final Pattern LEARNER_JARS = Pattern.compile(
             "(zookeeper|zookeeper-jute|kafka-clients|audience-annotations|netty-.*|slf4j-api|snappy-java|lz4-java|zstd-jni"
                     + "|commons-io|metrics-core|curator-[a-z]+|guava|failureaccess|h2)-[0-9].*\\.jar");
@@ -38,7 +41,7 @@ public final class ClassPaths {
         return matching(LEARNER_JARS);
     }
 
-    /** The learner's libraries plus a logging backend, since a program that an IDE starts does not run in the agent JVM. */
+    /** The learner's libraries plus a logging backend, which a program needs when an IDE starts it instead of Quorumbook's agent JVM. */
     public static List<Path> ide() {
         return matching(Pattern.compile(LEARNER_JARS.pattern() + "|slf4j-simple-.*"));
     }

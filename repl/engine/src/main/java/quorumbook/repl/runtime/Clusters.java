@@ -23,8 +23,8 @@ import quorumbook.labs.reset.Reset;
 import quorumbook.labs.reset.ResetResult;
 
 /**
- * Provides a cluster for each attempt. It reuses the current cluster if that can be cleaned and verified as clean, and otherwise takes a
- * new one, which may be a {@link SpareCluster} that was started in the background.
+ * Provides a cluster for each attempt. It reuses the current cluster if that can be cleaned and verified as clean. Otherwise it takes a new
+ * cluster, which may be a spare: a {@link SpareCluster} that was started in the background.
  */
 public final class Clusters implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Clusters.class);
@@ -68,8 +68,8 @@ public final class Clusters implements AutoCloseable {
     /**
      * Begins an attempt on the current cluster if it has the right spec and can be verified as clean, and otherwise on a new cluster.
      *
-     * <p>A spare cluster that is ready is preferred, even if the current cluster could be cleaned by now because its servers run again: one
-     * of the two clusters must be shut down anyway. With {@link #lookAhead} on, both are kept and the current one is tried first.
+     * <p>A spare cluster that is ready is preferred even if the current cluster can be cleaned, because one of the two clusters must be
+     * shut down anyway. With {@link #lookAhead} on, both clusters are kept and the current cluster is tried first.
      */
     public synchronized Attempt begin(Lab lab, long seed, Progress progress) throws Exception {
         requireCapabilities(lab);
@@ -105,8 +105,8 @@ public final class Clusters implements AutoCloseable {
         ClusterSpec spec = lab.cluster(lab.given(seed));
         backend.pullRequired(spec, lab.demands(), progress);
         if (!meetsDemands(fresh(spec, progress).cluster(), lab)) {
-            // That cluster was a spare that had started as processes before the container image was pulled, so start
-            // another.
+            // The cluster was a spare that had started as processes before the container image was pulled, so start
+            // another cluster.
             fresh(spec, progress);
         }
         ZooKeeperPreload.awaitFor(spec, progress);
@@ -120,7 +120,7 @@ public final class Clusters implements AutoCloseable {
         return Capability.missing(lab.demands(), cluster.capabilities()).isEmpty();
     }
 
-    /** Why this backend cannot run that exercise, whatever state the servers are in. Empty if it can. */
+    /** Why this backend cannot run that exercise, whatever state the servers are in. Empty if the backend can run it. */
     public Optional<String> refusal(Lab lab) {
         return Demands.refusal(lab.demands(), backend.name(), backend.capabilities(lab.cluster()));
     }
@@ -144,7 +144,7 @@ public final class Clusters implements AutoCloseable {
         recovery = Optional.empty();
     }
 
-    /** Replaces the current cluster with a ready one of that spec, which is unused or was recovered after its last use. */
+    /** Replaces the current cluster with a ready cluster of that spec, which is unused or was recovered after its last use. */
     public synchronized Live fresh(ClusterSpec spec, Progress progress) {
         if (ended) {
             closeCurrent();
@@ -222,10 +222,10 @@ public final class Clusters implements AutoCloseable {
     }
 
     /**
-     * Turns early spare clusters on or off. They are for a grader, which does not pause between attempts.
+     * Turns the early start of spare clusters on or off. It is meant for a grader, which does not pause between attempts.
      *
      * <p>While this is on, a spare cluster is started as soon as an attempt begins that will probably leave its servers unusable: either
-     * every attempt with that spec does so, or the previous one did. The spare is kept until it is needed, and used servers that can be
+     * every attempt with that spec does so, or the previous attempt did. The spare is kept until it is needed, and used servers that can be
      * recovered become the next spare.
      */
     public synchronized void lookAhead(boolean on) {
@@ -275,7 +275,6 @@ public final class Clusters implements AutoCloseable {
         }
     }
 
-    /** Shuts down the current cluster. */
     private void closeCurrent() {
         closeLastAttempt();
         live.ifPresent(Live::close);

@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import quorumbook.labs.cluster.Progress;
 
 /**
- * Forwards the progress of background work to a thread that later waits for it. That thread's listener first gets the current phase, and
- * can skip a download.
+ * Forwards the progress of background work to the listener of a thread that later waits for the work. That listener first gets the current
+ * phase, and can skip a download.
  */
 final class ForwardingProgress implements Progress {
     private Progress listener = Progress.silent();

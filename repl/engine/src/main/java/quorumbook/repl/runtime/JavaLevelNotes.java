@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.shell.JavaLevel.Refusal;
 
-/** The notes in a result that say which lines need a newer Java than the grader's. */
+/** Creates the notes in a grading result that say which lines of a submission need a newer Java version than the grader has. */
 public final class JavaLevelNotes {
     private static final int MAX_LINES = 3;
     private static final int MAX_QUOTED_LENGTH = 100;

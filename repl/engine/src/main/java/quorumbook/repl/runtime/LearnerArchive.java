@@ -7,20 +7,20 @@ import quorumbook.repl.engine.snippet.LearnerSettings;
 import quorumbook.repl.engine.snippet.SnippetTraining;
 
 /**
- * The CDS archive of the agent JVM, which is stored beside the workbook's own archive.
+ * The class data sharing (CDS) archive of the agent JVM, which is stored beside the CDS archive of Quorumbook's main JVM.
  *
  * @param file the archive's path; the file may not exist yet
  */
 public record LearnerArchive(Path file) {
-    /** The system property in which the launcher passes the path of the workbook's own archive. The file may not exist yet. */
+    /** The system property in which the launcher script passes the path of the main JVM's archive. The file may not exist yet. */
     private static final String ARCHIVE_PROPERTY = "quorumbook.archive";
 
-    /** Empty if this JVM was not started by the launcher. */
+    /** The agent JVM's archive, or empty if this JVM was not started by the launcher script. */
     public static Optional<LearnerArchive> fromLauncher() {
         return siblingArchive("learner-").map(LearnerArchive::new);
     }
 
-    /** The path of another archive in the same folder, named like the workbook's own with a prefix. */
+    /** The path of another archive in the same folder, whose name is {@code prefix} plus the name of the main JVM's archive. */
     static Optional<Path> siblingArchive(String prefix) {
         return Optional.ofNullable(System.getProperty(ARCHIVE_PROPERTY))
                 .map(Path::of)
@@ -35,7 +35,7 @@ public record LearnerArchive(Path file) {
                 .orElse(settings);
     }
 
-    /** Creates the archive with a training run, which takes a few seconds. */
+    /** Creates the archive by running sample code in a new JVM, which takes a few seconds. */
     public void create() throws IOException {
         SnippetTraining.writeArchive(LearnerSettings.of(ClassPaths.learner()), file);
     }

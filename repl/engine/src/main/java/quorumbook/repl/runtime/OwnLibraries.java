@@ -41,7 +41,10 @@ public final class OwnLibraries {
         packages = found;
     }
 
-    /** Quorumbook's jars and the agent come first, because the CDS archive is valid only if the class path begins with them. */
+    /**
+     * The agent JVM's settings, with the learner's libraries last on the class path. Quorumbook's jars and the agent come first, because
+     * the class data sharing archive is valid only if the class path begins with them.
+     */
     static LearnerSettings settingsAfter(List<Path> bundledJars) {
         if (packages.isEmpty()) {
             return LearnerSettings.of(bundledJars);

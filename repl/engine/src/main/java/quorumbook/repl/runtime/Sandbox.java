@@ -49,17 +49,17 @@ public final class Sandbox {
     }
 
     /**
-     * Starts a JVM in the sandbox as a test.
+     * Starts a JVM in the sandbox to test that the sandbox works.
      *
-     * @throws ClusterException with the container engine's reason, if that fails
+     * @throws ClusterException with the container engine's reason, if the JVM does not start
      */
     public void tryOut() {
         launcher.verifyStartup(settings.spec());
     }
 
     /**
-     * Applies the exercise's traffic limit. If the learner installs the servers by hand, it also shares a folder with the sandbox, so that
-     * the files which the submission writes outlive its JVM and the trial can read them.
+     * Applies the exercise's network traffic limit. If the exercise has the learner install the servers by hand, this method also shares a
+     * folder with the sandbox, so that the files which the submission writes outlive its JVM and the trial can read them.
      */
     public void connect(Attempt attempt) {
         launcher.limitTraffic(attempt.lab().trafficMegabytes());
@@ -72,7 +72,10 @@ public final class Sandbox {
         }
     }
 
-    /** Notes the kernel's resource limits that a snippet reached. The snippet's exception or exit is the only evidence of those. */
+    /**
+     * Records the kernel's resource limits that the evaluated Java code reached. The code's exception or exit is the only evidence of such
+     * a limit.
+     */
     public void noteReachedLimits(Evaluation evaluation) {
         for (Result result : evaluation.results()) {
             if (result instanceof Result.Thrown thrown) {
@@ -89,7 +92,10 @@ public final class Sandbox {
         }
     }
 
-    /** Adds the restrictions that may be why a submission did not pass. */
+    /**
+     * Records the sandbox restrictions and Java version limits that may explain why a submission did not pass. {@link #limits} reports
+     * them.
+     */
     public void explainFailure(String submission, Lab lab, Optional<LearnerJava> java) {
         reachedLimits.addAll(SandboxRestrictions.metBy(submission, lab));
         java.ifPresent(open ->

@@ -18,7 +18,7 @@ import quorumbook.repl.page.Span;
 
 /**
  * Finds the features in a submission that work on the learner's machine but are restricted in a sandbox. It scans the source text, since
- * most of them fail silently in a sandbox: an environment variable is null, or another worker's file does not exist.
+ * most of these features fail silently in a sandbox: an environment variable is null, or another worker's file does not exist.
  */
 public final class SandboxRestrictions {
     private static final Map<ResourceLimit, Pattern> IN_JAVA = Map.of(
@@ -61,13 +61,13 @@ public final class SandboxRestrictions {
             met.add(ResourceLimit.FILES);
         }
         if (lab.cluster() instanceof HandInstalled) {
-            // In this exercise the task is to write files, and its sandboxes share a folder for them.
+            // The task of such an exercise is to write files, and its sandboxes share a folder for those files.
             met.remove(ResourceLimit.FILES);
         }
         return met;
     }
 
-    /** A warning for the learner, with the same notes that a result would have. Empty if there are no limits. */
+    /** A warning for the learner, which explains each limit in the same words as a grading result. Empty if there are no limits. */
     public static Page warning(Lab lab, Set<ResourceLimit> limits) {
         if (limits.isEmpty()) {
             return Page.empty();
@@ -80,7 +80,9 @@ public final class SandboxRestrictions {
         return page.build();
     }
 
-    /** A tool in a sandbox can read only what the submission has written with {@code >}. */
+    /**
+     * Whether a Kafka tool reads a file that the submission has not written with {@code >}. In a sandbox, a tool can read no other file.
+     */
     private static boolean toolReadsOtherFile(String submission) {
         Set<String> written = TOOL_WRITES
                 .matcher(submission)

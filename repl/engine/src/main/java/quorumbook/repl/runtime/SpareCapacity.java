@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.machine.Resources;
 
-/** Decides whether the machine has enough memory and threads for a spare cluster. */
+/** Decides whether the machine has enough memory and threads for a spare cluster, which is a second cluster started in the background. */
 final class SpareCapacity {
     private static final long RESERVED_BYTES = 512L << 20;
     private static final long BYTES_PER_ZOOKEEPER_SERVER = 110L << 20;
@@ -44,8 +44,8 @@ final class SpareCapacity {
     }
 
     /**
-     * The available memory in bytes. The free memory that Linux and macOS report excludes caches, so this reads their figure for available
-     * memory.
+     * The available memory in bytes. The free memory that Linux and macOS report excludes caches, so this method reads their value for
+     * available memory instead.
      */
     private static OptionalLong available() {
         try {

@@ -24,8 +24,8 @@ import quorumbook.labs.reset.BrokerRecovery;
 import quorumbook.labs.reset.ResetResult;
 
 /**
- * Holds a second cluster, which is started or recovered in the background while the first one is in use and cannot be reused for the next
- * attempt. There is at most one at a time, and the caller of {@link #take} becomes its owner. Thread-safe.
+ * Holds a second cluster (the spare), which is started or recovered in the background while the first cluster is in use and cannot be
+ * reused for the next attempt. There is at most one spare at a time, and the caller of {@link #take} becomes its owner. Thread-safe.
  */
 final class SpareCluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SpareCluster.class);
@@ -67,7 +67,7 @@ final class SpareCluster implements AutoCloseable {
             return;
         }
         close();
-        // A second cluster of hand-installed servers would need the same ports as the first.
+        // If the learner installs the servers by hand, a second cluster would need the same ports as the first.
         if (spec instanceof HandInstalled || !SpareCapacity.isEnoughFor(spec)) {
             return;
         }
@@ -119,8 +119,8 @@ final class SpareCluster implements AutoCloseable {
     }
 
     /**
-     * Hands over the spare cluster of that spec, and waits for it if necessary. Empty if there is none, or if its servers are no longer in
-     * their initial condition.
+     * Hands over the spare cluster of that spec, and waits for it if necessary. Empty if no such spare is available, or if its servers are
+     * no longer in their initial condition.
      */
     synchronized Optional<Cluster> take(ClusterSpec spec, Progress progress) {
         if (!has(spec)) {
@@ -185,12 +185,12 @@ final class SpareCluster implements AutoCloseable {
         }
         StartTask task = startTask.get();
         startTask = Optional.empty();
-        // An interrupt ends the thread's wait, and the thread then stops the servers that it has started. After
-        // cancelling the task instead, this method could not get a finished cluster to close it.
+        // An interrupt ends the thread's wait, and the thread then stops the servers that it has started. The task is
+        // not cancelled, because a cancelled task would not return its finished cluster, which this method must close.
         task.thread().interrupt();
         boolean interrupted = Thread.interrupted();
-        // Keep waiting after an interrupt, which comes when the learner changes the exercise again. No other code would
-        // stop these servers.
+        // Keep waiting if this thread is interrupted, as happens when the learner changes the exercise again. No other
+        // code would stop these servers.
         while (task.thread().isAlive()) {
             try {
                 task.thread().join();

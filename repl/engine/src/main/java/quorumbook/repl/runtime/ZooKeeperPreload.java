@@ -9,8 +9,8 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.machine.OwnNameLookup;
 
 /**
- * Loads ZooKeeper's client class early if {@link OwnNameLookup} is slow. The class looks up the host name when it is loaded, and that wait
- * must not count against a check's time limit.
+ * Loads ZooKeeper's client class early if looking up this machine's host name is slow. That class looks up the host name when it is loaded,
+ * and the wait must not count against a check's time limit.
  */
 final class ZooKeeperPreload {
     private static final Thread LOADING = DaemonThreads.unstarted("quorumbook-preload", ZooKeeperPreload::load);
