@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The exercises and rules that an exported autograder is configured with.
  *
  * @param exercises empty to leave the example exercises in the configuration
- * @param assignment provides the late rule
+ * @param assignment provides the deadline, the extensions and the rule for late work
  */
 public record AutograderConfig(List<String> exercises, Optional<Path> rubric, Optional<Assignment> assignment) {
     public static final AutograderConfig EXAMPLES = new AutograderConfig(List.of(), Optional.empty(), Optional.empty());
@@ -24,15 +24,18 @@ public record AutograderConfig(List<String> exercises, Optional<Path> rubric, Op
     private static final int TIMEOUT_STEP = 10;
 
     /**
-     * The timeout to set in Gradescope. Up to Gradescope's maximum, it allows each exercise its full time limit, plus a minute for its
-     * servers.
+     * The timeout to set in Gradescope. It allows each exercise its full time limit plus a minute for its servers, but never exceeds
+     * Gradescope's maximum.
      */
     public int timeoutMinutes() {
         double needed = exercises.size() * (Limits.defaults().totalTime().toMinutes() + 1.0);
         return (int) Math.min(LONGEST_TIMEOUT, TIMEOUT_STEP * Math.max(1, Math.ceil(needed / TIMEOUT_STEP)));
     }
 
-    /** The text of a {@code term.yaml} with only this assignment. It is written as JSON, which is valid YAML and quotes every name. */
+    /**
+     * The text of a {@code term.yaml} (the file with a class's assignments and deadlines) that has only this assignment. It is written as
+     * JSON, which is valid YAML and quotes every name.
+     */
     Optional<String> termFile() {
         return assignment.map(each -> {
             ObjectNode root = JsonMapper.shared().createObjectNode();

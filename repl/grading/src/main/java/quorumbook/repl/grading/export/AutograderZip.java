@@ -21,7 +21,7 @@ import quorumbook.labs.cluster.Software;
  * need.
  */
 public record AutograderZip(Installation installation, Set<Software> servers) {
-    /** Gradescope refuses a larger submission. It documents no limit for an autograder, so we assume the same. */
+    /** In bytes. Gradescope refuses a larger submission. It documents no limit for an autograder, so the same limit is assumed. */
     public static final long UPLOAD_LIMIT = 100_000_000;
 
     /** The jars that are useless on Gradescope, which runs Linux on x86-64 without Docker. */
@@ -79,7 +79,10 @@ public record AutograderZip(Installation installation, Set<Software> servers) {
         return shared.toString();
     }
 
-    /** Kafka's command-line tools come from the newer Kafka's jars, so those are also needed for the Kafka that runs on ZooKeeper. */
+    /**
+     * Whether the zip needs this software's jars. Kafka's command-line tools come from the newer Kafka's jars, so an exercise with the
+     * older, ZooKeeper-based Kafka needs the jars of both versions.
+     */
     private boolean isNeeded(Software software) {
         return servers.contains(software)
                 || (software == Software.KAFKA && servers.contains(Software.KAFKA_ON_ZOOKEEPER));

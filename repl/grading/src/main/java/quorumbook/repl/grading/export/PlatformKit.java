@@ -74,13 +74,13 @@ public enum PlatformKit {
     }
 
     /**
-     * The folder in which the kit's scripts look for a course. GitHub Classroom has none, since its files are in the learner's repository.
+     * The folder in which the kit's scripts look for a course. Empty for GitHub Classroom, whose kit is placed in the learner's repository.
      */
     public Optional<String> courseFolder() {
         return this == GITHUB_CLASSROOM ? Optional.empty() : Optional.of("quorumbook-course");
     }
 
-    /** False if its script takes the exercises and the rubric as options. */
+    /** Whether the kit has a configuration file. The CI kit's script takes the exercises and the rubric as options instead. */
     public boolean hasConfiguration() {
         return this != CI;
     }

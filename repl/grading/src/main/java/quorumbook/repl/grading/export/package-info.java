@@ -1,6 +1,6 @@
 /**
  * Exports the scripts, configuration templates and instructions with which a grading platform calls {@code ./quorumbook grade}. This
- * package only lays out files, and does not grade.
+ * package only writes files, and does not grade.
  */
 @NullMarked
 package quorumbook.repl.grading.export;
