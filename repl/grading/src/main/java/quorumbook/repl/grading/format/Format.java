@@ -22,7 +22,7 @@ public interface Format {
      */
     List<Path> write(Path folder, List<Scored> results) throws IOException;
 
-    /** Also writes these totals, if the format has a place for them. */
+    /** Writes the results and, if the format has a place for them, these totals. */
     default List<Path> write(Path folder, List<Scored> results, List<Total> totals) throws IOException {
         return write(folder, results);
     }

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Writes the result that a grading step of GitHub Classroom passes to its reporter action. {@code LEARNER/github-output} has the line for
  * {@code $GITHUB_OUTPUT}, and {@code LEARNER/result.json} has the same data in readable form. The reporter receives the result in an
- * environment variable, which Linux limits to 128 KiB, so the messages are shortened until it fits.
+ * environment variable, which Linux limits to 128 KiB, so the messages are shortened until the result fits.
  */
 final class GitHubClassroom implements Format {
     private static final int MAX_ENCODED_LENGTH = 120_000;
@@ -61,8 +61,8 @@ final class GitHubClassroom implements Format {
 
     private static ObjectNode tree(List<Scored> results, int maxLength) {
         ObjectNode root = JsonText.object().put("version", 1);
-        // "error" takes precedence over "fail", so that the reader of a failed run knows that it may not be the
-        // learner's fault.
+        // "error" takes precedence over "fail", so that the reader knows that the failure may not be the learner's
+        // fault.
         boolean open = results.stream().anyMatch(Scored::needsReview);
         root.put("status", open ? "error" : status(results));
         // If the maximum is zero, the reporter sends no points to Classroom, so the previous score stays in effect.

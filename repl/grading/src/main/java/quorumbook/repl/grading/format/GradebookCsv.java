@@ -143,7 +143,7 @@ final class GradebookCsv implements Format {
         return number.toPlainString();
     }
 
-    /** Most cells of a large class repeat, so each text is cleaned once. */
+    /** Formats the rows as CSV. Most cells of a large class repeat, so each distinct text is escaped only once. */
     private static String csv(List<List<String>> rows) {
         Map<String, String> cleaned = new HashMap<>();
         return rows.stream()

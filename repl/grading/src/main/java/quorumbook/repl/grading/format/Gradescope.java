@@ -68,7 +68,8 @@ final class Gradescope implements Format {
     }
 
     private static void addTests(ArrayNode tests, int number, Scored each, PreviousScores previous) {
-        // Earlier scores may fill only the undecided points, so that they cannot restore points that a cap has removed.
+        // Scores from the previous submission may fill only the undecided points, so that they cannot restore points
+        // that a cap on the exercise's score has removed.
         BigDecimal undecidedPoints = each.points().open();
         int place = 0;
         for (ResultRow row : rows(each, previous)) {
@@ -88,7 +89,9 @@ final class Gradescope implements Format {
         return CleanText.line(exercise + ": " + claim, LONGEST_NAME);
     }
 
-    /** If the result does not list all checks, the missing ones are added from the previous submission. */
+    /**
+     * The result's rows. If some checks have no verdict through no fault of the learner, their rows are added from the previous submission.
+     */
     private static List<ResultRow> rows(Scored each, PreviousScores previous) {
         List<ResultRow> rows = new ArrayList<>(ResultRow.withPoints(each));
         if (rows.get(rows.size() - 1).isOpenRest()) {

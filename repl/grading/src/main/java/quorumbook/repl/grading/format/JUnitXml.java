@@ -22,8 +22,8 @@ import quorumbook.repl.grading.rubric.Scored;
 
 /**
  * Writes JUnit XML for CI systems: {@code TEST-LEARNER.TRACK.LESSON.xml}. It uses only elements that both Surefire's schema and the common
- * CI tools accept. An unknown verdict is an {@code error}, never a {@code failure}. A test case is named after its check's id, because CI
- * tools treat a renamed case as a different one.
+ * CI tools accept. An unknown verdict is an {@code error}, never a {@code failure}. A test case is named after its check's id, which is
+ * stable, because CI tools treat a renamed test case as a new test.
  */
 final class JUnitXml implements Format {
     private static final int LONGEST_OUTPUT = 65_536;

@@ -19,10 +19,10 @@ final class PreviousScores {
     }
 
     /**
-     * The points that a test earned, and its maximum at that time.
+     * The points that a test earned in the previous submission, and its maximum at that time.
      *
-     * @param check the check's id, or {@link ResultRow#REST} if the results have none. Earlier releases also wrote that value for a carried-over
-     *     score.
+     * @param check the check's id, or {@link ResultRow#REST} if the stored test has no check id. Earlier releases also wrote that value for
+     *     a score that was copied from an older submission.
      */
     private record Score(String exercise, String check, String claim, BigDecimal earned, BigDecimal max) {
         boolean isOf(ResultRow row) {
@@ -69,7 +69,7 @@ final class PreviousScores {
         return of(exercise).filter(each -> each.isOf(row)).findFirst().map(Score::earned);
     }
 
-    /** The exercise's previous tests that are missing from these rows, as rows with an unknown verdict. */
+    /** The exercise's tests from the previous submission that are missing from {@code rows}, as rows with an unknown verdict. */
     List<ResultRow> rowsBesides(String exercise, List<ResultRow> rows) {
         return of(exercise)
                 .filter(each -> rows.stream().noneMatch(each::isOf))

@@ -51,7 +51,10 @@ record ResultRow(
         return rows;
     }
 
-    /** For the formats that add up their rows: missing work is a failed row with the maximum, and an override is one more row. */
+    /**
+     * The rows for a format that computes the score as the sum of the rows. Missing work is one failed row that is worth the maximum
+     * points, and points that the teacher has set are an additional row.
+     */
     static List<ResultRow> withPoints(Scored scored) {
         boolean isMissing = scored.result().nothingHandedIn() && !scored.is(Adjustment.Flag.OVERRIDDEN);
         List<ResultRow> rows = new ArrayList<>(isMissing ? List.of(missing(scored.points())) : of(scored));
@@ -71,7 +74,7 @@ record ResultRow(
         return rows;
     }
 
-    /** Lateness, overrides and comments, if there are any. */
+    /** The text about late submission, points that the teacher has set and comments, if there is any. */
     static Optional<String> notes(List<Scored> results) {
         return Optional.of(CleanText.block(Scored.notes(results), LONGEST_TEXT)).filter(text -> !text.isEmpty());
     }
