@@ -8,12 +8,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/** Determines which exercises a class has been assigned. Without {@code --exercise} there are results for the whole course. */
+/**
+ * Determines which exercises a class has been assigned. This is needed because, without {@code --exercise}, grading produces results for
+ * every exercise of the course.
+ */
 public final class AssignedExercises {
     private AssignedExercises() {}
 
     /**
-     * The exercises of these results that are named or that any learner has handed in; all of them if there is no such exercise.
+     * The exercises of these results that are in {@code named} or that any learner has handed in. If no exercise qualifies, returns the
+     * exercises of all results.
      *
      * @param named the exercises on the command line or in the rubric
      */

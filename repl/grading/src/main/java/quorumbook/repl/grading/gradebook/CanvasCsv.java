@@ -31,7 +31,8 @@ final class CanvasCsv implements GradebookFormat {
     /**
      * A points column of the file. Canvas uses the file's "Points Possible" only for an assignment that the import creates.
      *
-     * @param existing the heading of that assignment in Canvas's export, which has its id
+     * @param ourMaximum the maximum points in Quorumbook, which are scaled to {@code maximum}
+     * @param existing the heading, with the id, of the matching assignment in the gradebook that was exported from Canvas
      */
     private record Target(Total total, BigDecimal ourMaximum, Optional<String> existing, BigDecimal maximum) {
         static Target of(Total total, ClassGrades grades) {
@@ -68,8 +69,8 @@ final class CanvasCsv implements GradebookFormat {
         }
 
         /**
-         * Repeats Canvas's value if there are no points or the student is excused. An empty cell would erase it, and a number cancels
-         * "excused".
+         * The cell to write. It repeats Canvas's value if there are no points or the student is excused, because an empty cell would erase
+         * that value, and a number would cancel "excused".
          */
         String cell(Entry entry, ClassGrades grades) {
             String onSite = onSite(entry, grades);
@@ -113,8 +114,8 @@ final class CanvasCsv implements GradebookFormat {
             }
             String number = entry.student().map(Student::number).orElse("");
             String login = entry.student().map(CanvasCsv::login).orElse("");
-            // An unmatched learner could be a student who already has a row, and the later row would overwrite the
-            // earlier one.
+            // A learner who is not matched to the roster could be a student who already has a row, and Canvas would
+            // overwrite the earlier row.
             if (grades.isUnmatched(entry) || (entry.canvasId() + number + login).isEmpty()) {
                 leftOut.add(entry.name());
                 continue;

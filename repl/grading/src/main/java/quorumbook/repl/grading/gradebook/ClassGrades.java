@@ -11,18 +11,21 @@ import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
-/** The points of a class: a row for each student of the roster, and for each other learner. */
+/** The points of a class: a row for each student of the roster, and for each learner who is not on the roster. */
 public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
     public ClassGrades {
         entries = List.copyOf(entries);
     }
 
-    /** The results of all rows, each under its row's key. */
+    /** The results of all rows. Each result has its row's key as the learner's id. */
     public List<Scored> results() {
         return results(any -> true);
     }
 
-    /** Faster than filtering the list of {@link #results}, which in a large class has each learner's result for every exercise. */
+    /**
+     * The results that pass the filter. Faster than filtering {@link #results()}, which in a large class has each learner's result for
+     * every exercise.
+     */
     public List<Scored> results(Predicate<Scored> filter) {
         return entries.stream()
                 .flatMap(entry -> entry.results().values().stream()

@@ -22,14 +22,14 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.MarkedWork;
 import quorumbook.repl.grading.term.Overrides;
 
-/** Sorts results into the rows of a gradebook. */
+/** Groups results into the rows of a gradebook, with one row for each person. */
 public final class Entries {
     private final People people;
     private final Scoring scoring;
     private final Map<String, Map<String, AttemptResult>> byLearner = new TreeMap<>();
     private final Map<String, AttemptResult> latestOfExercise = new TreeMap<>();
 
-    /** @param results the latest of each learner and exercise */
+    /** @param results the latest result of each learner in each exercise */
     public Entries(List<AttemptResult> results, People people, Scoring scoring) {
         this.people = people;
         this.scoring = scoring;
@@ -111,7 +111,7 @@ public final class Entries {
         return Optional.of(scoring.rubric().scored(derived(person.key(), handedIn.get(0), why, Blame.NOBODY)));
     }
 
-    /** A result with undecided points instead of a 0, if there is an unmatched submission that may be this student's. */
+    /** A result with undecided points instead of a 0, if a submission that is not matched to the roster may be this student's. */
     private Optional<AttemptResult> perhapsUnmatched(
             String key, Student student, AttemptResult template, Matching matching) {
         Stream<String> possible = matching.unmatched().entrySet().stream()
@@ -130,7 +130,10 @@ public final class Entries {
         return Optional.of(derived(key, template, why, Blame.NOBODY));
     }
 
-    /** A result that is derived from the roster and not from a run. It is never stored, so it disappears when its reason does. */
+    /**
+     * Creates a result without a run, such as for missing work. It is never stored, so it disappears as soon as its reason no longer
+     * applies.
+     */
     private static AttemptResult derived(String learner, AttemptResult template, String why, Blame blame) {
         UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + template.exercise()).getBytes(StandardCharsets.UTF_8));
         return template.withoutRun(learner, attempt.toString(), 0, why, blame);
