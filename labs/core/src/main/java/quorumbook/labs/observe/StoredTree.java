@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.labs.text.Texts;
 
 /**
- * The znodes of a ZooKeeper server, rebuilt from its snapshot and transaction logs. Reading them with a client would open a
- * session, which takes a zxid and can decide an election. ZooKeeper's own {@code DataTree} needs the server's metrics library.
+ * The znodes of a ZooKeeper server, rebuilt from its snapshot and transaction logs. A client is not used, because opening a session takes a
+ * zxid, which can change who wins an election. ZooKeeper's {@code DataTree} is not used, because it needs the server's metrics library.
  *
  * @param zxid the last transaction that the tree includes
  * @param znodes by path
@@ -46,9 +46,9 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
      * One znode.
      *
      * @param preview the beginning of its data, read as UTF-8
-     * @param size of its data, in bytes
+     * @param size the length of its data in bytes
      * @param owner the session of an ephemeral znode, else 0
-     * @param kind {@code container}, or such as {@code TTL 500 ms}; empty for other znodes
+     * @param kind {@code container}, or a text such as {@code TTL 500 ms}; empty for other znodes
      * @param acl such as {@code digest:ops:cdrwa}, without password hashes; empty if anyone may do everything
      */
     public record Entry(String preview, int size, int version, long owner, String kind, String acl) {
@@ -102,11 +102,11 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
     }
 
     /**
-     * Empty if there is no complete snapshot to begin with.
+     * Rebuilds the tree from the newest complete snapshot and the later transactions. Returns empty if there is no complete snapshot.
      *
-     * @param files names from {@link #fileNamedIn}; those that no longer exist are skipped
-     * @param disk the content of a file by its name
-     * @param committed later transactions are left out: a log also has proposals that may never be committed
+     * @param files names from {@link #fileNamedIn}; files that no longer exist are skipped
+     * @param disk returns the content of a file by its name
+     * @param committed the last transaction to include. A log also has later proposals, which may never be committed.
      */
     public static Optional<StoredTree> read(
             Collection<String> files, Function<String, Optional<byte[]>> disk, Zxid committed) {
@@ -129,7 +129,10 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
         return Optional.empty();
     }
 
-    /** Oldest first. A log is named after its first transaction, so one that began before the snapshot is needed too. */
+    /**
+     * The logs to replay, oldest first. A log is named after its first transaction, so the last log that began before the snapshot is
+     * included.
+     */
     private static List<byte[]> logsAfter(Zxid snapshot, List<String> logs, Function<String, Optional<byte[]>> disk) {
         List<byte[]> needed = new ArrayList<>();
         for (String log : logs) {

@@ -20,7 +20,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import quorumbook.labs.observe.Write.Kind;
 
-/** Reads records and committed offsets from a broker's log segments, which also show when each transaction ended, and how. */
+/** Reads records and committed offsets from a broker's log segments, which also show when each transaction was committed or aborted. */
 public final class TopicWrites {
     private static final String FIRST_SEGMENT = "/00000000000000000000.log";
 
@@ -113,7 +113,7 @@ public final class TopicWrites {
         }
         String group = string(key);
         String topic = string(key);
-        // Every version of the value begins with its version and the offset.
+        // In every format version, the value begins with the version number and then the offset.
         long offset = record.value().getLong(record.value().position() + Short.BYTES);
         return topics.contains(topic)
                 ? Optional.of(

@@ -113,7 +113,7 @@ final class TxnLog {
         return all(file).stream().flatMap(txn -> operations(txn).stream());
     }
 
-    /** The operations of a multi, or else the transaction itself. A multi that failed is logged too, but changed nothing. */
+    /** The operations of a multi, or else the transaction itself. Empty for a failed multi, which is logged but changed nothing. */
     static List<Txn> operations(Txn txn) {
         if (txn.type() != ZooDefs.OpCode.multi) {
             return List.of(txn);

@@ -41,7 +41,7 @@ public record Watches(Map<String, List<Long>> sessions) {
     }
 
     /**
-     * The total number of child watches on those servers. A server that does not answer, or has these commands disabled, counts as 0.
+     * The total number of child watches on the servers. A server counts as 0 if it is silent or has disabled {@code wchp} or {@code mntr}.
      *
      * @param watchers each server's reply to {@code wchp}
      */
@@ -55,7 +55,7 @@ public record Watches(Map<String, List<Long>> sessions) {
                 .sum();
     }
 
-    /** The number of child watches: the total in the server's reply to {@code mntr}, minus the data watches. Empty without a total. */
+    /** The number of child watches: the total in the reply to {@code mntr}, minus the data watches. Empty if the reply has no total. */
     public OptionalLong onChildren(String mntr) {
         long listed = sessions.values().stream().mapToLong(List::size).sum();
         Matcher total = TOTAL.matcher(mntr);

@@ -15,7 +15,7 @@ import quorumbook.labs.text.Bytes;
  * @param value the beginning of the data, as text or in hexadecimal
  */
 public record Write(Instant at, Kind kind, String client, String target, long number, String key, String value) {
-    /** The names are stored in histories. */
+    /** The kind of change. Do not rename the constants: their names are stored in histories. */
     public enum Kind {
         CREATE,
         CREATE_EPHEMERAL,

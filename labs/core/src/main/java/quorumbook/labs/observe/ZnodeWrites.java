@@ -15,7 +15,7 @@ import org.apache.zookeeper.txn.SetDataTxn;
 import quorumbook.labs.observe.TxnLog.Txn;
 import quorumbook.labs.observe.Write.Kind;
 
-/** Picks the changes of some subtrees out of ZooKeeper's transaction logs. */
+/** Extracts the changes to the subtrees at the given root paths from ZooKeeper's transaction logs. */
 final class ZnodeWrites {
     private final Set<String> roots;
     private final Map<Long, String> clients;
