@@ -5,10 +5,10 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
 /**
- * A replica has truncated its log.
+ * Records that a Kafka replica has truncated its log, and so discarded the offsets from {@code first} to {@code last}.
  *
- * @param at when that was noticed
- * @param isLost whether all these records are known to have been acknowledged or readable
+ * @param at when the truncation was detected
+ * @param isLost whether every discarded record is known to have been acknowledged to its producer or readable by consumers
  */
 public record Discard(Instant at, String partition, NodeId broker, long first, long last, boolean isLost) {
     public String sentence() {

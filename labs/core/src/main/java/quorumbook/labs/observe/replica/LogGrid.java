@@ -22,7 +22,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
      * One record in a replica's row.
      *
      * @param value the start and end of its value, or the name of a tombstone or a transaction marker
-     * @param keyAndValue the text for a diagram that has room for both
+     * @param keyAndValue the record's key and value, for a diagram that is wide enough
      */
     public record Cell(String value, String keyAndValue, int epoch, boolean isMissingOnLeader) {
         private static final int MAX_SHORT_VALUE = 7;
@@ -92,7 +92,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
                 <= width;
     }
 
-    /** Limits the columns. Keeps each row's last record and first difference from the leader, and then the newest records. */
+    /** Limits the number of columns. Prefers each row's first record that the leader lacks and its last record, then the newest records. */
     public LogGrid narrowedTo(int columns) {
         List<Long> wanted = new ArrayList<>();
         for (Row row : rows) {
@@ -117,7 +117,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         return new LogGrid(kept, narrow, highWatermark);
     }
 
-    /** Keeps as many columns as fit into that width. If the replicas differ, long values are dropped before columns are. */
+    /** Keeps as many columns as fit into the width. If the replicas differ, long values are hidden before any column is removed. */
     public LogGrid narrowedTo(int width, ToIntBiFunction<LogGrid, Long> widthAtOffset) {
         if (fits(width, widthAtOffset)) {
             return this;
@@ -135,7 +135,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         return (offset == 0 || offsets.contains(offset - 1) ? "" : "…") + offset;
     }
 
-    /** How many columns are below the high watermark; -1 if that is unknown. */
+    /** The number of columns below the high watermark, or -1 if the high watermark is unknown. */
     public int committedColumns() {
         return highWatermark.isEmpty()
                 ? -1

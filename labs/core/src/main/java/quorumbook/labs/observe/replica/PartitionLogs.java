@@ -60,7 +60,7 @@ final class PartitionLogs {
         leader.removed.clear();
         List<Discard> discards = new ArrayList<>();
         for (ReplicaSight each : partition.replicas()) {
-            // Without the broker's log end, there is no proof that its last segment was read.
+            // Skip a replica whose broker reported no log end, because its last segment may not have been read.
             if (each.logEnd().isEmpty()) {
                 continue;
             }
@@ -139,7 +139,7 @@ final class PartitionLogs {
         return new LogGrid(List.of(), rows, highWatermark).narrowedTo(COLUMNS);
     }
 
-    /** Numbers the different values that have the same label, so that only duplicates look alike. */
+    /** Returns a function that labels records. It appends a number to different values whose shortened labels would be equal. */
     private Function<LogRecord, String> distinctLabels() {
         Map<String, Map<Long, Integer>> numbersByLabel = new HashMap<>();
         replicas.values().stream()

@@ -24,9 +24,9 @@ import quorumbook.labs.text.Bytes;
 import quorumbook.labs.text.Texts;
 
 /**
- * The content of a replica's segment files at one moment.
+ * The content of a Kafka replica's segment files at one moment.
  *
- * @param topicId distinguishes a topic from an earlier one with the same name; empty if the broker has no folder for the partition
+ * @param topicId distinguishes a topic from an earlier topic with the same name; empty if the broker has no folder for the partition
  */
 record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long end) {
     static final int MAX_BYTES = 256 << 10;
@@ -34,15 +34,15 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     static final ReplicaLog NONE = new ReplicaLog("", new TreeMap<>(), 0);
     private static final int MAX_SEGMENTS = 32;
     private static final int MAX_VALUE = 40;
-    /** A long value is shortened in the middle, because numbered values differ at their ends. */
+    /** A long value is shortened in the middle, because values such as "order-17" and "order-18" differ in their last characters. */
     private static final Pattern LONG_VALUE = Pattern.compile("(?s)^(.{4}).{3,}(.{3})$");
 
     /**
      * One record of the log.
      *
      * @param label the shortened value, or else the name of a tombstone or a transaction marker
-     * @param keyAndValue the text for a diagram that has room for both
-     * @param checksum of the whole value
+     * @param keyAndValue the record's key and value, for a diagram that is wide enough
+     * @param checksum the checksum of the whole value
      */
     record LogRecord(
             long offset, int epoch, long timestamp, String value, String label, String keyAndValue, long checksum) {}
@@ -51,9 +51,10 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
      * Reads a replica's segments.
      *
      * @param folder returns the first {@link #MAX_BYTES} of a file in the partition's folder
-     * @param listing is called only for a log with several segments, because listing a container's folder copies its large index files
+     * @param listing lists that folder. It is called only if the log may have several segments, because listing a container's folder copies
+     *     its large index files.
      * @param reportedEnd the log end that the broker reported, if it answers
-     * @param earlier the previous result, whose topic id is reused if both have the same first record
+     * @param earlier the previous result. Its topic id is reused if its first record is still the first record of the log.
      * @return empty if the log is too large
      */
     static Optional<ReplicaLog> read(
@@ -155,8 +156,8 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     }
 
     /**
-     * Whether this log ends before the record, or has one of another epoch at its offset. A gap before the log's end does not count,
-     * because retention and compaction leave gaps.
+     * Whether this log ends before the record's offset, or has a record of a different epoch at that offset. A gap before the log's end
+     * does not count, because retention and compaction leave gaps.
      */
     boolean lacks(LogRecord record) {
         LogRecord own = records.get(record.offset());

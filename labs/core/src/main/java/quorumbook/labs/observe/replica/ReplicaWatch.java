@@ -21,7 +21,7 @@ import quorumbook.labs.observe.PartitionLook;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
 
-/** Reads the replicas' files of one attempt on request, within limits of time and size. Thread-safe. */
+/** Reads the log files of a cluster's Kafka replicas when it is polled, within limits of time and size. Thread-safe. */
 public final class ReplicaWatch {
     public static final int MAX_PARTITIONS = 48;
 
@@ -45,14 +45,14 @@ public final class ReplicaWatch {
     /**
      * The result of one poll.
      *
-     * @param grids by the partition's name; none for a log that is too large, or cannot be read
+     * @param grids by the partition's name. A partition whose log is too large or cannot be read is omitted.
      */
     public record PollResult(List<PartitionSight> partitions, Map<String, LogGrid> grids, boolean hasAnswer) {}
 
     /**
      * The cached log of one replica.
      *
-     * @param state what was known of the replica when it was read; its files are read again when that changes
+     * @param state the replica's log end, ISR membership, leader and broker condition at the read. A change makes the cached log invalid.
      */
     private record CachedLog(ReplicaLog log, List<Object> state, Instant at) {
         static final CachedLog NONE = new CachedLog(ReplicaLog.NONE, List.of(), Instant.EPOCH);
@@ -85,7 +85,7 @@ public final class ReplicaWatch {
     /**
      * Queries the brokers, and reads the files of the wanted partitions that have changed or were read too long ago.
      *
-     * @param budget after this time no further partition is read; the next poll begins with the remaining ones
+     * @param budget after this time no further partition is read; the next poll begins with the remaining partitions
      */
     public synchronized PollResult poll(Observation observation, Predicate<PartitionSight> wanted, Duration budget) {
         boolean hasAnswer = refreshPartitions(observation);
@@ -138,8 +138,8 @@ public final class ReplicaWatch {
     }
 
     /**
-     * Refreshes the partitions, and returns whether a broker answered. If none does, the known partitions are kept, because their files can
-     * still be read.
+     * Refreshes the partitions, and returns whether a broker answered. If no broker answers, the known partitions are kept, because their
+     * files can still be read.
      */
     private boolean refreshPartitions(Observation observation) {
         try {

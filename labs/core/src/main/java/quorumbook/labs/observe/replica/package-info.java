@@ -1,4 +1,6 @@
-/** Reads the records in each Kafka replica's files, and detects those that it has discarded. They are only shown, and never judged. */
+/**
+ * Reads the records in each Kafka replica's files, and detects discarded records. The results are only displayed, and no check uses them.
+ */
 @NullMarked
 package quorumbook.labs.observe.replica;
 
