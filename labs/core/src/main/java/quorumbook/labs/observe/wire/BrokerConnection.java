@@ -27,7 +27,8 @@ public final class BrokerConnection implements Closeable {
         if (!socket.isConnected()) {
             socket.connect(address, timeoutMillis);
             socket.setSoTimeout(timeoutMillis);
-            // A request is written in pieces. Without this, each would wait 40 ms for a delayed TCP acknowledgement.
+            // A request is written in pieces. Without TCP_NODELAY, each request would wait 40 ms for a delayed TCP
+            // acknowledgement.
             socket.setTcpNoDelay(true);
         }
         RequestHeader header =
