@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A call between the learner's program and a Kafka client, a {@code report}, or a sleep of a second or more. Consecutive polls without
- * records are one call, whose operation is {@link #EMPTY_POLL}.
+ * A call between the learner's program and a Kafka client, a call of the predefined method {@code report}, or a sleep of a second or more.
+ * Consecutive polls without records are one call, whose operation is {@link #EMPTY_POLL}.
  *
  * @param operation the method: {@code send}, {@code poll}, {@code commitSync}, {@code consumer.close}, {@code onPartitionsRevoked}
  * @param details a summary of the arguments; for a poll, the number of records
- * @param times how many calls this stands for, all from one line; the details are those of the first
+ * @param times how many calls from one source line were merged into this entry; the details are those of the first call
  * @param micros the time until the call returned, or until its callback ran
- * @param error the exception that the call threw or that its callback got; empty unless it failed
- * @param records up to 40 of the records that it sent or received
+ * @param error the exception that the call threw or that its callback got; empty unless the call failed
+ * @param records up to 40 of the records that the call sent or received
  * @param thread the name of the calling thread; empty in older histories
  */
 public record ClientCall(
@@ -46,7 +46,7 @@ public record ClientCall(
         this(operation, details, times, micros, state, error, records, source, Optional.empty());
     }
 
-    /** The names are stored in histories. */
+    /** How the call ended. Do not rename the constants: their names are stored in histories. */
     public enum State {
         /** The call had not ended when the worker was killed or the trial ended. */
         PENDING,
@@ -57,7 +57,7 @@ public record ClientCall(
     /** A Kafka record. Its offset is -1 if the broker has not reported one. */
     public record Item(String topic, int partition, long offset, String value) {}
 
-    /** Groups similar calls: it is equal for calls of one method from one line that ended in the same way. */
+    /** A key that groups similar calls. It is equal for calls of one method from one source line that ended in the same way. */
     public record Key(String operation, State state, String errorType, Optional<SourceLine> source) {}
 
     public Key similarity() {

@@ -22,7 +22,7 @@ public record ProgramLog(List<Timed> output, List<Request> requests, Activity ac
         this(output, requests, new Activity(List.of(), List.of(), List.of()));
     }
 
-    /** The worker's Kafka clients and its calls, each with its start time, and the current state of its threads. */
+    /** The worker's Kafka clients and client calls, each with its start time, and the current state of the worker's threads. */
     public record Activity(
             List<Map.Entry<Instant, ClientSettings>> clients,
             List<Map.Entry<Instant, ClientCall>> calls,
@@ -35,8 +35,8 @@ public record ProgramLog(List<Timed> output, List<Request> requests, Activity ac
      *
      * @param type one of ZooKeeper's {@code OpCode}s
      * @param path empty for a transaction
-     * @param xid its number among the requests of its client; 0 if it was never sent
-     * @param overlaps whether an earlier request for that path was still unanswered
+     * @param xid the request's number among the requests of its client; 0 if the request was never sent
+     * @param overlaps whether an earlier request for the same path was still unanswered
      * @param source empty if none of the learner's code was on the stack
      */
     public record Request(
