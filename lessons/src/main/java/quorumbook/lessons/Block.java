@@ -21,18 +21,18 @@ public sealed interface Block {
         return this instanceof Prose || this instanceof Figure;
     }
 
-    /** Markdown text with headings, tables, lists, links, and code that is shown but not run. */
+    /** Markdown text that is shown but not run. {@code headingNumbers} has the index of the heading of each section that begins here. */
     record Prose(String markdown, int line, Map<Section, Integer> headingNumbers) implements Block {
         public Prose {
             headingNumbers = Map.copyOf(headingNumbers);
         }
 
-        /** For text as the author wrote it. */
+        /** Finds the sections by their English headings, so the text must be the author's original and not a translation. */
         public Prose(String markdown, int line) {
             this(markdown, line, Section.headingNumbers(markdown));
         }
 
-        /** Replaces the text with one that has its headings in the same order, such as a translation. */
+        /** Returns a copy with another text, such as a translation. That text must have its headings in the same order. */
         public Prose withMarkdown(String other) {
             return new Prose(other, line, headingNumbers);
         }
@@ -117,7 +117,7 @@ public sealed interface Block {
         }
     }
 
-    /** Marks where the web site shows the lesson's recorded run. */
+    /** Marks where the web site shows the recorded demo of the lesson. */
     record Demo(int line) implements OnSite {
         @Override
         public Demo filledWith(Map<String, String> values) {
@@ -130,7 +130,7 @@ public sealed interface Block {
         }
     }
 
-    /** The section on a check's time limits and set-up, without its heading. It belongs to the task's step, and is shown on request. */
+    /** The lesson's section on a check's time limits and set-up, without its heading. It belongs to the task, and is shown on request. */
     record Details(String markdown, int line) implements Block {
         static final String HEADING = "## Details of the check";
 
@@ -145,7 +145,7 @@ public sealed interface Block {
         }
     }
 
-    /** The hints of one check, from the vaguest to the most specific. They are shown one at a time on request, never with the text. */
+    /** The hints of one check, vaguest first. They are shown one at a time on request, and never as part of the lesson's text. */
     record CheckHints(String check, List<String> hints, int line) implements Block {
         public CheckHints {
             hints = List.copyOf(hints);

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * One parsed lesson: its text, commands to run, predictions and hints. The checks themselves are defined by the exercise.
  *
  * @param source the file that the lesson was read from
- * @param questions the questions for {@code /quiz}; like the notes for {@code /compare}, they are not among the blocks
+ * @param questions the questions for {@code /quiz}, which are not among the blocks
+ * @param answerNotes the remarks on right answers that {@code /compare} shows, which are not among the blocks either
  */
 public record Lesson(
         LessonId id,

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * A lesson's file, split by lines into front matter, text, and fenced blocks at the left margin. Loading a full Markdown parser would delay
- * the first prompt by 30 ms. The lint does use one, and reports where the two parsers disagree.
+ * the first prompt by 30 ms. {@link ProseLint} uses a full parser, and reports where that parser disagrees with this class.
  */
 record LessonFile(Map<String, Entry> frontMatter, List<Piece> pieces) {
     private static final String FRONT_MATTER_DELIMITER = "---";

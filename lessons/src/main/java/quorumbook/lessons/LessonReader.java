@@ -78,7 +78,7 @@ public final class LessonReader {
         }
     }
 
-    /** Splits off the details section. Its heading counts only directly before the checks; elsewhere it is ordinary prose. */
+    /** Splits off the section "Details of the check". It is special only directly before the checks, and is ordinary prose elsewhere. */
     private static void endDetails(List<LessonFile.Piece> prose, List<Block> blocks) {
         int heading = prose.stream().map(LessonFile.Piece::source).toList().indexOf(Block.Details.HEADING);
         if (heading >= 0) {

@@ -24,7 +24,7 @@ public final class Nearest {
                 .toList();
     }
 
-    /** Two edits turn almost any short word into another. So for a text of up to three characters, only a reordering may take two. */
+    /** Two edits turn almost any short word into another, so a text of up to three characters must be an anagram to allow two edits. */
     private static boolean isNear(String written, String known) {
         int distance = distance(written, known);
         if (written.length() <= 3 && distance == 2) {

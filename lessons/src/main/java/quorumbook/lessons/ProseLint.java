@@ -16,7 +16,7 @@ import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.text.TextContentRenderer;
 
-/** Checks a lesson with a full Markdown parser: a Git host must show the same blocks as the workbook. Also warns of discouraged words. */
+/** Checks with a full Markdown parser that a site such as GitHub shows the same blocks as the workbook. Warns of discouraged words. */
 final class ProseLint extends AbstractVisitor {
     private static final Pattern DISCOURAGED_WORDS =
             Pattern.compile("\\b(simply|just|obviously)\\b", Pattern.CASE_INSENSITIVE);

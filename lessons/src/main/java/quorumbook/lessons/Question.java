@@ -7,11 +7,11 @@ import java.util.function.UnaryOperator;
 /**
  * A multiple-choice question for a learner who has passed the lesson's exercise.
  *
- * @param id unique in its lesson; journals and classrooms store it
+ * @param id unique in its lesson; the learner's progress journal and the classroom server store it
  * @param text Markdown, which may contain fenced code
- * @param options in the author's order, which must be shuffled before it is shown
+ * @param options in the author's order; shuffle them before showing them
  * @param recording the recorded run of the wrong answer that the question is about
- * @param line where its block begins in the lesson's file
+ * @param line the line of the lesson's file at which the question begins
  */
 public record Question(String id, String text, List<Option> options, Optional<RecordedFailure> recording, int line) {
     /** The most options that a question may have. */

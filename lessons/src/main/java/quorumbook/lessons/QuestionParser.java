@@ -20,7 +20,7 @@ final class QuestionParser {
     private final List<String> lines;
     private final List<Problem> problems = new ArrayList<>();
 
-    /** @param question empty if there is a problem, because a learner could not answer it */
+    /** @param question empty if there is a problem, because a learner could not answer an invalid question */
     record Result(Optional<Question> question, List<Problem> problems) {}
 
     private QuestionParser(Path file, LessonFile.Fence fence) {

@@ -8,8 +8,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A section of a lesson that the workbook treats specially. An author begins it with its English heading. Once the lesson is read, the section
- * is known by the number of that heading, so a translation may use any words for it.
+ * A section of a lesson that the workbook treats specially. An author begins the section with its English heading. After parsing, the
+ * section is identified by that heading's position among the headings, so a translation may use any words for the heading.
  */
 public enum Section {
     TASK("Your turn"),
@@ -24,7 +24,7 @@ public enum Section {
         this.heading = heading;
     }
 
-    /** For each section that begins in this text of a lesson's file, the number of its heading, counted from 0. */
+    /** For each section that begins in this Markdown text, the index of its heading among the text's headings. */
     static Map<Section, Integer> headingNumbers(String markdown) {
         List<MatchResult> headings = HEADING.matcher(markdown).results().toList();
         Map<Section, Integer> numbers = new EnumMap<>(Section.class);
@@ -46,7 +46,7 @@ public enum Section {
                 .findFirst();
     }
 
-    /** A heading may go on, as in "Your turn: a lock", but not that of the lines to try. */
+    /** A title may continue after the heading, as in "Your turn: a lock". Only {@link #LINES_TO_TRY} needs an exact match. */
     private boolean beginsWith(String title) {
         return this == LINES_TO_TRY ? title.equals(heading) : title.startsWith(heading);
     }

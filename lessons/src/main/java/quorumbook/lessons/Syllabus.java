@@ -32,7 +32,7 @@ public record Syllabus(
         this(tracks, DEFAULT_JAVA_LEVEL, true, Map.of(), Set.of(), Map.of());
     }
 
-    /** The lessons on one subject. A track that names no chapters has a single one without a title. */
+    /** The lessons on one subject. A track that names no chapters has a single chapter without a title. */
     public record Track(String name, String title, List<Chapter> chapters) {
         public Track {
             chapters = List.copyOf(chapters);
@@ -65,7 +65,7 @@ public record Syllabus(
         }
     }
 
-    /** A lesson as the syllabus lists it, with the author's estimates for a learner who has done the earlier ones. */
+    /** A lesson as the syllabus lists it, with the author's estimates for a learner who has done the earlier lessons. */
     public record Entry(LessonId id, Optional<Difficulty> difficulty, OptionalInt minutes) {}
 
     /** The name of the file in the folder of lessons. */
@@ -112,8 +112,8 @@ public record Syllabus(
     }
 
     /**
-     * Adds each chapter's opening to its first lesson that {@code isTaken} accepts, and its closing to the last. Added prose does not shift
-     * a learner's saved position.
+     * Adds a chapter's opening if this is its first lesson that {@code isTaken} accepts, and its closing if this is the last such lesson.
+     * The added prose does not shift a learner's saved position in the lesson.
      */
     public Lesson withChapterText(Lesson lesson, Predicate<LessonId> isTaken) {
         List<Block> blocks = new ArrayList<>(lesson.blocks());
@@ -169,7 +169,7 @@ public record Syllabus(
         return oldestMatches.size() == 1 ? Optional.of(oldestMatches.get(0)) : Optional.empty();
     }
 
-    /** 0 for the course's original lessons, and higher for each later addition. An ambiguous prefix means the oldest lesson. */
+    /** 0 for the course's original lessons, and higher for each later addition. {@link #find} prefers the lowest generation. */
     public int generation(LessonId id) {
         return newer.getOrDefault(id, 0);
     }
