@@ -11,13 +11,16 @@ import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.workload.TreeWalk;
 
-/** Finds out what a client may do by trying it. Every write is made to fail after the server has checked the ACL. */
+/**
+ * Finds out which ZooKeeper permissions a client has by sending requests. Each write is built to fail after the server has checked the ACL,
+ * so nothing changes.
+ */
 final class AccessProbe {
     private static final int WRONG_VERSION = Integer.MAX_VALUE;
 
     private AccessProbe() {}
 
-    /** The permissions that the server grants on an existing znode, as a subset of "cdrwa". */
+    /** The permissions that the client has on an existing znode, as a subset of "cdrwa": create, delete, read, write and admin. */
     static String rights(ZooKeeper client, String path) throws Exception {
         String child = path + "/access-probe";
         return letter("c", () -> createAndRollBack(client, child))
@@ -27,7 +30,7 @@ final class AccessProbe {
                 + letter("a", () -> client.setACL(path, ZooDefs.Ids.OPEN_ACL_UNSAFE, WRONG_VERSION));
     }
 
-    /** Empty if the znode is missing, or the client may not read it. */
+    /** Reads the znode's data; empty if the znode is missing, or the client may not read it. */
     static Optional<String> read(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         try {
             return TreeWalk.read(client, path).map(Znode::data);
@@ -36,7 +39,10 @@ final class AccessProbe {
         }
     }
 
-    /** The other ids whose ACL entries grant more than {@code allowed}. The trial cannot try them, because it lacks their passwords. */
+    /**
+     * The ids in the znode's ACL that are not in {@code known} and have permissions beyond the bit mask {@code allowed}. The trial cannot
+     * log in with these ids, because it lacks their passwords.
+     */
     static List<String> othersWithMore(ZooKeeper owner, String path, List<String> known, int allowed)
             throws KeeperException, InterruptedException {
         try {

@@ -31,7 +31,7 @@ public final class Acl extends Exercise {
     private static final String ANYONE = "an anonymous client";
     private static final Map<String, String> LOGINS = Map.of(OPS, "ops:blue", APP, "app:green");
 
-    /** The subject is a path. Absent if there is no such id. */
+    /** An ACL id other than ops and app that has too many rights. One note per znode path, absent if there is no such id. */
     private static final Note<String> OTHER_ID = Note.text("another id with too many rights on ");
 
     private static final String PROBING = "three users try every right";
@@ -70,7 +70,7 @@ public final class Acl extends Exercise {
         return List.of(Map.entry(ANYONE, forAnyone), Map.entry(APP, "r"), Map.entry(OPS, "cdrwa"));
     }
 
-    /** The rights of ops and app count only once all other clients have no more than they should. */
+    /** Whether the goal's user has exactly the goal's rights. False for every user while an anonymous client has too many rights. */
     private static boolean isMet(Evidence evidence, String path, String forAnyone, Map.Entry<String, String> goal) {
         return rights(evidence, ANYONE, path).filter(forAnyone::contains).isPresent()
                 && rights(evidence, goal.getKey(), path).equals(Optional.of(goal.getValue()));
@@ -90,12 +90,12 @@ public final class Acl extends Exercise {
         return evidence.find(rightsNote(user, evidence.given().fill(path)));
     }
 
-    /** The note is absent if the znode does not exist. */
+    /** The note that records the user's rights on the znode. It is absent if the znode does not exist. */
     private static Note<String> rightsNote(String user, String path) {
         return Note.text(Message.of("rights of {0} on {1}", user, path));
     }
 
-    /** The note is absent if that user cannot read the znode. */
+    /** The note that records the value that the user read from the znode. It is absent if the user cannot read the znode. */
     private static Note<String> valueNote(String user, String path) {
         return Note.text(Message.of("value read by {0} on {1}", user, path));
     }
