@@ -19,9 +19,9 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.search.Causes;
 
-/** Versions as compare-and-set: the learner's {@code increment} competes with other clients, and loses its connection. */
+/** Teaches compare-and-set with znode versions. The learner's {@code increment} competes with other clients, and loses its connection. */
 public final class CompareAndSet extends Exercise {
-    /** The lesson says "more than 100 times in a row". */
+    /** The number of conflicting writes in a row that {@code increment} must survive. The lesson says "more than 100 times in a row". */
     private static final int CONFLICTS = 130;
 
     private static final Claim DEFINED = Claim.of(
@@ -203,7 +203,7 @@ public final class CompareAndSet extends Exercise {
         }
     }
 
-    /** A program that finds the counter 1 higher afterwards must not mistake that for its own write. */
+    /** Drops the program's request while another client adds 1. The program must not mistake the higher value for its own write. */
     private static void lostRequest(Case run) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client");
@@ -225,7 +225,7 @@ public final class CompareAndSet extends Exercise {
                 "it returned, but none of its writes was applied");
     }
 
-    /** The second client is blocked if the first has left a lock behind. */
+    /** Increments under faults, and then with a second client. The second call blocks if the first call has left a lock behind. */
     private static void survives(Case run, ZooKeeperFaults faults) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client 1");
@@ -249,7 +249,7 @@ public final class CompareAndSet extends Exercise {
                 writes);
     }
 
-    /** Returns false if the call threw. */
+    /** Calls {@code increment} once, and expects at most one applied write. Returns whether the call returned normally. */
     private static boolean callAtMostOnce(Case run, Worker client, Counter counter) throws Exception {
         int before = counter.writes();
         Event.Called call = client.tryCall(counter.increment());

@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/** The counter of one case. It is read before each competing update, which shows what the program wrote in between. */
+/** The counter znode of one case. The trial reads it before each competing update, to see what the learner's program wrote in between. */
 final class Counter {
     private final Case run;
     private final String path;
@@ -48,12 +48,12 @@ final class Counter {
         return Call.of("increment", path);
     }
 
-    /** A competing update. It adds 2, so that a program that retries with its old value plus 1 visibly overwrites it. */
+    /** An update by another client. It adds 2, so that the value decreases if the program retries with its old value plus 1. */
     Disturbance competingUpdate() {
         return Disturbance.change("another client adds 2", () -> add(2));
     }
 
-    /** Adds as another client. Does nothing to a counter that the program has deleted or filled with other text. */
+    /** Adds {@code step} on behalf of another client. Does nothing if the program has deleted the counter, or its value is not a number. */
     synchronized void add(int step) throws KeeperException, InterruptedException {
         read();
         Optional<Long> value = number(known);
