@@ -34,7 +34,10 @@ final class ConfigScenarios {
     private static final int LOSSES = 6;
     private static final int WALK_STEPS = 12;
 
-    /** Limits the revisions of a walk, because the call for each new revision number has to be compiled. */
+    /**
+     * Limits the revisions of a walk (a random sequence of actions and faults), because each new revision number needs a newly compiled
+     * call.
+     */
     private static final int WALK_REVISIONS = 6;
 
     private final Case run;
@@ -59,7 +62,7 @@ final class ConfigScenarios {
         this.firstPort = 5000 + 10 * run.random().nextInt(400);
     }
 
-    /** Drops the subscriber if followConfig has already failed a claim, so that this mistake does not fail the scenarios for publish. */
+    /** Runs without a subscriber if the learner's followConfig has already failed a claim, so that publish is judged independently. */
     ConfigScenarios forPublishers() {
         hasSubscriber = !run.hasFailed(Configuration.REACHES_ALL) && !run.hasFailed(Configuration.NO_POLLING);
         return this;
@@ -99,7 +102,10 @@ final class ConfigScenarios {
         });
     }
 
-    /** Equal settings do not make an old revision acceptable, and do not allow a new revision to be skipped. */
+    /**
+     * Publishes revision numbers out of order, and expects a refusal. Only the number decides, even if the settings equal the current
+     * settings.
+     */
     void wrongRevisions() throws Exception {
         Worker other = run.worker("publisher 2");
         expectRefusal(other, 2, settings(0));
@@ -123,7 +129,10 @@ final class ConfigScenarios {
         then(() -> published.add(settings(2 + results.indexOf("true")).toString()));
     }
 
-    /** The call may throw. If it returns, its result must say correctly whether the settings were replaced. */
+    /**
+     * Drops a write request or its reply. {@code publish} may throw; if it returns, its result must tell whether the settings were
+     * replaced.
+     */
     void lostWrite() throws Exception {
         publish();
         run.disturb(publisher, lostRequest().on(RequestKind.WRITE), lostReply().on(RequestKind.WRITE));
@@ -143,7 +152,10 @@ final class ConfigScenarios {
         }
     }
 
-    /** The second publisher may have to wait for the first one's lock, so it need not return. */
+    /**
+     * Drops a write request while a second publisher competes. The second call need not return, as it may wait for the first publisher's
+     * lock.
+     */
     void lostWriteInARace() throws Exception {
         publish();
         Worker other = run.worker("publisher 2").prepare();
@@ -215,7 +227,7 @@ final class ConfigScenarios {
         });
     }
 
-    /** Whether the first call returns or throws, it must not block another publisher. */
+    /** Publishes under faults. Whether that call returns or throws, it must not block a second publisher. */
     void publisherSurvives(ZooKeeperFaults faults) throws Exception {
         publish();
         faults.expose(publisher);
@@ -297,7 +309,9 @@ final class ConfigScenarios {
         }
     }
 
-    /** A disturbance may publish before the scenario's own call has returned. */
+    /**
+     * Publishes the next revision. Synchronized, because an injected change may call this method while the scenario is still publishing.
+     */
     private synchronized void publish() throws Exception {
         publish(publisher, settings(published.size() + 1));
     }
@@ -347,7 +361,8 @@ final class ConfigScenarios {
     }
 
     /**
-     * Every value differs between revisions, so any mix is visible. Every third revision drops a key, unless the first claim has failed.
+     * The settings of a revision. Every value differs between revisions, so a mix of revisions is visible. Every third revision omits a
+     * key, unless the claim {@code REACHES_ALL} has failed.
      */
     private Map<String, String> settings(int revision) {
         Map<String, String> settings =
