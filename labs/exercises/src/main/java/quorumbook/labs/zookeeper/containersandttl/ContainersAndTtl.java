@@ -47,15 +47,15 @@ public final class ContainersAndTtl extends Exercise {
             AnswerType.yesOrNo());
 
     private static final Note<Long> START = Note.number("czxid of the application");
-    /** The subject is the id of a question, or a znode's name. */
+    /** Whether the server deleted one of the trial's znodes. There is one note per question id, which is also the znode's name. */
     private static final Note<Boolean> DELETED = Note.flag("the server deleted ");
-    /** How a znode was last created, and how it was deleted. Each note is absent if that has not happened. */
+    /** CREATION records how a znode was last created, and END how it was then deleted. Each note is absent if that has not happened. */
     private static final Note<Kind> CREATION = Note.choice("creation of ", Kind.class);
 
     private static final Note<Kind> END = Note.choice("end of ", Kind.class);
     private static final Note<Long> TTL = Note.number("ttl of ");
 
-    /** Longer than any TTL that is drawn, so the learner's znode expires before the trial's. */
+    /** Longer than any TTL that the learner can be given, so that the learner's znode expires before the trial's znode. */
     private static final long TRIAL_TTL_MILLIS = 2_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
