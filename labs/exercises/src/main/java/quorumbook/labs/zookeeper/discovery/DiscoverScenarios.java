@@ -17,13 +17,18 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** The scenarios for the learner's caller. After each change, {@code pick} must eventually use exactly the instances that are online. */
+/**
+ * The scenarios for the learner's service discovery client, called the caller. After each change, its method {@code pick} must eventually
+ * return exactly the service instances that are online.
+ */
 final class DiscoverScenarios {
     private static final int LOSSES = 6;
     private static final int STEPS = 30;
     private static final int CHECKS_PER_OUTAGE = 5;
 
-    /** Enough picks that a random choice misses one of five instances less than once in 10^18 runs. */
+    /**
+     * Calls {@code pick} 200 times, and collects the addresses. A random choice misses one of five instances less than once in 10^18 runs.
+     */
     private static final Call PICKS = Call.of("pick").as("""
         ((java.util.concurrent.Callable<Object>) () -> {
             var picked = new java.util.TreeSet<String>();
@@ -31,7 +36,10 @@ final class DiscoverScenarios {
             return picked;
         }).call()""");
 
-    /** A caller may discard its list when an instance goes offline, and may then throw until it has read the list again. */
+    /**
+     * Also accepts an exception as the result: a caller may discard its list when an instance goes offline, and throw until it has reread
+     * the list.
+     */
     private static final Call PICKS_OR_EXCEPTION = PICKS.as("""
         ((java.util.concurrent.Callable<Object>) () -> {
             try { return {0}; } catch (Exception thrown) { return thrown; }
@@ -53,14 +61,18 @@ final class DiscoverScenarios {
     }
 
     /**
-     * A pick that always takes the same instance has already failed the first claim. For the other claims, any online instance is accepted.
+     * Treats any subset of the online instances as the full set. A {@code pick} that always returns the same instance has already failed
+     * the claim {@code ALL_USED}, and is not penalized again.
      */
     private String excusingUnusedInstances(String picked) {
         List<String> addresses = List.of(picked.replaceAll("[\\[\\]]", "").split(", "));
         return instances.online().containsAll(addresses) ? instances.online().toString() : picked;
     }
 
-    /** A pick that always takes the same instance shows that its list has changed only when all initial instances are offline. */
+    /**
+     * Stops both initial instances if {@code ALL_USED} has failed. A {@code pick} that always returns the same instance reveals only in
+     * this way that its list has changed.
+     */
     private void replaceFirstInstances() throws Exception {
         if (run.hasFailed(Discovery.ALL_USED)) {
             then(() -> {
@@ -116,7 +128,10 @@ final class DiscoverScenarios {
         outage(() -> worker.expect(PICKS, instances.online()));
     }
 
-    /** The caller may or may not know the new instance when the outage begins, so both lists are accepted. */
+    /**
+     * Starts an instance, and begins an outage while the caller reads. The caller may not know the new instance yet, so the old list is
+     * accepted too.
+     */
     void outageDuringReads() throws Exception {
         discover();
         String known = instances.online().toString();
@@ -154,7 +169,10 @@ final class DiscoverScenarios {
         then(() -> start(4));
     }
 
-    /** The task promises that ZooKeeper is reachable when {@code discover} is called. */
+    /**
+     * Drops read requests and replies. The faults begin after {@code discover}, because the task promises that ZooKeeper is reachable for
+     * that call.
+     */
     void lostReads() throws Exception {
         discover();
         run.disturb(
@@ -204,13 +222,19 @@ final class DiscoverScenarios {
         awaitCurrentOrException();
     }
 
-    /** One exception from {@code pick} does not excuse old addresses from a later call. */
+    /**
+     * Waits until {@code pick} uses the online instances, or throws. An earlier exception does not allow a later call to return old
+     * addresses.
+     */
     private void awaitCurrentOrException() throws Exception {
         run.settle();
         Recovery.attempt(run, worker, () -> worker.awaitResult(PICKS, instances.online()));
     }
 
-    /** Runs the check several times during an outage: each refused connection fails one read, and a caller may react only after several. */
+    /**
+     * Cuts the caller off, and runs the check several times. Each refused connection fails one read, and a caller may react only after
+     * several failures.
+     */
     private void outage(Trial.Action check) throws Exception {
         worker.cutOff(() -> {
             run.pauseForProgram(Idle.MOMENT, "a whole refresh fails");

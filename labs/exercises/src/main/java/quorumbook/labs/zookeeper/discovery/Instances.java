@@ -24,7 +24,7 @@ final class Instances {
         return path;
     }
 
-    /** The sorted addresses, as a view that follows later changes. */
+    /** The sorted addresses of the online instances, as a live view. */
     Set<String> online() {
         return znodesByAddress.keySet();
     }
@@ -39,7 +39,7 @@ final class Instances {
                 Znodes.create(run.bench(), path + "/server-", address(instance), CreateMode.EPHEMERAL_SEQUENTIAL));
     }
 
-    /** Does nothing if that instance is offline. */
+    /** Deletes the instance's znode. Does nothing if the instance is offline. */
     synchronized void stop(int instance) throws Exception {
         String znode = znodesByAddress.remove(address(instance));
         if (znode != null) {
