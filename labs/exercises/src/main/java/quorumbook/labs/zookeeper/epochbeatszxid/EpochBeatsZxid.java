@@ -40,7 +40,10 @@ import quorumbook.labs.probe.EnsembleProbe;
 import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.ZooKeeperClient;
 
-/** zk3 has the higher zxid and the higher id, and loses to zk1, which has the later epoch. Its extra transaction is removed. */
+/**
+ * Teaches that an election compares epochs first. zk3 has the higher zxid and the higher server id, but loses to zk1, which has the later
+ * epoch. The transaction that only zk3 has is then removed.
+ */
 public final class EpochBeatsZxid extends Exercise {
     private static final long STAGED_EPOCH = 2;
     private static final Question<Optional<NodeId>> LEADER =
@@ -154,7 +157,7 @@ public final class EpochBeatsZxid extends Exercise {
                         .after(inTime));
     }
 
-    /** The second start makes a majority. */
+    /** Predictions are due before the second server is started, because two of three servers are a majority and elect a leader. */
     private static Deadline deadline(Evidence evidence) {
         return Deadline.within(
                 evidence.actions().of(Verb.STARTED).all().stream()
@@ -209,7 +212,10 @@ public final class EpochBeatsZxid extends Exercise {
                         "zk3 has the higher zxid and the higher sid, but zk1 won: it has epoch 2, and zk3 has epoch 1");
     }
 
-    /** A znode with that name from a later epoch was created by the learner, so it does not count as a survivor. */
+    /**
+     * Judges the prediction of whether zk3's last znode survives. A znode at that path from a later epoch is the learner's, and does not
+     * count.
+     */
     private static Verdict writeWasPredicted(Evidence evidence) {
         String path = evidence.given("ledger") + "/last";
         boolean survived = evidence.tree()

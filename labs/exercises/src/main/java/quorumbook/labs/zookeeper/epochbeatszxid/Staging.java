@@ -19,8 +19,8 @@ import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Zxid;
 
 /**
- * Brings three stopped servers to the state that the lesson shows: zk3 has the highest zxid, and zk1 and zk2 have a later epoch. The setup
- * does this, because a person could not write in the short time before a leader notices that its followers are gone.
+ * Brings three stopped servers to the state that the lesson shows: zk3 has the highest zxid, and zk1 and zk2 have a later epoch. This is
+ * automated, because a learner could not send a write in the short time before a leader notices that its followers are gone.
  */
 record Staging(Cluster cluster, String ledger) {
     static final NodeId FIRST = NodeId.zk(1);
@@ -28,7 +28,8 @@ record Staging(Cluster cluster, String ledger) {
     static final NodeId THIRD = NodeId.zk(3);
 
     /**
-     * Long timeouts: zk3 must not drop its paused followers, and the writer's session must not expire in epoch 2, which adds a transaction.
+     * Long timeouts: zk3 must not drop its paused followers, and the writer's session must not expire in epoch 2, as that would add a
+     * transaction.
      */
     static final ServerSettings SETTINGS =
             ServerSettings.DEFAULT.with("syncLimit", 20).with("maxSessionTimeout", 120_000);
