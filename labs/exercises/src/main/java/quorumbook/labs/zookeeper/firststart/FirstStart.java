@@ -19,8 +19,9 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.EnsembleProbe;
 
 /**
- * The learner starts five empty servers one by one. A prediction between two starts waits until the servers have settled, and records their
- * roles. If no prediction follows a start, its result is read from the server logs.
+ * The learner starts five empty servers one by one, and predicts the leader before each start. When a prediction is made, the exercise
+ * waits for stable server roles, and records them. If no prediction follows a start, the leader after that start is read from the server
+ * logs.
  */
 public final class FirstStart extends Exercise {
     static final List<Question<Optional<NodeId>>> QUESTIONS = List.of(

@@ -10,7 +10,10 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.observe.Observation;
 
-/** Finds a mistake that only another first start, on empty servers, can undo. Wrong predictions are left to the check. */
+/**
+ * Finds a mistake after which the learner must reset the exercise and begin again with empty servers. A wrong prediction is left to the
+ * checks.
+ */
 final class ResetReason {
     private ResetReason() {}
 

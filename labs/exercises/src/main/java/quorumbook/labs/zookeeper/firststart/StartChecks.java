@@ -30,7 +30,7 @@ import quorumbook.labs.probe.EnsembleProbe;
 /**
  * Judges the order in which the learner started the servers, and the predictions of the leader.
  *
- * @param actions the learner's actions since no server was running, so that a first start can be tried again with wiped disks
+ * @param actions the learner's actions since the last time that all servers were down, so that the learner can wipe the disks and try again
  */
 record StartChecks(Evidence evidence, Elections elections, Actions actions) {
     static final String NOT_STARTED = "zk{0} has not been started yet";
@@ -158,7 +158,10 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         return unlessStartIsDue(server - 1, deadline(server).metBy(evidence, FirstStart.QUESTIONS.get(server - 1)));
     }
 
-    /** If fewer than {@code servers} servers have been started, replaces a failure with one that asks for the next start. */
+    /**
+     * If fewer than {@code servers} servers have been started, replaces a failed verdict with a failure that asks the learner to start the
+     * next server.
+     */
     private Verdict unlessStartIsDue(int servers, Verdict verdict) {
         int next = starts().all().size() + 1;
         return verdict instanceof Verdict.Fail && next <= servers
@@ -197,8 +200,8 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
     }
 
     /**
-     * The leader after {@code started} starts, from the current state, a prediction's state or the server logs. The outer Optional is empty
-     * if the leader is unknown, and the inner one if there was no leader.
+     * The leader after {@code started} servers were started. It comes from the current roles, the roles recorded with a prediction, or the
+     * server logs. The outer Optional is empty if the leader is unknown, and the inner Optional is empty if there was no leader.
      */
     private Optional<Optional<NodeId>> leaderAfter(int started) {
         List<Event.Done> starts = starts().all();
