@@ -23,7 +23,7 @@ import quorumbook.labs.kit.TreeChecks;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.workload.TreeWalk;
 
-/** Data watches and child watches: which change notifies which, and that a watch fires once. */
+/** Teaches data watches and child watches: which change triggers which kind of watch, and that a watch fires only once. */
 public final class FirstWatch extends Exercise {
     private static final AnswerType<List<String>> EVENT = AnswerType.oneOf(
             "NodeCreated, NodeDeleted, NodeDataChanged, NodeChildrenChanged or none",
@@ -94,7 +94,10 @@ public final class FirstWatch extends Exercise {
         script.changeShop(shop);
     }
 
-    /** The lesson sets the value once before its first question. Creating and deleting a child each count as a change. */
+    /**
+     * Whether the learner has already made the changes that the question asks about. The lesson sets the value once before its first
+     * question, so two more sets give version 3. Creating and deleting a child each raise the children version by 1.
+     */
     @Override
     public boolean isExperimentDone(Bench bench, String question) throws KeeperException, InterruptedException {
         return TreeWalk.read(bench.zooKeeper(), bench.given().value("play"))

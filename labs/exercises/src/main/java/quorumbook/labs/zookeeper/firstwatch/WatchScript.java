@@ -21,7 +21,9 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.workload.WatchQueue;
 
-/** Runs the experiments of the three questions, and makes the three changes that the learner's watches wait for. */
+/**
+ * Runs the experiments for the three questions of {@link FirstWatch}, and makes the three changes that should fire the learner's watches.
+ */
 final class WatchScript {
     static final Note<List<String>> TWO_SETS = Note.words("events of two sets", " ");
     static final Note<List<String>> CHILD_CREATED = Note.words("events of a created child", " ");
@@ -30,7 +32,7 @@ final class WatchScript {
     static final Note<Boolean> ORDER = Note.flag("notified of the order");
     static final Note<Boolean> OPENING = Note.flag("notified of the opening");
 
-    /** The subject is the name of a watched znode. */
+    /** The zxid of the last change after a trial, with one note for each of the watched znodes price, orders and open. */
     private static final Note<Long> LAST_CHANGE = Note.number("zxid of the lab's last change of ");
 
     private static final Note<List<String>> SESSIONS = Note.words("sessions that may have had a watch", " ");
@@ -72,9 +74,11 @@ final class WatchScript {
     }
 
     /**
-     * Makes the three changes. They consume the learner's watches, so a watch that an earlier trial has fired still counts. A submission
-     * has no {@code /check} lines, so such a watch counts only as long as it would have survived in a submission: until the learner changes
-     * the watched znode, or a session ends.
+     * Changes the price, creates an order and opens the shop, and records for each change whether a watch fired.
+     *
+     * <p>A watch fires only once, so a watch that an earlier {@code /check} has fired still counts. A graded submission is checked only at
+     * its end, so such a watch counts only as long as it would have survived there: until the learner changes the watched znode, or a
+     * session ends.
      */
     void changeShop(Subtree before) throws Exception {
         History history = trial.bench().history();
@@ -103,7 +107,10 @@ final class WatchScript {
         return changes;
     }
 
-    /** All live sessions except the bench's, because the server does not report which session has a child watch. */
+    /**
+     * The sessions that may hold the learner's watches: all live sessions except the bench's. The server does not report who has a child
+     * watch.
+     */
     private List<String> sessions() {
         return SessionProbe.alive(trial.cluster(), trial.bench().clock()).alive().stream()
                 .filter(session -> session != client.getSessionId())
@@ -119,7 +126,10 @@ final class WatchScript {
         trial.note(notified, earlier || notifications() > before);
     }
 
-    /** The notifications so far. The server counts one before it answers the write. It cannot list child watches, so they must be fired. */
+    /**
+     * The number of watch notifications that the server has sent. It counts a notification before it answers the write. The server cannot
+     * list child watches, so the only way to detect one is to fire it.
+     */
     private long notifications() {
         return Stream.of("changed", "children", "created")
                 .mapToLong(kind -> SessionProbe.metric(trial.cluster(), "zk_sum_node_" + kind + "_watch_count"))
