@@ -23,12 +23,16 @@ import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Typos;
 
-/** Judges the learner's files before a server is started from them. An instance represents one server's zoo.cfg. */
+/**
+ * Judges the learner's zoo.cfg and myid files before a server is started from them. An instance represents one server's zoo.cfg. "The
+ * table" is the lesson's table of required folders, ports and settings.
+ */
 record FileChecks(Evidence evidence, InstallPlan plan, NodeId server, String name, String text) {
 
     /**
-     * Servers are started only with the folders and ports of the lesson's table. Without server lines each is a standalone server, which
-     * the learner should see. With server lines, the limits must match the table too, or the servers could wait for each other for hours.
+     * Whether servers may be started from the files. The folders, client ports and myid files must match the table. If no file has
+     * {@code server.N} lines, each server starts standalone, and the learner should see that result. Otherwise these lines, tickTime,
+     * initLimit and syncLimit must match the table too, or the servers could wait for each other for hours.
      */
     static boolean mayBeStarted(History history) {
         Evidence evidence = Evidence.of(history);
@@ -265,7 +269,7 @@ record FileChecks(Evidence evidence, InstallPlan plan, NodeId server, String nam
                                 : failure.actual("it says {0}={1}", key, written));
     }
 
-    /** Parses a number as QuorumPeerConfig does: 01 is 1, and a space is not allowed. */
+    /** Whether ZooKeeper's QuorumPeerConfig would parse the text as this number: 01 is 1, and a space is not allowed. */
     private static boolean isReadAs(String text, int number) {
         try {
             return Long.parseLong(text) == number;

@@ -33,7 +33,10 @@ final class FileMistakes {
                 : Optional.empty();
     }
 
-    /** Adds the cause to a failure about a zoo.cfg, if the line that the failure names has such a mistake. The outcome never changes. */
+    /**
+     * Adds an explanation to a failed verdict if the zoo.cfg setting that it names has a trailing comment or a backslash, or if the file's
+     * encoding is the cause. The outcome never changes.
+     */
     static Verdict explained(Verdict verdict, String zooCfg) {
         if (!(verdict instanceof Verdict.Fail fail)) {
             return verdict;

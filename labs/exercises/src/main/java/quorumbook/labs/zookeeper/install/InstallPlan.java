@@ -14,7 +14,10 @@ import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Message;
 
-/** The table in the lesson: the folders and ports of the three servers, and their common tick and limits. */
+/**
+ * The values that the lesson's table requires: the folders and ports of the three servers, and their common tickTime, initLimit and
+ * syncLimit.
+ */
 record InstallPlan(Given given) {
     static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     static final String HOST = "127.0.0.1";
@@ -39,7 +42,10 @@ record InstallPlan(Given given) {
         return drawing.done();
     }
 
-    /** A folder for each user, with a short path. It uses forward slashes, because a backslash is an escape in a properties file. */
+    /**
+     * The parent of this user's installation folders, with a short path. It uses forward slashes, because a backslash is an escape in
+     * zoo.cfg.
+     */
     private static String home() {
         String user = System.getProperty("user.name", "learner").replaceAll("[^A-Za-z0-9._-]", "_");
         return Path.of(inAscii(System.getProperty("java.io.tmpdir")), "quorumbook-" + user)
@@ -49,7 +55,8 @@ record InstallPlan(Given given) {
     }
 
     /**
-     * Replaces a non-ASCII path, because a server reads zoo.cfg as ISO 8859-1. On Windows, the temporary folder contains the user's name.
+     * Returns the folder if its path is ASCII, and otherwise a fallback folder, because a server reads zoo.cfg as ISO 8859-1. On Windows,
+     * the path of the temporary folder contains the user's name, which may not be ASCII.
      */
     static String inAscii(String temporaryFolder) {
         return US_ASCII.newEncoder().canEncode(temporaryFolder)
@@ -69,6 +76,7 @@ record InstallPlan(Given given) {
         return folder() + "/" + server + "/" + HandInstalled.LOG;
     }
 
+    /** The server's client, quorum and election ports. */
     HandInstalled.Doors ports(NodeId server) {
         return new HandInstalled.Doors(
                 given.number("client" + server.number()),
@@ -88,7 +96,7 @@ record InstallPlan(Given given) {
         return given.number("sync");
     }
 
-    /** The server's line as the table shows it. */
+    /** The server's {@code server.N} line for zoo.cfg, as the table shows it. */
     String serverLine(NodeId server) {
         HandInstalled.Doors ports = ports(server);
         return "server." + server.number() + "=" + HOST + ":" + ports.quorum() + ":" + ports.election();

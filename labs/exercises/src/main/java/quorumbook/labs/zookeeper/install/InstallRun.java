@@ -93,12 +93,12 @@ final class InstallRun {
         return List.copyOf(run.seen);
     }
 
-    /** Kills those of the three servers that are running or paused. */
+    /** Kills each of the three servers that is running or paused. */
     static void killServers(Bench bench) {
         new InstallRun(bench).killAll();
     }
 
-    /** The role that {@code srvr} reported after the first or the second start. */
+    /** The note for the role that the server's {@code srvr} command reported after start 1 or start 2. */
     static Note<Role> role(NodeId server, int start) {
         return new Note<>(Message.of("role of {0} after start {1}", server, start), Role::valueOf, Role::name);
     }
@@ -144,8 +144,8 @@ final class InstallRun {
     }
 
     /**
-     * Whether each server has either answered or exited. One mistake often stops several servers, and the verdict must name the first by
-     * number, not the fastest. A server that answers has read its file, and keeps running.
+     * Whether each server has either answered or exited. One mistake often stops several servers, and the verdict must name the server with
+     * the lowest number, not the server that exits first. A server that answers has read its zoo.cfg, and keeps running.
      */
     private boolean haveAllAnsweredOrExited(Map<NodeId, Role> now) {
         return InstallPlan.SERVERS.stream().allMatch(server -> now.containsKey(server) || hasDied(server));
@@ -186,7 +186,9 @@ final class InstallRun {
                 .orElse(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1));
     }
 
-    /** Queries each server, because their configurations may differ. The queries run in parallel, since closing a client takes 100 ms. */
+    /**
+     * Records each server's /zookeeper/config, because they may differ. The queries run in parallel, since closing a client takes 100 ms.
+     */
     private void recordMembers() throws InterruptedException {
         ExecutorService executor = Executors.newCachedThreadPool();
         try {
@@ -270,7 +272,7 @@ final class InstallRun {
         return endpoints;
     }
 
-    /** Also kills the servers that the learner has started, because two servers cannot listen on the same port. */
+    /** Kills all three servers, even if the learner started them, because the trial's servers need the same ports. */
     private void killAll() {
         Optional<ClusterException> first = Optional.empty();
         for (NodeId server : InstallPlan.SERVERS) {

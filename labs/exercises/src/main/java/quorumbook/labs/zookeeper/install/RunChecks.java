@@ -97,7 +97,10 @@ record RunChecks(Evidence evidence) {
                         : failure.actual("{0}", described));
     }
 
-    /** Compares the settings that the running servers reported with the table. It does nothing if they were not queried. */
+    /**
+     * Compares the settings that the running servers reported with the required values in {@code table}. Skips a server that was not
+     * queried.
+     */
     static void requireSettings(Evidence evidence, Map<String, Integer> table) {
         for (NodeId server : InstallPlan.SERVERS) {
             Note<List<String>> note = InstallRun.SETTINGS.of(server);

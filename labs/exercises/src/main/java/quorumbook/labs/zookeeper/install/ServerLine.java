@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A {@code server.A=B:C:D} line of a zoo.cfg, with the optional role (participant or observer) and client address.
+ * A {@code server.N=host:quorumPort:electionPort} line of a zoo.cfg, with the optional role (participant or observer) and client address.
  *
  * @param client the client address after the semicolon, if there is one
  */

@@ -12,7 +12,10 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
 
-/** Compares the server lines of one zoo.cfg with the lesson's table. */
+/**
+ * Compares the {@code server.N=host:C:D} lines of one zoo.cfg with the lines that the lesson requires. C is the quorum port, and D the
+ * election port.
+ */
 record ServerLineChecks(FileChecks file) {
 
     Optional<Verdict> mistake() {
@@ -102,7 +105,7 @@ record ServerLineChecks(FileChecks file) {
                 .flatMap(address -> wrong(server, "{0}: its client port must be {1}", ports.client()));
     }
 
-    /** In the template, {0} is the line and {1} the detail. */
+    /** A failure about the server's line. In the template, {0} is the line as written, and {1} is {@code detail}. */
     private Optional<Verdict> wrong(NodeId server, String template, Object detail) {
         return Optional.of(expected(server)
                 .actual(

@@ -18,11 +18,11 @@ import quorumbook.labs.cluster.NodeId;
 
 /**
  * Validates an untrusted zoo.cfg before a server on this machine is started from it. A server turns each unknown key into a system
- * property, and some of those name classes, files and ports. So only settings that are known to be harmless are allowed. The file is parsed
- * as a server parses it: one character for each byte, and with the whitespace of {@link String#trim} removed.
+ * property, and some system properties specify classes, files and ports. So only settings that are known to be harmless are allowed. The
+ * file is parsed as a server parses it: each byte is one character, and whitespace is removed as by {@link String#trim}.
  *
  * @param written the file's text, with one character for each byte
- * @param keys the settings by their untrimmed keys, because a server processes both of two keys that differ only in whitespace
+ * @param keys the settings by their untrimmed keys, because a server processes two keys separately even if they differ only in whitespace
  */
 record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<String, String> keys) {
     /** These settings are allowed with any value, because the worst that a bad value can do is make the server exit. */
@@ -105,7 +105,10 @@ record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<Stri
         };
     }
 
-    /** No ZooKeeper setting has a space or a non-ASCII character in its name. So such a key is ignored, unless its prefix is recognized. */
+    /**
+     * No ZooKeeper setting has a space or a non-ASCII character in its name. So a server ignores such a key, unless it has a recognized
+     * prefix.
+     */
     private static boolean isIgnoredByZooKeeper(String key) {
         return !key.equals(printableAscii(key)) && RECOGNIZED_PREFIXES.stream().noneMatch(key::startsWith);
     }

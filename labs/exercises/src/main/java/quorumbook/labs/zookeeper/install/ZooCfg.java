@@ -39,7 +39,7 @@ record ZooCfg(Map<String, String> written) {
                 .findFirst();
     }
 
-    /** Explains why the client port has no address. A server treats a non-ASCII space after the key as part of the key. */
+    /** Explains why the client port listens on every interface. A server treats a non-ASCII space after a key as part of the key. */
     String whyOpenToAll() {
         return value(ADDRESS).isPresent()
                 ? Message.of("a wide space after the name {0} makes it another name", ADDRESS)
