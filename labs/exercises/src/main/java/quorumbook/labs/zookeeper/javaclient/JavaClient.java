@@ -79,7 +79,10 @@ public final class JavaClient extends Exercise {
                 .onFailure("after put, {0} holds {1} in UTF-8", "After put, the znode did not hold the given text.");
     }
 
-    /** A script is enough, because the task names no faults. Each path is used again after a change, to detect a program that caches. */
+    /**
+     * Runs a fixed sequence of calls instead of a fault search, because the task mentions no faults. Each path is used again after a
+     * change, to detect a program that caches.
+     */
     private static void script(Trial trial) throws Exception {
         String app = trial.freshZnode("app");
         Worker client = trial.tracedWorker("client");
@@ -167,7 +170,10 @@ public final class JavaClient extends Exercise {
         trial.bench().zooKeeper().setData(path, text.getBytes(UTF_8), -1);
     }
 
-    /** Returns whether the znode holds the text after put. The checks judge a phase's last put, so no put may follow a wrong one. */
+    /**
+     * Calls the learner's put, and returns whether the znode then holds the text. If not, the phase must end, because only its last put is
+     * judged.
+     */
     private static boolean put(Trial trial, Worker client, String path, String text) throws Exception {
         trial.note(TEXT, text);
         client.call(Call.of("put", path, text));
@@ -190,7 +196,7 @@ public final class JavaClient extends Exercise {
     }
 
     /**
-     * Returns a text that neither ASCII nor ISO 8859-1 can encode. Once the first claim has failed, the text is plain ASCII, so that a
+     * Returns a text that neither ASCII nor ISO 8859-1 can encode. Once {@link #CREATES} has failed, the text is plain ASCII, so that a
      * wrong encoding does not fail the other claims too.
      */
     private static String text(Trial trial) {
