@@ -110,7 +110,10 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                 : wrongLag(failure);
     }
 
-    /** The last three arguments are for the headline, which names the first server that has missed too many or too few transactions. */
+    /**
+     * The failure for the first server that has missed too many or too few transactions. Only the headline uses the last three message
+     * arguments.
+     */
     private Verdict wrongLag(Failure failure) {
         Object[] lags = IntStream.rangeClosed(1, 5)
                 .mapToObj(server -> Math.max(0, standing(server).behind(standing(3))))
