@@ -37,8 +37,8 @@ import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.ZooKeeperClient;
 
 /**
- * An election in which three of five servers have the last transaction, two have missed it, and the leader fails. A server's epoch and last
- * zxid are read from its vote if it took part in the election, and from its disk if it did not.
+ * Teaches an election after the leader, zk3, fails: three of five servers have the last transaction, and two have missed it. A server's
+ * epoch and last zxid are read from its vote if it took part in the election, and from its disk if it did not.
  */
 public final class LaterElection extends Exercise {
     static final NodeId THIRD = NodeId.zk(3);
@@ -65,13 +65,15 @@ public final class LaterElection extends Exercise {
     static final Question<Decider> ONE_OR_TWO =
             new Question<>("between-1-and-2", "What decides between zk1 and zk2: epoch, zxid or sid?", DECIDER);
 
-    /** Stored with a prediction: the highest epoch on any server's disk at that moment. Absent if zk3 was the only leader then. */
+    /**
+     * Stored with a prediction: the highest epoch on any server's disk when the learner answered. Absent if zk3 was the only leader then.
+     */
     static final Note<Long> LATEST_EPOCH = Note.number("latest epoch");
 
     static final Note<Zxid> LAST_ZXID = Note.zxid("last zxid on the disk of ");
     static final Note<Zxid> LAST_EXPIRY = Note.zxid("last expiry on the disk of zk3");
 
-    /** The zxid and the value of the last write to the ledger while zk3 led. */
+    /** The zxid and the value of the last write to the exercise's znode (the given value "ledger") on the disk of zk3. */
     static final Note<String> LAST_WRITE = Note.text("last write of the ledger on the disk of zk3");
 
     /** The fields by which votes are compared, in the order of FastLeaderElection.totalOrderPredicate. */
@@ -125,8 +127,8 @@ public final class LaterElection extends Exercise {
     }
 
     /**
-     * Whether zk3 is the leader and every other server follows or is down. The role of zk3 alone is not enough: a leader that resumes after
-     * a pause briefly reports that it leads, while its successor may be paused or isolated.
+     * Whether zk3 is the leader and every other server follows or is down. The role of zk3 alone is not enough: after a pause, a former
+     * leader briefly reports that it still leads, while its successor may be paused or isolated.
      */
     static boolean thirdLeadsAlone(Map<String, String> situation) {
         Event.Predicted moment = new Event.Predicted(Instant.EPOCH, "", "", situation);
@@ -246,7 +248,7 @@ public final class LaterElection extends Exercise {
                         .after(leads));
     }
 
-    /** Creates a check that does not fail the learner for elections that the servers held by themselves. */
+    /** Creates a check that does not fail the learner if the servers held extra elections that the learner did not cause. */
     private static Check undisturbed(String id, String claim, Function<ElectionChecks, Verdict> rule) {
         Judge judge = e -> rule.apply(new ElectionChecks(e));
         return check(

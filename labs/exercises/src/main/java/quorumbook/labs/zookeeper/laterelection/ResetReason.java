@@ -15,9 +15,9 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.probe.EnsembleProbe;
 
 /**
- * Detects an election after which the lesson's remaining steps cannot pass. The checks still accept a learner who gets zk3 elected and
- * repeats the steps, so the messages name that condition. The messages do not say which server should succeed zk3, because the learner has
- * to predict that.
+ * Detects an election result after which the learner cannot pass by continuing with the lesson's steps. The learner can still pass by
+ * getting zk3 elected and repeating the steps, and the messages say so. They do not name the server that should succeed zk3, because the
+ * learner has to predict it.
  */
 final class ResetReason {
     private ResetReason() {}

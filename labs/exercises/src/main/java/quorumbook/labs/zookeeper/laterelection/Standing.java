@@ -26,7 +26,9 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         return Message.of("{0} ({1}, {2}, {3})", server, epoch, zxid, server.number());
     }
 
-    /** Returns how many transactions of {@code best} this server lacks, or -1 if the two cannot be compared. */
+    /**
+     * Returns how many transactions this server has missed compared with {@code best}, or -1 if the epochs differ or this server is ahead.
+     */
     long behind(Standing best) {
         if (epoch != best.epoch) {
             return -1;
@@ -35,7 +37,10 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         return zxid.epoch() < best.zxid.epoch() ? best.zxid.counter() : Math.max(-1, best.zxid.bits() - zxid.bits());
     }
 
-    /** The epoch that ended when zk3 went down: read from zk3's vote if it runs again, else from its disk. Empty if zk3 never ran. */
+    /**
+     * The epoch that ended when zk3 went down. It is read from zk3's vote if zk3 is running again, and otherwise from its disk. Empty if
+     * zk3 never ran.
+     */
     static Optional<Long> thirdEpoch(History history) {
         boolean isBack = running(history).contains(THIRD);
         return new Elections(Evidence.of(history))
@@ -79,8 +84,8 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
     }
 
     /**
-     * Reads the standing of a running server from its first vote for itself since it last led or joined in zk3's epoch. Later votes do not
-     * count, because a follower is brought up to date after an election. If there was no election, the server's current state is used.
+     * Reads a running server's epoch and zxid from its first vote for itself after it last led or joined in {@code epoch}. Later votes do
+     * not count, because a follower is brought up to date after an election. If there is no such vote, the server's current state is used.
      */
     private static Optional<Standing> voted(History history, ServerSight observed, long epoch) {
         NodeId server = observed.node();

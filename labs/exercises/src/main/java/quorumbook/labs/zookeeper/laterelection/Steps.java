@@ -15,9 +15,11 @@ import quorumbook.labs.kit.Deadline;
 import quorumbook.labs.kit.Elections;
 import quorumbook.labs.kit.Evidence;
 
-/** Compares the learner's actions on the servers with the steps of the lesson. */
+/**
+ * Compares the learner's actions with the steps of the lesson later-election, in which the leader zk3 fails and a new leader is elected.
+ */
 record Steps(Evidence evidence) {
-    /** The steps of one group may come in any order. A positive number starts that server, a negative one takes it down. */
+    /** The lesson's steps, in groups. The steps within a group may come in any order. A number n starts server n, and -n takes it down. */
     private static final List<Set<Integer>> LESSON =
             List.of(Set.of(1, 2, 3), Set.of(4, 5), Set.of(-4, -5), Set.of(-3), Set.of(4));
 
@@ -50,8 +52,9 @@ record Steps(Evidence evidence) {
     }
 
     /**
-     * Whether there were more elections than the lesson's steps cause, although the learner followed the steps. zk3 must have led first: a
-     * learner who starts zk4 and zk5 too early gets another first leader, and causes the extra election by stopping that server.
+     * Whether there were more elections than the lesson's steps cause, although the learner followed the steps. zk3 must have been the
+     * first leader. A learner who starts zk4 and zk5 too early gets a different first leader, and causes the extra election by stopping
+     * that leader.
      */
     boolean hadExtraElections() {
         List<Event.Led> leaders = new Elections(evidence).leaders();
