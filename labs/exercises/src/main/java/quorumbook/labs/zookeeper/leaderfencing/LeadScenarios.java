@@ -21,20 +21,26 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** The fault search that follows {@link LeadScript}. A leader is blocked inside its first write, which keeps failure reports short. */
+/**
+ * The fault search for the learner's leader election, which runs after {@link LeadScript}. Each leader is blocked inside its first write
+ * until a scenario releases it, which keeps failure reports short.
+ */
 final class LeadScenarios {
     private static final String WRITE = "write";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int WRITES = 10;
     private static final int STEPS = 9;
 
-    /** A quarter of the interval that the task states. */
+    /** The shortest accepted interval between two writes: a quarter of the 100 ms that the task states. */
     private static final Duration MIN_INTERVAL = Duration.ofMillis(25);
 
-    /** The task accepts two writes a second. */
+    /** The longest expected interval between two writes. The task accepts as few as two writes a second. */
     private static final Duration MAX_INTERVAL = Duration.ofMillis(600);
 
-    /** A token this close to the current time in milliseconds is a timestamp. No ZooKeeper counter gets that high in an exercise. */
+    /**
+     * A token within this distance of the current time in epoch milliseconds is a timestamp. No ZooKeeper counter gets that high in an
+     * exercise.
+     */
     private static final Duration CLOCK_RANGE = Duration.ofDays(1);
 
     private final Case run;
@@ -82,7 +88,10 @@ final class LeadScenarios {
         new LeadScenarios(run).waitsAndLeads(faults);
     }
 
-    /** The faults hit the second candidate. It may keep its place, join again or give up, but must not block the third. */
+    /**
+     * Injects faults into the second of three candidates. It may keep its place, join again or give up, but must not block the third
+     * candidate.
+     */
     private void waitsAndLeads(ZooKeeperFaults faults) throws Exception {
         Worker first = run.worker("candidate 1");
         Worker second = run.worker("candidate 2");
@@ -177,7 +186,10 @@ final class LeadScenarios {
         awaitOneLeader();
     }
 
-    /** Shows that a value which a candidate knows before it creates its znode, such as its session id, is not a valid token. */
+    /**
+     * Lets the candidate with the older session join later. This shows that a value known before joining, such as a session id, is not a
+     * valid token.
+     */
     private void olderSessionJoinsLater() throws Exception {
         Worker slow = run.worker("candidate 1");
         Worker other = run.worker("candidate 2");
@@ -190,7 +202,10 @@ final class LeadScenarios {
         awaitOneLeader();
     }
 
-    /** The old leader need not join again. If it does, it needs a new token. */
+    /**
+     * Expires the leader's session, and then crashes its successor. The old leader need not join again, but if it does, it needs a higher
+     * token.
+     */
     private void secondTerm() throws Exception {
         Worker first = run.worker("candidate 1");
         Worker second = run.worker("candidate 2");
@@ -209,7 +224,10 @@ final class LeadScenarios {
         }
     }
 
-    /** In an election without a queue, the old leader may win the next term too. */
+    /**
+     * The leader's client sees Expired while its znode still exists. Either candidate may win the next term, as an election need not use a
+     * queue.
+     */
     private void earlyExpiry() throws Exception {
         Worker first = run.worker("candidate 1");
         Worker second = run.worker("candidate 2");

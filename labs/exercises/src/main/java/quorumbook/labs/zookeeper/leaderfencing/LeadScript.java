@@ -11,7 +11,10 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/** A script with three terms: the first leader is paused in the middle of a write and loses its session, and the second crashes. */
+/**
+ * A scripted trial with three leaders in turn. The first leader is paused in the middle of a write and loses its session, and the second
+ * leader crashes.
+ */
 final class LeadScript {
     static final String ALONE = "one candidate runs";
     static final String JOINED = "two more candidates join";
@@ -24,11 +27,14 @@ final class LeadScript {
 
     static final Note<Boolean> STEPPED_DOWN = Note.flag("the old leader stopped writing");
 
-    /** A candidate may still be loading its libraries when it is needed. */
+    /** How long to wait for a candidate to start. Its JVM may still be loading libraries. */
     private static final Duration START = Duration.ofSeconds(20);
 
     private static final Duration TAKE_OVER = Duration.ofSeconds(8);
-    /** How often to wait for the old leader to stop. It learns of the expiry only after reconnecting, which takes up to two seconds. */
+    /**
+     * How many times to check whether the old leader has stopped writing. It learns of the expiry only after reconnecting, which takes up
+     * to two seconds.
+     */
     private static final int STEP_DOWN_WAITS = 5;
 
     private final Trial trial;

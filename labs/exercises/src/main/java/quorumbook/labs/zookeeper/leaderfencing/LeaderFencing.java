@@ -17,7 +17,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** A leader election, and fencing tokens that make the write of a deposed leader harmless. */
+/** Teaches leader election, and fencing tokens that make a late write by a former leader harmless. */
 public final class LeaderFencing extends Exercise {
     private static final String FIRST = "candidate 1";
 

@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.program.Halt;
 import quorumbook.labs.program.Report;
 
-/** The resource that the leader writes to. It refuses a token that is lower than the highest token so far. */
+/** The simulated resource that the leader writes to. It refuses a write whose fencing token is lower than the highest token so far. */
 final class Storage {
     static final String TOKEN = "-?\\d{1,18}";
     static final String ACCEPTED = "write accepted";
@@ -38,7 +38,7 @@ final class Storage {
         this.trial = trial;
     }
 
-    /** Begins a phase. Within a phase, only the first write of each candidate with each token and outcome is recorded. */
+    /** Begins a phase of the trial. Within a phase, repeated writes with the same candidate, token and outcome are recorded only once. */
     synchronized void beginPhase(String name) {
         trial.phase(name);
         recorded.clear();
