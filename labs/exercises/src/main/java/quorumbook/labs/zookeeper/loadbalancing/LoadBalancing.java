@@ -23,7 +23,7 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** Soft load balancing: the instance with the fewest jobs takes the next job. */
+/** Teaches load balancing with job counts in znodes: the service instance with the fewest jobs takes the next job. */
 public final class LoadBalancing extends Exercise {
     static final Question<Long> SHARE = new Question<>(
             "requests-to-the-new-one",
@@ -121,7 +121,7 @@ public final class LoadBalancing extends Exercise {
                         "choose did not add 1 to an instance with the lowest count.");
     }
 
-    /** The counts cross from 9 to 10, which detects a program that compares them as text. */
+    /** Two callers choose in turn. The counts cross from 9 to 10, which detects a program that compares them as text. */
     private static void inTurn(Case run) throws Exception {
         Pool pool = new Pool(run, 11, 8, 9);
         List<Worker> callers = run.workers("caller", 2);
@@ -139,8 +139,8 @@ public final class LoadBalancing extends Exercise {
     }
 
     /**
-     * The test's own client chooses three times during the call, after which web2 is no longer the least used. That client takes no lock,
-     * so a program that uses a lock is tested only by {@link #race}.
+     * The exercise's own client assigns three jobs during the learner's call, after which web2 is no longer the least used instance. That
+     * client takes no lock, so for a program that uses a lock only {@link #race} tests concurrent calls.
      */
     private static void otherCallersChoose(Case run) throws Exception {
         Pool pool = new Pool(run, 21, 19, 21);
@@ -181,7 +181,9 @@ public final class LoadBalancing extends Exercise {
         return share(pool, run.worker("caller"));
     }
 
-    /** The caller chooses once before the instance joins, so that a cached list of instances is out of date. */
+    /**
+     * Adds an instance with the learner's addServer. The caller chooses once beforehand, so that a cached list of instances is out of date.
+     */
     private static void join(Case run, long count) throws Exception {
         Pool pool = new Pool(run, count, count - 1, count);
         Worker caller = run.worker("caller");
@@ -254,7 +256,7 @@ public final class LoadBalancing extends Exercise {
                 added);
     }
 
-    /** The second caller shows that the first has left no lock behind. */
+    /** Calls {@code choose} under faults. A second caller then chooses, to show that the first call has left no lock behind. */
     private static void choiceSurvives(Case run, ZooKeeperFaults faults) throws Exception {
         Pool pool = new Pool(run, 21, 19);
         Worker caller = run.worker("caller 1");
@@ -283,7 +285,10 @@ public final class LoadBalancing extends Exercise {
         }
     }
 
-    /** Instances join only between calls, because a version does not show that a znode was deleted and created again. */
+    /**
+     * Runs random calls and changes. Instances join only between calls, because a version does not show that a znode was deleted and
+     * created again.
+     */
     private static void walk(Case run, Walk walk) throws Exception {
         Pool pool = new Pool(run, 9, 8, 9);
         for (Worker caller : run.workers("caller", 2)) {

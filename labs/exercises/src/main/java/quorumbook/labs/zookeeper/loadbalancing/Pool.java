@@ -22,8 +22,8 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * The instances of one case, with their job counts. This class reads the counts before it changes them, so it knows what the program did in
- * between.
+ * The service instances of one case, with their job counts. This class reads the counts before it changes them, so it can detect the
+ * changes that the learner's program has made since the previous read.
  */
 final class Pool {
     private final Case run;
@@ -44,7 +44,7 @@ final class Pool {
         }
     }
 
-    /** The instances are named web1, web2 and so on. */
+    /** Creates one instance for each initial count, named web1, web2 and so on. */
     Pool(Case run, long... initial) throws Exception {
         this.run = run;
         this.root = run.freshZnode("pool");
@@ -99,7 +99,9 @@ final class Pool {
         }
     }
 
-    /** Whether the worker has written to a znode other than the counts. That may be a lock, which the exercise's client ignores. */
+    /**
+     * Whether the worker has written to a znode other than the counts. Such a znode may be a lock, which {@link #chooseAsOthers} ignores.
+     */
     synchronized boolean mayUseLock(Worker worker) {
         List<String> instances = counts.keySet().stream().map(this::path).toList();
         return run.requests(worker).stream()
@@ -134,8 +136,8 @@ final class Pool {
     }
 
     /**
-     * Expects that the joining instance is fewer than {@code jobs} jobs behind the least used one. Otherwise it would get that many jobs in
-     * a row, and then its share of the rest. Passes if the instance has no count yet.
+     * Expects that the joining instance's count is less than {@code jobs} below the lowest existing count. Otherwise the joining instance
+     * would get at least {@code jobs} jobs in a row. Passes if it has no count yet.
      */
     synchronized void expectLessBehindThan(String joining, int jobs) throws KeeperException, InterruptedException {
         TreeWalk.read(run.bench().zooKeeper(), path(joining))
@@ -155,7 +157,10 @@ final class Pool {
         return changes.stream().mapToLong(Change::added).sum();
     }
 
-    /** Expects that since the previous call of this method the program has counted exactly these jobs, each on a least used instance. */
+    /**
+     * Expects that the program has added 1 for each instance name in {@code results}, each time to a least used instance, and nothing else.
+     * Considers the changes since the previous call of this method.
+     */
     synchronized void expectChosen(String... results) throws KeeperException, InterruptedException {
         read();
         Map<String, Long> added = new TreeMap<>();
