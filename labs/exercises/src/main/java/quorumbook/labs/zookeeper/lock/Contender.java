@@ -24,7 +24,10 @@ final class Contender {
     private static final List<String> REPORTS = List.of(ACQUIRED, USE, RELEASED);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** Far more than any case needs. A busy loop is failed early, because it would make every case slow. */
+    /**
+     * Far more requests than any case needs. A program with a busy loop fails as soon as it exceeds this, because it would make every case
+     * slow.
+     */
     private static final int MAX_REQUESTS = 300;
 
     private final Case run;
@@ -42,7 +45,7 @@ final class Contender {
         return worker;
     }
 
-    /** Drops the connection at the create of this worker's znode, and runs {@code meanwhile} before the worker reconnects. */
+    /** A fault that drops the connection when this worker creates its znode, and runs {@code meanwhile} before the worker reconnects. */
     Disturbance lostCreate(String description, Trial.Action meanwhile) {
         return Disturbance.disconnection(description, () -> {
                     lostACreate = true;
@@ -61,8 +64,8 @@ final class Contender {
     }
 
     /**
-     * Runs the action, and attributes a failure to the claim. After a lost create it is attributed to {@link Lock#RECOVERS} instead,
-     * because earlier searches without a lost create have passed the claim.
+     * Runs the action, and attributes a failure to the claim. If a create request or its reply was lost and the claim has not failed in
+     * earlier searches, the loss is the likely cause, so the failure is attributed to {@link Lock#RECOVERS} instead.
      */
     private void charge(Claim claim, Trial.Action action) throws Exception {
         run.charge(lostACreate && !run.hasFailed(claim) ? Lock.RECOVERS : claim, action);
@@ -99,7 +102,7 @@ final class Contender {
         return name;
     }
 
-    /** Waits until the worker is idle, and holds the lock or watches its predecessor, as its place in the queue requires. */
+    /** Waits until the worker is idle, and either holds the lock (if it is first in the queue) or watches its predecessor's znode. */
     void awaitPlace() throws Exception {
         awaitPlaceOnce();
         run.settle();
@@ -137,7 +140,10 @@ final class Contender {
         });
     }
 
-    /** Once the claim about watches has failed, any way of waiting is accepted, so that the mistake is counted only once. */
+    /**
+     * Whether the worker holds the lock or waits correctly. Once {@link Lock#ONE_WOKEN} has failed, any way of waiting is accepted, so that
+     * a wrong watch is counted only once.
+     */
     private boolean isInPlace(Position position) {
         return position.isInPlace() || (run.hasFailed(Lock.ONE_WOKEN) && position.isWaiting());
     }
@@ -228,7 +234,10 @@ final class Contender {
         run.expect(!has(USE), "{0} skips its work", "it reported use without holding the lock", worker.name());
     }
 
-    /** Expects the worker to wait while another holds the lock. Unlike {@link #awaitPlace}, allows a znode of its old session. */
+    /**
+     * Expects the worker to wait while another worker holds the lock. Unlike {@link #awaitPlace}, allows a znode of the worker's old
+     * session.
+     */
     void expectToWait() throws Exception {
         run.bench()
                 .patience()
@@ -239,7 +248,10 @@ final class Contender {
         run.expect(!has(ACQUIRED), "{0} does not acquire a lock that is held", "it reported acquired", worker.name());
     }
 
-    /** Expects that the worker acquires the free lock. The task also allows it to return without working once it has lost its session. */
+    /**
+     * Expects that the worker acquires the free lock. If the worker has lost its session, the task also allows it to return without the
+     * lock.
+     */
     void expectToAcquire(ZooKeeperFaults faults) throws Exception {
         String expected = "{1} acquires the free lock, or throws an exception";
         run.await(
@@ -305,7 +317,10 @@ final class Contender {
                 .toList();
     }
 
-    /** The znodes of this worker's sessions, and all persistent znodes. Those have no owner, so they fail the first worker to join. */
+    /**
+     * The znodes of this worker's sessions, and all persistent znodes. A persistent znode has no owner, so the first worker that joins is
+     * blamed for it.
+     */
     private List<LockQueue.QueueEntry> own(List<LockQueue.QueueEntry> entries) {
         List<Long> sessions =
                 worker.link().handshakes().stream().map(Handshake::granted).toList();

@@ -5,10 +5,11 @@ import java.util.List;
 import quorumbook.labs.kit.Case;
 
 /**
- * The starting state of most cases: instance 1 holds the lock, simulated waiters follow it in the queue, and instance 2 has not joined yet.
+ * The starting state of most lock cases. Instance 1 of the learner's program holds the lock, simulated waiters follow it in the queue, and
+ * instance 2 has not joined yet.
  *
- * <p>The waiters are znodes that the exercise creates with the same prefix as the znode of instance 1. That instance could mistake them for
- * its own, so it never continues while one exists.
+ * <p>The waiters are znodes that the exercise creates with the same name prefix as the znode of instance 1. Instance 1 could mistake them
+ * for its own znode, so the scenarios keep it blocked while a waiter exists.
  */
 final class HeldLock {
     final LockQueue queue;
@@ -52,7 +53,7 @@ final class HeldLock {
         queue.remove(firstZnode);
     }
 
-    /** Removes the last simulated waiter. If there is none, the holder crashes. */
+    /** Removes the last simulated waiter. If no waiter is left, crashes instance 1. */
     synchronized void removeLast() throws Exception {
         if (!waiting.isEmpty()) {
             queue.remove(waiting.remove(waiting.size() - 1));

@@ -7,7 +7,10 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.search.Causes;
 
-/** A lock without the herd effect. Instances of the learner's program queue for it while replies are lost and holders fail. */
+/**
+ * Teaches a distributed lock without the herd effect, in which a release wakes only one waiter. Instances of the learner's program queue
+ * for the lock while replies are lost and lock holders fail.
+ */
 public final class Lock extends Exercise {
     private static final Claim QUEUES = Claim.of(
                     "each-copy-queues", "each instance of work has an ephemeral sequential znode in the queue")

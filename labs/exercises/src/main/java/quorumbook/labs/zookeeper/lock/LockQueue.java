@@ -15,11 +15,14 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/** The children of one case's lock. The exercise's own client adds znodes that simulate further instances of the program. */
+/**
+ * The child znodes of the lock znode in one case. The exercise's own client adds znodes that simulate further instances of the learner's
+ * program.
+ */
 final class LockQueue {
     private static final int DIGITS = 10;
 
-    /** Sequence numbers used up in advance, which exposes a program that numbers its znode by counting the queue. */
+    /** How many sequence numbers are used up in advance. This exposes a program that numbers its znode by counting the children. */
     private static final int NUMBERS_USED = 3;
 
     /** The server lists children in hash order, so a few tries are enough to get a name that is listed early. */
@@ -53,7 +56,10 @@ final class LockQueue {
         return path;
     }
 
-    /** Adds a znode with the same prefix as {@code example}, since a program may rely on the form of its own names. Returns the new name. */
+    /**
+     * Adds a znode with the same prefix as {@code example}, since a program may assume that all names look like its own. Returns the new
+     * name.
+     */
     String add(String example) throws Exception {
         String prefix = example.substring(0, Math.max(0, example.length() - DIGITS));
         return Znodes.create(bench, path + "/" + prefix, "", CreateMode.EPHEMERAL_SEQUENTIAL)

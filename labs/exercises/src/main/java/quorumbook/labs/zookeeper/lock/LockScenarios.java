@@ -13,10 +13,12 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** The scenarios of the lock exercise: faults and changes that occur while workers join the queue, wait, and hold the lock. */
 final class LockScenarios {
-    /** The task does not ask for unlimited retries, and three are usual with Curator. */
+    /**
+     * How many times in a row a fault is repeated. The task does not ask for unlimited retries, and three retries are usual with Curator.
+     */
     private static final int REPEATS = 3;
 
-    /** Time in which an instance that is cut off gets a ConnectionLossException. */
+    /** The time within which a disconnected instance gets a ConnectionLossException. */
     private static final Duration FAILED_REQUEST = Duration.ofSeconds(3);
 
     private LockScenarios() {}
@@ -96,8 +98,8 @@ final class LockScenarios {
     }
 
     /**
-     * The lesson says that looking for one's own znode can fail "until the client has reconnected". So only attempts to reconnect fail
-     * here, and no request after them is lost.
+     * Drops the reply to a create, and refuses the first attempts to reconnect. No later request is lost, because the lesson says that the
+     * search for the worker's own znode can fail only "until the client has reconnected".
      */
     static void slowReconnect(Case run) throws Exception {
         Contender instance = new Contender(run, LockQueue.create(run), "instance 1");
@@ -142,7 +144,10 @@ final class LockScenarios {
         lock.second.work();
     }
 
-    /** This holder has waited for the lock, and its client learns of the expiry before the report returns. */
+    /**
+     * Expires the session of a holder that first had to wait for the lock. Its client learns of the expiry before
+     * {@code report("acquired")} returns.
+     */
     static void secondHolderExpires(Case run) throws Exception {
         HeldLock lock = withSecondWaiting(run, 0);
         lock.first.work();

@@ -3,7 +3,10 @@ package quorumbook.labs.zookeeper.lock;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Walk;
 
-/** Other clients join and leave the queue at random, while instance 2 joins it and waits. */
+/**
+ * A random scenario for the lock exercise. Simulated clients join and leave the queue, while instance 2 of the learner's program joins it
+ * and waits.
+ */
 final class LockWalk {
     private static final int STEPS = 14;
     private static final int MAX_WAITERS = 4;

@@ -6,7 +6,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Message;
 
 /**
- * The state of one worker at one moment, which is compared with its place in the queue. All lists hold full paths.
+ * A snapshot of one worker's znodes and watches, and of the lock's queue. All lists hold full paths.
  *
  * @param queue the znodes of the queue, in the order of their sequence numbers
  * @param own the znodes in the queue that belong to the worker
@@ -16,7 +16,9 @@ record Position(String lock, boolean acquired, List<String> watched, List<String
     /** A mistake that no later step of the worker can correct, with the claim that it breaks. */
     record Violation(Claim claim, String expected, String actual) {}
 
-    /** Whether the worker acts as its place requires: the first has acquired the lock, and any other watches its predecessor. */
+    /**
+     * Whether the worker has exactly one znode, and has acquired the lock if that znode is first, or otherwise watches the preceding znode.
+     */
     boolean isInPlace() {
         return own.size() == 1 && (place() == 0 ? acquired : watched.contains(queue.get(place() - 1)));
     }
