@@ -88,7 +88,7 @@ final class GroupScenarios {
         then(second::crash);
     }
 
-    /** Expires two sessions in a row, since a new session needs the same handling as the first. */
+    /** Expires a member's session twice in a row, since the replacement session needs the same handling as the original session. */
     void expiries() throws Exception {
         start(first);
         then(first::changeStatus);
@@ -99,7 +99,9 @@ final class GroupScenarios {
         run.charge(Membership.LEAVING_IS_SEEN, () -> then(first::leave));
     }
 
-    /** The monitor gets time to read the new znode before the member can correct it. */
+    /**
+     * Pauses a rejoining member after its create, so that the monitor reads the new znode before the member can correct an outdated status.
+     */
     void slowRejoin() throws Exception {
         start(first);
         String outdated = expected.toString();
@@ -133,7 +135,10 @@ final class GroupScenarios {
         });
     }
 
-    /** The monitor may find the same names as before, but the znode is new and has no watch. */
+    /**
+     * Expires a member's session between the monitor's reads. The monitor may then list the same names, but the member's znode is new and
+     * has no watch.
+     */
     void expiryBetweenReads() throws Exception {
         start(first, second);
         run.disturb(monitor, change("the session of {0} expires", first::expireBriefly, first.name()));
@@ -192,7 +197,10 @@ final class GroupScenarios {
         });
     }
 
-    /** Waits until the member has reconnected and is listed, because the task promises that only a connected member is called. */
+    /**
+     * Waits until the member has reconnected and is listed. The task promises that a member's methods are called only while it is
+     * connected.
+     */
     private void awaitListed(ZooKeeperFaults faults) throws Exception {
         faults.awaitReconnect();
         then(first::awaitNewZnode);

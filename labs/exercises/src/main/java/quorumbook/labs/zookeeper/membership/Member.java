@@ -16,7 +16,10 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
-/** One member that runs the learner's program. The scenario and its disturbances both use it, so its calls are synchronized. */
+/**
+ * One group member that runs the learner's program. Its calls are synchronized, because the scenario and its injected changes both make
+ * them.
+ */
 final class Member {
     private static final List<String> STATUSES = List.of("warming", "ready", "busy", "draining", "paused");
 
@@ -30,8 +33,8 @@ final class Member {
     private boolean inWalk;
 
     /**
-     * Waits for the end of the action that a walk has begun, if any. A member has one action at a time, because the task promises that only
-     * a connected member is called.
+     * Waits for the end of the action that a walk (a random scenario) has begun, if any. A member has one action at a time, because the
+     * task promises that its methods are called only while it is connected.
      */
     private Optional<Trial.Action> unfinished = Optional.empty();
 
@@ -56,7 +59,7 @@ final class Member {
         return worker;
     }
 
-    /** Starts the worker's JVM in advance, so that a disturbance need not delay a reply while the JVM starts. */
+    /** Starts the worker's JVM in advance, so that an injected change does not hold back a reply while the JVM starts. */
     void prepare() throws Exception {
         worker.prepare();
     }
@@ -74,7 +77,7 @@ final class Member {
         }
     }
 
-    /** Returns false if the call has thrown after a fault. The member is then not expected in the group. */
+    /** Joins the group. Returns false if the call threw after a fault, in which case the member is not expected in the group. */
     boolean tryToJoin() throws Exception {
         boolean joined = Recovery.attempt(run, worker, this::join);
         if (!joined) {
@@ -83,7 +86,7 @@ final class Member {
         return joined;
     }
 
-    /** Does nothing if the member is not in the group, or if the claim about status changes has already failed. */
+    /** Sets the next status. Does nothing if the member is not in the group, or if the claim about status changes has already failed. */
     synchronized void changeStatus() throws Exception {
         String status = STATUSES.get(statusChanges++ % STATUSES.size());
         if (!run.hasFailed(Membership.STATUS_IS_SEEN) && expected.replace(name, status) != null) {
@@ -91,14 +94,17 @@ final class Member {
         }
     }
 
-    /** Does nothing if the member is not in the group, or if the claim about leaving has already failed. */
+    /** Leaves the group. Does nothing if the member is not in the group, or if the claim about leaving has already failed. */
     synchronized void leave() throws Exception {
         if (!run.hasFailed(Membership.LEAVING_IS_SEEN) && expected.remove(name) != null) {
             call(Call.of("leave"));
         }
     }
 
-    /** In a walk the call is only started: the walk blocks all requests during an action, so the call cannot return then. */
+    /**
+     * Calls the learner's program. In a walk the call is only started: the walk blocks all requests during an action, so the call could not
+     * return.
+     */
     private void call(Call call) throws Exception {
         if (inWalk) {
             worker.start(call);
@@ -153,7 +159,7 @@ final class Member {
         worker.crash();
     }
 
-    /** Runs the action while the member has no session, and cannot open one. */
+    /** Expires the member's session, and runs {@code meanwhile} while the member cannot open a new session. */
     void expire(Trial.Action meanwhile) throws Exception {
         String status = expected.remove(name);
         run.during(new Fault.ClientsCut(worker.link()), () -> {
@@ -174,7 +180,10 @@ final class Member {
         run.settle();
     }
 
-    /** Returns when the member's clients have reconnected, because the task promises that only a connected member is called. */
+    /**
+     * Disconnects the member, and waits until its clients have reconnected. The task promises that its methods are called only while it is
+     * connected.
+     */
     void disconnectBriefly() throws Exception {
         int connections = worker.link().handshakes().size();
         worker.cutOff(() -> {});
