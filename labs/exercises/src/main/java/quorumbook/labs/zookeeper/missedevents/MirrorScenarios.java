@@ -48,7 +48,10 @@ final class MirrorScenarios {
                 disconnection("this reply is lost, and children change before the client reconnects", this::changeAll));
     }
 
-    /** The first change leaves all names and versions as they were. It is made alone, so that no other change can trigger the report. */
+    /**
+     * Changes the tree while the mirror is disconnected. The first change recreates a child, which leaves all names and versions as they
+     * were. Nothing else changes with it, so that no other change can trigger the report.
+     */
     void disconnectionWhileIdle() throws Exception {
         start();
         then(() -> worker.cutOff(() -> stock.recreate("apples")));
@@ -64,7 +67,7 @@ final class MirrorScenarios {
         }
     }
 
-    /** Expires two sessions in a row, since a new session needs the same handling as the first. */
+    /** Expires the mirror's session twice in a row, since the replacement session needs the same handling as the original session. */
     void expiryWhileIdle() throws Exception {
         start();
         for (int session = 0; session < 2; session++) {
@@ -144,12 +147,17 @@ final class MirrorScenarios {
         run.converge(worker, "mirror", stock::contents);
     }
 
-    /** If the mirror has already failed to follow changes, adds a child instead, so that the mistake is counted only once. */
+    /**
+     * Changes a child's value. If the mirror has already failed to follow changes, adds a child instead, so that the mistake is counted
+     * only once.
+     */
     private void changeAValue() throws Exception {
         stock.putAll(run.hasFailed(MissedEvents.FOLLOWS) ? "kiwis" : "apples");
     }
 
-    /** Does nothing once the first claim has failed, so that a mirror that keeps deleted children fails only that claim. */
+    /**
+     * Deletes the child, unless {@link MissedEvents#FOLLOWS} has failed. A mirror that keeps deleted children then fails only that claim.
+     */
     private void delete(String child) throws Exception {
         if (!run.hasFailed(MissedEvents.FOLLOWS)) {
             stock.remove(child);

@@ -26,7 +26,10 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.workload.WatchQueue;
 
-/** The learner predicts the watch events for changes during a disconnection, and writes a mirror that does not rely on them. */
+/**
+ * The learner predicts the watch events for changes made during a disconnection, and writes a mirror (a local copy of a znode's children)
+ * that does not rely on getting every event.
+ */
 public final class MissedEvents extends Exercise {
     private static final Question<Long> SET_TWICE = new Question<>(
             "set-twice",
@@ -40,7 +43,7 @@ public final class MissedEvents extends Exercise {
             "child-came-and-went",
             "A child of a watched list is created and deleted during a disconnection. How many events arrive?",
             AnswerType.number());
-    /** The types of the events that arrived. The note's subject is the id of a question. */
+    /** The types of the watch events that arrived. There is one note per question id. */
     private static final Note<List<String>> EVENTS = Note.words("events for ", " ");
 
     private static final String EXPERIMENT = "the lab's client is disconnected";
