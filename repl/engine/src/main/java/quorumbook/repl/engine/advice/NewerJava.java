@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
 
-/** Explains which Java version a feature needs, if this JDK is older. An older javac cannot know that, so common features are listed. */
+/** Explains which Java version a feature needs, if this JDK is older. An old javac cannot report that, so this class lists features. */
 public final class NewerJava {
     /**
      * @param error a pattern to find in javac's message

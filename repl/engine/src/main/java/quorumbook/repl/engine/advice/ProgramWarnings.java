@@ -29,7 +29,7 @@ import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SubmittedProgram;
 
-/** Finds methods that compile but that a check does not run, although the learner probably expects it to. It only parses the code. */
+/** Warns about methods that compile but that a check does not run, although the learner probably expects them to run. It only parses. */
 public final class ProgramWarnings {
     /** Limits the input, because a grader passes untrusted text here, and the time grows faster than linearly. */
     private static final int MAX_LINES = 1500;
@@ -44,8 +44,8 @@ public final class ProgramWarnings {
     /**
      * A member of the program or of one of its top-level classes.
      *
-     * @param owner that class; empty outside of classes
-     * @param lineOf for a part of the tree, its line's index in the text
+     * @param owner the name of the class that declares the member; empty for a top-level member
+     * @param lineOf maps a node of the tree to the index of its line in the text
      */
     private record Code(Tree tree, String owner, Effects effects, ToIntFunction<Tree> lineOf) {
         Optional<Declaration> declaration() {
@@ -93,7 +93,7 @@ public final class ProgramWarnings {
                         .isEmpty();
     }
 
-    /** A warning for each top-level variable that has the name of an earlier one. */
+    /** A warning for each top-level variable that has the name of an earlier variable. */
     public static List<CompileProblem> variablesDeclaredTwice(String submission) {
         return find(SubmittedProgram.of(submission).program(), List.of(), ProgramWarnings::variablesDeclaredTwice);
     }
@@ -121,7 +121,7 @@ public final class ProgramWarnings {
                     .distinct()
                     .toList();
         } catch (StackOverflowError nestedTooDeep) {
-            // The compiler reports code that is nested too deeply.
+            // No warning is needed, because the compiler itself reports code that is nested too deeply.
             return List.of();
         }
     }
@@ -147,7 +147,8 @@ public final class ProgramWarnings {
         Set<Code> fromMain = reachedFrom(each -> each.isMethod() && each.name().equals("main"));
         Set<Code> checked = reachedFrom(each ->
                 !each.isMethod() || (required.isEmpty() ? !fromMain.contains(each) : required.contains(each.name())));
-        // A library may call a method of a class, such as a watcher's, that no code names.
+        // A method of a class may run although no code mentions it, because a library may call it, as ZooKeeper calls a
+        // watcher.
         Predicate<Code> mayRun = each -> checked.contains(each) || (!each.owner.isEmpty() && !fromMain.contains(each));
         Set<String> variables = members.stream()
                 .filter(each -> each.tree instanceof VariableTree)

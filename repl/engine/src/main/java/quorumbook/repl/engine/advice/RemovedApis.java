@@ -9,7 +9,7 @@ import quorumbook.repl.engine.result.CompileProblem;
 
 /** Adds the replacement API to javac's error about a removed client API that older tutorials use. */
 final class RemovedApis {
-    /** The patterns are searched for in the source line and in javac's message. */
+    /** A removed API. The regular expression {@code line} must match in the source line, and {@code error} in javac's message. */
     private record Removed(String line, String error, String successor) {
         boolean explains(CompileProblem problem) {
             return Pattern.compile(error).matcher(problem.message()).find()
