@@ -17,11 +17,11 @@ import quorumbook.repl.engine.launch.LifecycleLog;
 import quorumbook.repl.engine.launch.ProcessJvm;
 import quorumbook.repl.engine.shell.AgentLink;
 
-/** The workbook's end of a compiler JVM. It sends one request at a time, and kills the JVM if that takes too long. */
+/** A handle to a child JVM that compiles the learner's code. It sends one request at a time, and kills the JVM on a timeout. */
 final class CompilerJvm {
-    /** The processor time for one request. Ordinary code needs a hundredth of it. */
+    /** The CPU time limit for one request. Ordinary code needs a hundredth of this limit. */
     private static final Duration MAX_CPU = Duration.ofSeconds(10);
-    /** For a machine so busy that the request does not get its processor time. */
+    /** Ends a request on a machine that is so busy that the request never reaches {@link #MAX_CPU}. */
     private static final Duration MAX_WALL_TIME = Duration.ofSeconds(90);
 
     private static final long POLL_MILLIS = 200;
@@ -50,21 +50,21 @@ final class CompilerJvm {
         return !ended && jvm.isAlive();
     }
 
-    /** Whether the JVM died through no fault of the source: it got too little CPU time, or was killed for lack of memory. */
+    /** Whether the JVM died through no fault of the learner's code: it got too little CPU time, or was killed for lack of memory. */
     boolean wasStarved() {
         return timedOut || killed;
     }
 
-    /** The processor time that it has used so far. */
+    /** The CPU time that the JVM has used so far. */
     Duration cpu() {
         return Duration.ofMillis(jvm.cpuMillis());
     }
 
     /**
-     * Sends a request, and passes the compiler's commands to the agent until the outcome arrives. The agent's time does
-     * not count.
+     * Sends a request, and forwards the compiler's commands to the agent JVM until the final reply arrives. The time in the agent JVM does
+     * not count toward the time limits.
      *
-     * @return empty if the JVM ended instead
+     * @return empty if the compiler JVM exited before its final reply
      */
     Optional<Reply> request(CompilerRequest request, byte[] content, AgentLink link) {
         try {

@@ -24,8 +24,8 @@ import quorumbook.repl.engine.shell.JavaLevel;
 import quorumbook.repl.engine.shell.Shell;
 
 /**
- * The main class of a compiler JVM. It compiles untrusted code and runs none of it, so it may run out of memory or hang
- * without harm. It serves one shell after the other, until its standard input ends.
+ * The main class of a compiler JVM. It compiles untrusted code but never runs that code, and may run out of memory or hang without harm. It
+ * serves requests for one {@link Shell} at a time, until its standard input ends.
  */
 public final class CompilerMain implements AgentLink {
     private final DataInputStream in =

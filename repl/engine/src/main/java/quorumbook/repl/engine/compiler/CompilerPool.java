@@ -23,7 +23,10 @@ public final class CompilerPool implements AutoCloseable {
     private final Deque<CompilerJvm> idle = new ArrayDeque<>();
     private boolean closed;
 
-    /** @param spec has the class path, and the launcher that records the compiler's failures and limits */
+    /**
+     * Opens a shell in an idle compiler JVM, or in a new one. {@code spec} has the class path, and the launcher that records the compiler's
+     * failures and limits.
+     */
     public Shell openShell(AgentLink link, JvmSpec spec, List<String> compilerOptions) {
         RemoteShell shell = new RemoteShell(this, take(), link, spec.launcher());
         shell.open(spec.joinedClassPath(), compilerOptions);
@@ -44,7 +47,7 @@ public final class CompilerPool implements AutoCloseable {
         }
     }
 
-    /** Call it when the JVM's shell is closed. */
+    /** Returns a JVM to the pool after its shell was closed. The JVM is killed instead if it has failed or the pool is closed. */
     synchronized void release(CompilerJvm compiler) {
         if (closed || !compiler.isAlive()) {
             compiler.kill(KillReason.CLOSED);

@@ -1,6 +1,6 @@
 package quorumbook.repl.engine.compiler;
 
-/** What a compiler JVM sends during a request: any number of commands for the agent, and then one outcome. */
+/** The messages that a compiler JVM sends during a request: any number of commands for the agent JVM, and then one final reply. */
 enum CompilerResponse {
     /** A call of {@code AgentLink.perform}, which the workbook answers. */
     PERFORM,
@@ -10,7 +10,7 @@ enum CompilerResponse {
     REPEAT,
     /** The request's result. */
     DONE,
-    /** The call cannot be run. The reason follows. */
+    /** The call of the learner's code that the request contains cannot be run. The reason follows. */
     REFUSED,
     /** The compiler has failed. The stack trace follows. */
     BROKEN

@@ -30,8 +30,8 @@ import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.engine.source.SnippetLine;
 
 /**
- * A shell in a compiler JVM. After a limit is reached it compiles nothing more, because the definitions are lost with the JVM, and a
- * submission gets no second JVM.
+ * A {@link Shell} that runs in a separate compiler JVM. When a limit is reached, that JVM is killed and nothing more is compiled, because
+ * the learner's definitions are lost with the JVM, and a submission gets no second JVM.
  */
 final class RemoteShell implements Shell {
     /** The CPU time limit for a whole submission. */
@@ -180,7 +180,10 @@ final class RemoteShell implements Shell {
                 .flatMap(reply -> read(reply, in -> Wire.readOptional(in, ShellCodec::snippetLine)));
     }
 
-    /** The grader requests this compilation, so a limit that it reaches does not count against the submission. */
+    /**
+     * Lists the code that needs a newer Java than {@code level}. A limit that is reached here does not count against the submission,
+     * because the grader itself requests this compilation.
+     */
     @Override
     public List<JavaLevel.Refusal> refusals(String submission, int level, List<Path> libraries, Connections cluster) {
         byte[] content = Payload.encode(out -> {
