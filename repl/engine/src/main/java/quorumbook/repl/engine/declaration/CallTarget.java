@@ -15,9 +15,9 @@ import quorumbook.repl.input.ParsedMembers;
 /**
  * A method or type that the learner declared outside of any class, whether or not it compiled.
  *
- * @param input the snippet or the source files that contain it
+ * @param input the snippet or the source files that contain the declaration
  * @param methods for a method, only that method; for a type, its methods that are not private
- * @param errors empty if it compiled
+ * @param errors empty if the declaration compiled
  */
 public record CallTarget(String input, String name, Kind kind, List<Method> methods, List<CompileProblem> errors) {
 

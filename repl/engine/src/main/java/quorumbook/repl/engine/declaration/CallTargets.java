@@ -22,7 +22,7 @@ import quorumbook.repl.input.ParsedMembers;
  * Finds the method that a check's call such as {@code join("/g", "a")} refers to: the latest method of that name, at the top level or in a
  * class. A class that another declaration uses counts as a helper class, and is chosen only if nothing else has the method.
  *
- * @param declarations the latest first
+ * @param declarations the learner's top-level methods and types, the latest first
  * @param fields the declarations of a program's fields
  */
 public record CallTargets(List<CallTarget> declarations, List<String> fields) {
@@ -30,7 +30,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
     private record Invocation(String name, int arguments, int offset) {}
 
     /**
-     * Returns the call with a receiver, a class or an object, inserted before each method that belongs to a class.
+     * Returns the call with a receiver (a class name or an object) inserted before each method that belongs to a class.
      *
      * @throws NotRunnableException if no object can be created for an instance method
      */
@@ -86,7 +86,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
                 .map(broken -> new Result.Rejected(broken.input(), broken.errors(), Optional.empty()));
     }
 
-    /** Finds a declaration that the target uses and whose newer version did not compile. Source files cannot use snippets. */
+    /** Finds a declaration that the target uses and whose newer version did not compile. A .java file cannot depend on snippets. */
     private Optional<CallTarget> brokenDependency(CallTarget target) {
         List<Definition> usable = declarations.stream()
                 .filter(each -> each.errors().isEmpty()

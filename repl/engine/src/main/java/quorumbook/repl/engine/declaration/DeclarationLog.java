@@ -19,7 +19,7 @@ import quorumbook.repl.input.MainMethod;
 public final class DeclarationLog {
     private final Map<String, List<CompileProblem>> errors = new LinkedHashMap<>();
 
-    /** Filled on demand, so that a snippet costs no extra parsing. */
+    /** A cache of each input's declarations. It is filled on demand, so that entering a snippet costs no extra parsing. */
     private final Map<String, List<CallTarget>> parsed = new HashMap<>();
 
     private boolean errorWasJustShown;
@@ -48,7 +48,7 @@ public final class DeclarationLog {
         parsed.keySet().retainAll(inputs);
     }
 
-    /** Forgets the inputs that are no longer active, except for those with errors that no later declaration has corrected. */
+    /** Forgets the inputs that are not in {@code active}, but retains inputs with errors that no later declaration has corrected. */
     public void forgetReplaced(List<String> active) {
         retain(Stream.concat(active.stream(), current(active).stream().map(CallTarget::input))
                 .toList());
@@ -62,7 +62,7 @@ public final class DeclarationLog {
         return Comparator.comparingInt(List.copyOf(errors.keySet())::indexOf);
     }
 
-    /** The active declarations, and the failed ones that no later declaration has corrected. The latest comes first. */
+    /** The active declarations, and the declarations that failed to compile and were not corrected later. The latest comes first. */
     private List<CallTarget> current(List<String> active) {
         List<CallTarget> current = new ArrayList<>();
         errors.forEach((input, problems) -> {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.JavaWords;
 
-/** A snippet or source files, with the names that they declare or import. */
+/** The text of a snippet or of source files, with the names that the text declares or imports. */
 public record Definition(String source, List<String> names) {
 
     /**
