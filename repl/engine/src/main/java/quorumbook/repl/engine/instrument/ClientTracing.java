@@ -9,7 +9,7 @@ import quorumbook.agent.worker.ClientTrace;
 
 /** Makes the learner's classes create Kafka clients that record their calls, and report each sleep to {@link ClientTrace}. */
 final class ClientTracing extends ClassVisitor {
-    /** The traced subclass of each client class. They are given by name, so that Kafka's classes are not loaded here. */
+    /** The traced subclass of each client class. Both classes are given as strings, so that Kafka's classes are not loaded here. */
     private static final Map<String, String> TRACED = Map.of(
             "org/apache/kafka/clients/producer/KafkaProducer", "quorumbook/agent/trace/TracedProducer",
             "org/apache/kafka/clients/consumer/KafkaConsumer", "quorumbook/agent/trace/TracedConsumer",

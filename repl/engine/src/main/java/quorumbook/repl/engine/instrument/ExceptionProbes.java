@@ -21,7 +21,8 @@ final class ExceptionProbes extends ClassVisitor {
     @Override
     public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
         MethodVisitor next = super.visitMethod(access, name, descriptor, signature, thrown);
-        // The verifier refuses such a handler around a call of super(), and a constructor is rarely a task.
+        // Skip initializers. The verifier refuses a catch handler around a call of super(), and a constructor is rarely
+        // a task.
         return name.startsWith("<") ? next : new Probe(next);
     }
 
@@ -38,7 +39,7 @@ final class ExceptionProbes extends ClassVisitor {
             visitLabel(start);
         }
 
-        /** The handler is added last, so that the method's own handlers take precedence. */
+        /** Adds the catch handler that reports the exception. It comes last, so that the method's own handlers take precedence. */
         @Override
         public void visitMaxs(int maxStack, int maxLocals) {
             Label handler = new Label();

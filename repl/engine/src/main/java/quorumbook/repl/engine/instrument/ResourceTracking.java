@@ -34,7 +34,7 @@ final class ResourceTracking extends ClassVisitor {
     @Override
     public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
         return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
-            /** The number of {@code new} instructions that await their constructor call. At zero, such a call is {@code super(…)}. */
+            /** The number of {@code new} instructions that await their constructor call. At 0, a constructor call is {@code super(…)}. */
             private int uninitialized;
 
             @Override

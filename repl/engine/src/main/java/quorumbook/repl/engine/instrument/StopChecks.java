@@ -11,8 +11,8 @@ import org.objectweb.asm.Type;
 import quorumbook.agent.instrument.CodeVersions;
 
 /**
- * Inserts calls of {@code checkStop} into the learner's classes. An interrupt alone does not end a retry
- * loop that catches every exception, and such a loop would take the processor from all later cases.
+ * Inserts calls of {@code checkStop} into the learner's classes, so that running code can be stopped. An interrupt does not end a retry
+ * loop that catches every exception, and such a loop would take CPU time from all later cases of a fault search.
  */
 final class StopChecks extends ClassVisitor {
     private final Type type;
@@ -33,8 +33,8 @@ final class StopChecks extends ClassVisitor {
             private boolean beginsCatchBlock;
 
             /**
-             * At the prompt, catch blocks get a check too. Otherwise they would print the interrupt, or pass it on to the event thread of
-             * {@code zk}.
+             * Marks catch blocks for a stop check, in code at the prompt. Otherwise such a block would print the interrupt, or pass the
+             * interrupt on to the event thread of the ZooKeeper client {@code zk}.
              */
             @Override
             public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String caught) {
