@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * The documentation of a class, a method or a constructor.
  *
  * @param signatures more than one if overloads share the text
- * @param text a line for each paragraph; empty if there is none
+ * @param text a line for each paragraph; empty if there is no Javadoc
  */
 public record JavadocEntry(List<String> signatures, String text) {
     public JavadocEntry {

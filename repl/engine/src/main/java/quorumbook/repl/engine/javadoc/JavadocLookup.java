@@ -16,7 +16,6 @@ public final class JavadocLookup {
     private static final int ROWS = 20;
 
     private static final int COLUMNS = 76;
-    /** In characters. */
     private static final int MAX_TEXT = 900;
 
     private final SourceCodeAnalysis analysis;
@@ -28,7 +27,7 @@ public final class JavadocLookup {
         this.sources = SourceJars.of(libraries);
     }
 
-    /** Overloads whose texts have the same first line share one entry, with the text of the first. */
+    /** The documentation at the cursor. Overloads whose texts have the same first line share one entry, with the first one's text. */
     public List<JavadocEntry> at(String source, int cursor) {
         List<JavadocEntry> each = analysis.documentation(source, cursor, true).stream()
                 .map(this::entryOf)
@@ -61,7 +60,7 @@ public final class JavadocLookup {
         return Math.min(MAX_TEXT, (ROWS - rows) * COLUMNS) / Math.max(1, all.size());
     }
 
-    /** JShell finds only the JDK's Javadoc, and only if the JDK's sources are installed. */
+    /** The Javadoc from JShell, or else from the source jars. JShell finds only the JDK's, and only if the JDK has its sources. */
     private Optional<String> javadoc(Documentation documentation) {
         return Optional.ofNullable(documentation.javadoc())
                 .or(() -> Signature.of(documentation.signature())
@@ -69,7 +68,7 @@ public final class JavadocLookup {
                         .flatMap(sources::javadoc));
     }
 
-    /** JShell omits an imported package from a member's signature, but prints it in the documentation of the class itself. */
+    /** The type's qualified name. JShell omits an imported package in a member's signature, but not in the class's documentation. */
     private String fullName(String type) {
         return analysis.documentation(type, type.length(), false).stream()
                 .findFirst()

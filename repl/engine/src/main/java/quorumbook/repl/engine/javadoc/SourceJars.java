@@ -24,7 +24,7 @@ final class SourceJars {
         this.jars = jars;
     }
 
-    /** The build puts the sources of {@code lib/x.jar} into {@code sources/x-sources.jar}. */
+    /** Finds the libraries' source jars. The build puts the sources of {@code lib/x.jar} into {@code sources/x-sources.jar}. */
     static SourceJars of(List<Path> libraries) {
         return new SourceJars(libraries.stream()
                 .filter(each -> each.toString().endsWith(JAR))
