@@ -28,7 +28,7 @@ public final class ChildJvm implements AutoCloseable {
     private static final long STOP_WRITE_MILLIS = 200;
     private static final long SHUTDOWN_MILLIS = 1500;
 
-    /** How long the CPU time is cached. Every wait in a fault search queries it, and reading it visits all threads of the process. */
+    /** How long the CPU time is cached. A fault search queries that time in every wait, and a read visits all the JVM's threads. */
     private static final long CPU_MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
 
     private final SandboxedJvm jvm;
@@ -101,9 +101,9 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /**
-     * Sets the addresses, each as {@code host:port}, to which a JVM without a network may connect through the tunnel.
+     * Sets the addresses, each as {@code host:port}, to which a JVM without a network may connect through its standard streams.
      *
-     * @param ensemble the addresses among them that belong to ZooKeeper servers
+     * @param ensemble the subset of {@code addresses} that belongs to ZooKeeper servers
      */
     public void allowAddresses(Set<String> addresses, Set<String> ensemble) throws JvmExitedException {
         if (!limits.hasNetwork()) {
@@ -191,13 +191,13 @@ public final class ChildJvm implements AutoCloseable {
                         Channel.LOG,
                         ByteBuffer.allocate(Integer.BYTES).putInt(instance).array());
             } catch (IOException e) {
-                // The JVM has exited. The calls that run in it report that.
+                // The JVM has exited. The worker's running calls report the exit, so ignore it here.
                 return;
             }
         });
     }
 
-    /** Kills the JVM and returns at once. The exit is not counted as a failure of the launcher. */
+    /** Kills the JVM and returns at once. The exit is not reported to the {@link JvmLauncher} as a failure. */
     public void kill(KillReason reason) {
         enforcer.disable();
         terminate(reason);

@@ -18,7 +18,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.launch.LimitErrors;
 import quorumbook.repl.engine.tunnel.TunnelGateway;
 
-/** Reads a JVM's frames and passes each to its handler. It also keeps the end of the JVM's standard error. */
+/** Reads the frames (protocol messages) of an agent JVM and passes each to its handler. Also stores the end of its standard error. */
 final class FrameDispatcher {
     private final SandboxedJvm jvm;
     private final JvmListener listener;
@@ -72,7 +72,8 @@ final class FrameDispatcher {
         } catch (IOException e) {
             stderr.add(String.valueOf(e.getMessage()));
             if (!enforcer.limits().hasNetwork() && exchange.hasGreeted()) {
-                // The agent writes only whole frames of moderate length, so this one was forged.
+                // The agent writes only complete frames of moderate length, so the learner's code forged the unreadable
+                // frame.
                 enforcer.exceeded(ResourceLimit.OUTPUT);
             }
         }
@@ -111,7 +112,10 @@ final class FrameDispatcher {
         listener.log(batch);
     }
 
-    /** The frame only names the template. If it carried the template, a submission could repeat a placeholder until our memory is full. */
+    /**
+     * Passes a message to the listener. The frame has only the name of the message's template. If it carried the template itself, a
+     * submission could repeat a placeholder until this JVM's memory is full.
+     */
     private void notice(String payload) {
         List<String> fields = List.of(payload.split(Notice.SEPARATOR, Notice.MAX_ARGUMENTS + 1));
         Optional<Notice> notice = Notice.named(fields.get(0));

@@ -21,13 +21,13 @@ public interface JvmListener {
 
     default void event(String sentence) {}
 
-    /** The learner's code waits until this returns. May block. */
+    /** Receives a call of {@code report(…)} by the learner's code, which waits until this method returns. May block. */
     default void report(ReportMessage report) {}
 
     /** Called when the JVM has exited while no command was waiting for its reply. */
     default void ended(JvmExit exit) {}
 
-    /** Called when a call has finished in a worker instance. Only the JVMs of a fault search have instances. */
+    /** Called when a call has finished in one of the workers that share this JVM. Only a fault search shares JVMs in this way. */
     default void result(InstanceResult result) {}
 
     /** Receives a part of a worker's log. Only the JVMs of workers have logs. */

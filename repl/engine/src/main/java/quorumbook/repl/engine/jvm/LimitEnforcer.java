@@ -8,7 +8,7 @@ import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.repl.engine.launch.JvmLauncher;
 import quorumbook.repl.engine.launch.JvmLimits;
 
-/** Counts what a JVM sends, and kills it at the first limit that it exceeds. */
+/** Counts the frames (protocol messages) and bytes that an agent JVM sends, and kills the JVM at the first limit that it exceeds. */
 final class LimitEnforcer {
     /** The bytes that are added to the size of every frame except printed text, because handling even a short frame takes work. */
     private static final int FRAME_COST = 1024;
@@ -69,7 +69,7 @@ final class LimitEnforcer {
         return require(outputBytes <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
     }
 
-    /** Resets the output count for the warning about the sandbox's limit. The count for the enforced limit is not reset. */
+    /** Resets the output count that warns when a sandbox's limit would be exceeded. The count for the enforced limit is not reset. */
     void beginAttempt() {
         attemptBytes.set(0);
     }
@@ -79,7 +79,7 @@ final class LimitEnforcer {
         launcher.limitReached(reached);
     }
 
-    /** Counts tunnelled traffic, weighted as in {@code TunnelGateway.receive}. */
+    /** Counts traffic that is tunnelled between the JVM and the servers. {@code TunnelGateway.receive} defines the cost. */
     void countTraffic(long cost) {
         require(launcher.allowsTraffic(cost), ResourceLimit.TRAFFIC);
     }
@@ -89,7 +89,7 @@ final class LimitEnforcer {
         require(stderrBytes <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
     }
 
-    /** Kills the JVM unless it is within the limit, and returns whether it is. */
+    /** Kills the JVM if {@code withinLimit} is false. Returns {@code withinLimit}. */
     boolean require(boolean withinLimit, ResourceLimit otherwise) {
         if (!withinLimit) {
             exceeded(otherwise);

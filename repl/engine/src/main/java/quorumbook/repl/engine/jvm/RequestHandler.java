@@ -10,8 +10,8 @@ import quorumbook.agent.protocol.ReportMessage;
 import quorumbook.labs.io.DaemonThreads;
 
 /**
- * Handles a JVM's reports and input requests, each on its own thread, because the listener may block in order to make the program wait. The
- * number of these threads is limited, since an untrusted JVM may send any number of requests.
+ * Handles an agent JVM's requests: the learner's {@code report(…)} calls, and reads of standard input. Each gets its own thread, because
+ * the listener may block to make the program wait. The threads are limited, since an untrusted JVM may send any number of requests.
  */
 final class RequestHandler {
     private final FrameOutput frames;
@@ -66,7 +66,7 @@ final class RequestHandler {
             listener.report(reported);
             frames.write(Channel.REPORT_ACK, reported.acknowledgement());
         } catch (IOException e) {
-            // The JVM has ended, or the frame was forged.
+            // The JVM has exited, or the learner's code forged the message.
             return;
         }
     }

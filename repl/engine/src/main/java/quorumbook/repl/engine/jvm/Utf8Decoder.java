@@ -6,7 +6,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/** Decodes UTF-8 whose characters may be split between frames. Not thread-safe. */
+/** Decodes UTF-8 that arrives in chunks, where a character may be split between two chunks. Not thread-safe. */
 final class Utf8Decoder {
     private final CharsetDecoder decoder = StandardCharsets.UTF_8
             .newDecoder()
