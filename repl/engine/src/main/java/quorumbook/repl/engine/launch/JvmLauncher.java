@@ -14,10 +14,10 @@ public abstract class JvmLauncher {
 
     public abstract SandboxedJvm start(JvmSpec spec) throws IOException;
 
-    /** The limits for each of its JVMs. */
+    /** The limits for each JVM that this launcher starts. */
     public abstract JvmLimits limits();
 
-    /** Counts bytes to and from the servers, and returns whether all its JVMs together are within the limit. */
+    /** Counts bytes to and from the servers, and returns whether this launcher's JVMs together are within the traffic limit. */
     public abstract boolean allowsTraffic(long bytes);
 
     /** Records that a JVM has reached a sandbox's limit. Outside a sandbox the JVM keeps running. */

@@ -1,13 +1,14 @@
 package quorumbook.repl.engine.launch;
 
 /**
- * The limits that the workbook enforces on a JVM, whose frames may be forged. {@code LimitEnforcer} applies them.
+ * The limits that the workbook enforces on an agent JVM, in which the learner's code may forge frames (protocol messages).
+ * {@code LimitEnforcer} applies the limits.
  *
- * @param hasNetwork whether it connects to the servers itself, and not through the tunnel
+ * @param hasNetwork whether the JVM connects to the servers directly, and not through a tunnel in its standard streams
  * @param maxFrameBytes the length of one frame
- * @param maxOutputBytes the sum of all frames, without tunnelled traffic
- * @param startTimeoutSeconds how long its greeting may take
- * @param maxPending how many reports, input requests or connections it may have at once
+ * @param maxOutputBytes the total length of all frames, without tunnelled traffic
+ * @param startTimeoutSeconds how long the JVM may take to signal that it has started
+ * @param maxPending how many {@code report(…)} calls, input requests or connections the JVM may have at once
  */
 public record JvmLimits(
         boolean hasNetwork, int maxFrameBytes, long maxOutputBytes, int startTimeoutSeconds, int maxPending) {

@@ -38,9 +38,9 @@ public record JvmSpec(
     private static final int FINAL_FIELD_WARNING_SINCE = 26;
 
     /**
-     * Options that make a learner's code behave the same at home and on the grader's machine. The processor count is two, so that half of
-     * it is not zero, and so that {@code CompletableFuture} starts a thread for each task. Blocking tasks then cannot exhaust the common
-     * pool.
+     * Options that make a learner's code behave the same at home and on the grader's machine. The processor count is two, so that code that
+     * halves it does not get zero, and so that {@code CompletableFuture} starts a thread for each task. Blocking tasks then cannot exhaust
+     * the common pool.
      */
     private static final List<String> REPRODUCIBILITY_OPTIONS = List.of(
             "-Duser.timezone=UTC",
@@ -49,7 +49,7 @@ public record JvmSpec(
 
     /**
      * Options for every child JVM. They speed up its start, prevent crash files, and keep the JVM's own messages off standard output, which
-     * carries the frames.
+     * carries the protocol messages for the parent JVM.
      */
     public static final List<String> COMMON_OPTIONS = List.of(
             "-XX:+UseSerialGC",
