@@ -5,7 +5,8 @@ import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.history.Sentence;
 
 /**
- * What a disturbance does, and where it applies. It is not a record, because a case must treat two rules with equal settings as distinct.
+ * Defines a disturbance (an injected fault or pause): its effect, and the requests to which it applies. This is not a record, because a
+ * case must treat two rules with equal settings as distinct.
  */
 public final class DisturbanceRule {
     public enum Timing {
@@ -48,7 +49,7 @@ public final class DisturbanceRule {
         this.recoveryOnly = recoveryOnly;
     }
 
-    /** Applies before the reply to any request, once. */
+    /** Creates a rule that applies once, before the reply to any request. */
     public DisturbanceRule(Effect effect) {
         this(effect, Timing.BEFORE_REPLY, request -> true, 0, false);
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import quorumbook.labs.worker.LabAction;
 
-/** The parts of a scenario in which a worker's call may throw. Each thread has its own, and they can be nested. */
+/** Lets a scenario abandon a block of steps when a worker's call has thrown. Scopes belong to one thread, and can be nested. */
 public final class ExceptionScopes {
     private final List<Scope> open = new CopyOnWriteArrayList<>();
 
@@ -23,7 +23,7 @@ public final class ExceptionScopes {
         }
     }
 
-    /** Runs the steps until they end, or until one of their waits finds the condition true. */
+    /** Runs the steps, and abandons them if {@code hasThrown} becomes true while they wait for something. */
     public void run(LabAction steps, BooleanSupplier hasThrown) throws Exception {
         Scope scope = new Scope(hasThrown);
         open.add(scope);
@@ -38,7 +38,7 @@ public final class ExceptionScopes {
         }
     }
 
-    /** Empty if a wait inside {@code value} leaves a scope. Otherwise the outer wait would ignore that exception and read again. */
+    /** Reads the value. Empty if a nested wait throws to leave a scope: the outer wait would ignore that exception and read again. */
     <T> Optional<T> readUnlessLeaving(Callable<T> value) throws Exception {
         try {
             return Optional.of(value.call());

@@ -9,7 +9,7 @@ import quorumbook.labs.program.Report;
 import quorumbook.labs.worker.WorkerBackend;
 import quorumbook.labs.worker.WorkerProxy;
 
-/** Runs a worker in a JVM that cases share. Stopping its code there leaves its clients running, so the proxy disconnects them first. */
+/** Runs a worker in a JVM that cases share. Stopping a worker there leaves its clients running, so they are disconnected first. */
 record HostedBackend(CaseContext context, CaseSetting setting, CaseTraffic traffic, Programs programs)
         implements WorkerBackend {
     @Override
@@ -27,7 +27,7 @@ record HostedBackend(CaseContext context, CaseSetting setting, CaseTraffic traff
         traffic.reported(report);
     }
 
-    /** Fails the case if the links are intact. Otherwise a connection error is inconclusive, since an overloaded machine can cause it. */
+    /** Fails the case if the proxy's connections are intact. Otherwise the error is inconclusive, since overload can cause it. */
     @Override
     public void failedOnConnection(Event.Called failed, WorkerProxy proxy) {
         context.expect(
@@ -51,7 +51,7 @@ record HostedBackend(CaseContext context, CaseSetting setting, CaseTraffic traff
         proxy.opened().ifPresent(ClientLinks::closeSessions);
     }
 
-    /** Keeps the ports open: a stopped instance's clients may keep connecting, and must not reach a later case's proxy on the same port. */
+    /** Keeps the ports open: a stopped worker's clients may keep connecting, and must not reach a later case's proxy on that port. */
     @Override
     public void release(ClientLinks links) {
         setting.jvms().closeAfterwards(links);

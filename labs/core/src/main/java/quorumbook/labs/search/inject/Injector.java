@@ -17,9 +17,12 @@ import quorumbook.labs.search.Point;
 import quorumbook.labs.search.Trace;
 import quorumbook.labs.search.Visit;
 
-/** Numbers the points of one case, and determines at which of them its plan has a disturbance. Thread-safe. */
+/**
+ * Decides at which requests of one case a disturbance (a fault or pause) is injected, according to the case's plan. A point is a request at
+ * which that is possible. A window is a period in which a list of disturbances is allowed for one worker. Thread-safe.
+ */
 public final class Injector {
-    /** A program that backs off exponentially may be right, so repeating ends when one of its pauses is this long. */
+    /** Exponential backoff is allowed, so a disturbance is no longer repeated once the program waits this long before a retry. */
     private static final Duration LONG_PAUSE = Duration.ofMillis(1500);
 
     private static final Duration MAX_REPEATING = Duration.ofSeconds(8);
@@ -30,7 +33,7 @@ public final class Injector {
     private final Map<String, Integer> windowCounts = new HashMap<>();
     private final Set<DisturbanceRule> used = new HashSet<>();
     private final List<Visit> visits = new ArrayList<>();
-    /** A walk's disturbances by worker: {@code armed} waits for the next request, and {@code triggered} applies to the current one. */
+    /** A random walk's disturbances by worker: {@code armed} waits for the next request, {@code triggered} applies to the current one. */
     private final Map<String, DisturbanceRule> armed = new HashMap<>();
 
     private final Map<String, DisturbanceRule> triggered = new HashMap<>();
@@ -53,7 +56,7 @@ public final class Injector {
         open(worker, disturbances, false);
     }
 
-    /** @param always whether the first disturbance that applies happens at each point, whatever the plan is */
+    /** @param always if true, the plan is ignored, and the first applicable disturbance is injected at every point */
     public synchronized void open(String worker, List<DisturbanceRule> disturbances, boolean always) {
         windows.put(
                 worker,
@@ -74,7 +77,7 @@ public final class Injector {
         triggered.clear();
     }
 
-    /** The disturbance happens once, at the worker's next request to which it applies. */
+    /** Schedules the disturbance once, for the worker's next request to which it applies. */
     public synchronized void arm(String worker, DisturbanceRule disturbance) {
         armed.put(worker, disturbance);
     }
@@ -149,7 +152,10 @@ public final class Injector {
                 && !(lostProtectedCreate && losesProtectedCreate(disturbance, request));
     }
 
-    /** A protected create of Curator 5.9 returns null if its second attempt is lost too. That is not the learner's mistake. */
+    /**
+     * Whether this would lose a create with Curator's {@code withProtection()}. Only one may be lost: after a second loss, Curator 5.9
+     * returns null, which is not the learner's mistake.
+     */
     private static boolean losesProtectedCreate(DisturbanceRule disturbance, ClientRequest request) {
         return disturbance.effect.disconnects()
                 && request.is(RequestKind.CREATE)
@@ -184,7 +190,7 @@ public final class Injector {
         return plan.injections().stream().skip(begun).findFirst();
     }
 
-    /** False if the scenario has stopped disturbing while the reply was on its way. */
+    /** Marks the disturbance as running. Returns false instead if the scenario has stopped disturbing since {@link #visit}. */
     synchronized boolean begin(String worker, DisturbanceRule disturbance) {
         Window window = windows.get(worker);
         if (!triggered.remove(worker, disturbance)

@@ -11,9 +11,9 @@ import quorumbook.labs.worker.LabAction;
 import quorumbook.labs.worker.Timeouts;
 import quorumbook.labs.worker.WorkerDriver;
 
-/** Expresses the interleavings of two calls as two disturbances: the first worker pauses, and then the second one does. */
+/** Interleaves the calls of two workers by injecting two pauses: the first worker pauses, and then the second worker pauses. */
 public final class Interleaving {
-    /** A worker that is silent for this long is waiting for the paused one, for example for a lock. */
+    /** A worker that sends no request for this long is assumed to wait for the paused worker, for example for a lock. */
     private static final Duration BLOCKED = Duration.ofMillis(500);
 
     /** Less than the time after which the paused worker's client would give up its connection. */
@@ -75,8 +75,7 @@ public final class Interleaving {
 
     private void letRun(WorkerDriver worker, BooleanSupplier paused) throws InterruptedException {
         long before = worker.requestCount();
-        // BLOCKED applies only after the worker's first request, because opening a client in a new JVM takes longer
-        // than that.
+        // A worker counts as blocked only after its first request, because opening a client in a new JVM takes longer.
         run.context().bench().patience().holds(MAX_PAUSE, new Callable<>() {
             private long seen = before;
             private long seenAt = System.nanoTime();

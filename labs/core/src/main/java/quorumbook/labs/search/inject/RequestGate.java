@@ -1,6 +1,6 @@
 package quorumbook.labs.search.inject;
 
-/** Decides when a worker's request may go on to the server. Only a walk holds requests. */
+/** Decides when the proxy may forward a worker's request. Requests are held back only in a random walk (see {@link Walker}). */
 interface RequestGate {
     RequestGate OPEN = (worker, onRelease) -> {
         onRelease.run();

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-/** Holds the requests of a case's workers in their proxies, so that a {@link Walker} can act between two of them. It begins open. */
+/** Holds back workers' requests in their proxies, so that a {@link Walker} can act between two requests. It is initially open. */
 public final class WalkGate implements RequestGate {
     // Guarded by this.
     private final Set<String> paused = new HashSet<>();
@@ -20,7 +20,7 @@ public final class WalkGate implements RequestGate {
     private boolean open = true;
     private int permits;
 
-    /** Whether a request of the worker has arrived, and has not passed yet. */
+    /** Whether a request of the worker has arrived, and has not been let through yet. */
     synchronized boolean isWaiting(String worker) {
         return waiting.contains(worker);
     }
@@ -68,7 +68,7 @@ public final class WalkGate implements RequestGate {
         return permits == 0 || replies.values().stream().anyMatch(each -> each.size() >= permits);
     }
 
-    /** Whether the worker cannot proceed. Silence counts too, because a request on a connection that the server closed gets no reply. */
+    /** Whether the worker cannot proceed. No traffic counts too, as a request on a connection that the server closed gets no reply. */
     synchronized boolean hasStopped(String worker, BooleanSupplier isSilent) {
         if (holds(worker)) {
             return repliesTo(worker).stream().allMatch(AtomicBoolean::get) || isSilent.getAsBoolean();
@@ -76,7 +76,7 @@ public final class WalkGate implements RequestGate {
         return killed.contains(worker) || (!waiting.contains(worker) && isSilent.getAsBoolean());
     }
 
-    /** The requests that remain in a killed worker's closed connections must not use up permits. */
+    /** Stops counting the worker's requests, so that requests left in its closed connections do not use up permits. */
     @Override
     public synchronized void killed(String worker) {
         killed.add(worker);

@@ -15,7 +15,10 @@ import quorumbook.labs.search.WalkPlan;
 import quorumbook.labs.search.WalkStep;
 import quorumbook.labs.worker.LabAction;
 
-/** Takes the steps of a random walk: it lets some requests through its gate, and then runs an action. Not thread-safe. */
+/**
+ * Runs a random walk (a random sequence of actions). Each step lets some of the workers' requests through the {@link WalkGate}, and then
+ * runs one action. Not thread-safe.
+ */
 public final class Walker {
     private static final int DEFAULT_SPACING = 8;
 
@@ -31,7 +34,7 @@ public final class Walker {
     private int requestsSinceAction = WalkStep.IDLE;
     private boolean hasRun;
 
-    /** An action of a walk, as the kit's {@code WalkAction} declares it. */
+    /** An action that a walk can choose. An exercise's author declares it with {@code WalkAction}. */
     public record Action(
             String kind, String id, int weight, boolean needsIdle, Callable<Boolean> isPossible, Effect effect) {}
 
@@ -96,7 +99,7 @@ public final class Walker {
                 .toList();
     }
 
-    /** Takes the first of the candidates that is possible after those requests. */
+    /** Takes one step: lets {@code requests} requests of each worker through, and then runs the first possible candidate. */
     private void take(int position, int requests, List<Action> candidates, LabAction invariants) throws Exception {
         if (requestsSinceAction != WalkStep.IDLE) {
             if (requests != WalkStep.IDLE && letThrough(requests)) {
@@ -131,7 +134,7 @@ public final class Walker {
         return Optional.empty();
     }
 
-    /** Returns false if the program has become idle before it sent that many. */
+    /** Lets this many requests of each worker through. Returns false if no worker reached that number, or a fault is still running. */
     private boolean letThrough(int requests) throws InterruptedException {
         gate.allow(requests);
         long began = System.nanoTime();
@@ -163,7 +166,7 @@ public final class Walker {
         invariants.run();
     }
 
-    /** A scenario that forgot to run its walk would pass every program. */
+    /** Throws if the scenario never ran its walk, because such a scenario would pass every program. */
     public void requireRun() {
         if (!hasRun) {
             throw new IllegalStateException("The scenario has not called walk.run(…).");

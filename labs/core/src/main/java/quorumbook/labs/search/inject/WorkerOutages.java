@@ -15,7 +15,7 @@ import quorumbook.labs.worker.LabAction;
 import quorumbook.labs.worker.Timeouts;
 import quorumbook.labs.worker.WorkerDriver;
 
-/** Cuts one worker off from ZooKeeper, and ends the sessions that it leaves behind, so that a case need not wait for their timeout. */
+/** Cuts one worker off from ZooKeeper. Also ends the sessions that the worker abandons, so that no case waits for their timeout. */
 public final class WorkerOutages implements AutoCloseable {
     /** A client that is still open tries to connect at least every 2 s. */
     private static final Duration RECONNECT_TIME = Duration.ofSeconds(3);
@@ -55,7 +55,7 @@ public final class WorkerOutages implements AutoCloseable {
             outage.expireClients();
             worker.proxy().forgetWatches();
             runOnAnotherThread(meanwhile);
-            // A client that the program closes first never gets the event.
+            // Do not require the Expired event: a client that the program closes first never gets it.
             context.bench().patience().holds(RECONNECT_TIME, outage::haveAllClientsExpired);
             context.bench().patience().pauseForProgram(Timeouts.MOMENT, "the program opens a new client");
             context.bench().patience().pause(afterExpiry.minus(Timeouts.MOMENT), "the outage lasts");
@@ -64,7 +64,10 @@ public final class WorkerOutages implements AutoCloseable {
         }
     }
 
-    /** On the scenario's thread, a wait inside the action would never time out, because timeouts there count from the outage's end. */
+    /**
+     * Runs the action and waits for it. On the scenario's thread, its waits would never time out, because timeouts on that thread count
+     * from the outage's end.
+     */
     private void runOnAnotherThread(LabAction action) throws InterruptedException {
         DaemonThreads.start("quorumbook-during-outage", () -> {
                     try {
@@ -107,8 +110,8 @@ public final class WorkerOutages implements AutoCloseable {
     }
 
     private void expireUnlessResumed(List<Handshake> sessions) throws InterruptedException {
-        // A starved client that reconnects too late finds its session expired. That is fair, since the exercise
-        // requires handling an expiry.
+        // A client that is starved of CPU may reconnect too late and lose its session. That is fair: the exercise
+        // requires handling expiry.
         Eventually.holds(RECONNECT_TIME, () -> {
             sessions.retainAll(unused());
             return sessions.isEmpty();
