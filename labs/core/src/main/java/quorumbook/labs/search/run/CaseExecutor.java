@@ -2,7 +2,7 @@ package quorumbook.labs.search.run;
 
 import java.time.Duration;
 
-/** Runs cases on the servers. */
+/** Runs the cases of a fault search on the servers. */
 public interface CaseExecutor {
     /** Reserves {@code count} unused case numbers, and returns the first. */
     int reserveNumbers(int count);
@@ -10,7 +10,7 @@ public interface CaseExecutor {
     /** Returns at once, and completes the run's result when the case has ended. */
     void start(CaseRun run);
 
-    /** Returns when a case has ended since the last call, or after that time. */
+    /** Blocks until any case has ended since the last call, or until the timeout. */
     void awaitAnyEnd(Duration longest) throws InterruptedException;
 
     /** The time on a monotonic clock. */

@@ -15,7 +15,10 @@ import quorumbook.labs.search.Plan;
 import quorumbook.labs.search.Trace;
 import quorumbook.labs.search.run.CaseQueue.Task;
 
-/** Plans the waves of all searches, and keeps their cases running while its caller waits for one of them. */
+/**
+ * Runs the cases of all fault searches in parallel while the caller waits for one case. Cases are planned in waves: a search's next wave is
+ * planned when all cases of its previous wave have passed.
+ */
 final class CasePool implements AutoCloseable {
     private static final Duration ADAPT_INTERVAL = Duration.ofMillis(500);
 
@@ -33,7 +36,7 @@ final class CasePool implements AutoCloseable {
     /** One search: its cases so far, and the traces of the waves that have passed. */
     private record Waves(Strategy strategy, int firstNumber, List<Task> tasks, List<List<Trace>> traces) {}
 
-    /** @param first the first search's undisturbed case, if that has passed already */
+    /** @param first the first search's case without faults, if that case has already passed */
     CasePool(List<SearchSpec> searches, CaseExecutor executor, long seed, Optional<CaseRun> first) {
         this.executor = executor;
         this.seed = seed;
@@ -54,7 +57,11 @@ final class CasePool implements AutoCloseable {
         return planned.get(search).tasks();
     }
 
-    /** All earlier cases must have passed or been dismissed. {@code progress} gets the number of finished cases. */
+    /**
+     * Waits for the task's result. All earlier cases must have passed, or their failures must have been {@linkplain #dismiss dismissed}.
+     *
+     * @param progress receives the number of finished cases
+     */
     CaseResult await(Task task, IntConsumer progress) throws ExecutionException, InterruptedException {
         queue.reach(task.search());
         advance();
@@ -75,7 +82,7 @@ final class CasePool implements AutoCloseable {
         return finished.get(task).result().get();
     }
 
-    /** No case runs until the next {@link #await}. */
+    /** Cancels the running cases. No case runs until the next {@link #await}. */
     void pause() throws InterruptedException {
         cases.cancelAll();
     }
@@ -104,8 +111,8 @@ final class CasePool implements AutoCloseable {
     }
 
     /**
-     * The number is in the case's paths, and so decides the order of a program's hash map. It must not depend on when the case starts.
-     * A case that was cancelled needs new paths.
+     * Chooses the case's number. It is part of the case's znode paths, and so affects the order of a program's hash map. Therefore it must
+     * not depend on when the case starts. A case that restarts after a cancellation needs new paths, and gets a new number.
      */
     private int numberOf(Task task) {
         return started.add(task)
@@ -137,7 +144,7 @@ final class CasePool implements AutoCloseable {
     private void planWave(int search) {
         Waves waves = planned.get(search);
         for (Plan plan : waves.strategy().nextWave(waves.traces(), seed)) {
-            // The first case may have run before the pool.
+            // Skip the very first case if it already ran before this pool was created.
             if (!waves.tasks().equals(List.of(new Task(0, 0, plan)))) {
                 Task task = new Task(search, waves.tasks().size(), plan);
                 waves.tasks().add(task);

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import quorumbook.labs.search.Plan;
 
-/** The rules for which case starts next. A failure suspends all later cases until it is dismissed. */
+/** Decides which case of a fault search starts next. A failure suspends all later cases until it is dismissed as not reproducible. */
 final class CaseQueue {
     private static final int GROWTH_STEP = 4;
     private static final int MAX_GROWTH = 16;
@@ -47,7 +47,7 @@ final class CaseQueue {
 
     void dismiss(Task failure) {
         failures.remove(failure);
-        // One incident, such as the end of a shared JVM, fails several cases at once.
+        // Count concurrent failures once: a single incident, such as the exit of a shared JVM, fails several cases.
         if (!ofEarlierIncident.remove(failure)) {
             dismissed++;
             ofEarlierIncident.addAll(failures);
@@ -70,7 +70,7 @@ final class CaseQueue {
 
     /** Removes and returns the next case that may start in addition to the running ones, if there is one. */
     Optional<Task> poll(Set<Task> running) {
-        // Cases that start together get the same JVMs, and too many would exceed the sandbox's limit on threads.
+        // Raise the limit gradually: cases that start together share JVMs, and could exceed the sandbox's thread limit.
         growth = (int) Math.min(
                 growth, running.stream().filter(task -> !mostlyWaits(task)).count());
         long walks =
@@ -84,8 +84,9 @@ final class CaseQueue {
     }
 
     /**
-     * A lower value starts earlier. Undisturbed cases come first, because all others are planned from them. Repeated disturbances and walks
-     * take the longest, so they come next. Walks are preferred for only half of the slots, because short cases find most failures.
+     * A lower value starts earlier. Cases without faults come first, because all other cases are planned from them. Cases with repeated
+     * faults and random walks take the longest, so they come next. Walks are preferred for only half of the slots, because short cases find
+     * most failures.
      */
     private int priority(Task task, long runningWalks) {
         if (task.plan().isUndisturbed() || searches.get(task.search()).parallelism() == 1) {
@@ -106,7 +107,10 @@ final class CaseQueue {
         return searches.get(task.search()).startsEarly() && task.plan().isUndisturbed();
     }
 
-    /** Cases that mostly wait compete only with those of their own search. Among competing cases, the lowest limit applies. */
+    /**
+     * Whether the parallelism limit lets the task start. Cases that mostly wait are counted per search, and all other cases together. The
+     * lowest limit among the counted cases applies.
+     */
     private boolean hasRoomFor(Task task, Set<Task> running) {
         List<Task> competing = running.stream()
                 .filter(other -> mostlyWaits(task) ? other.search() == task.search() : !mostlyWaits(other))

@@ -10,15 +10,15 @@ import quorumbook.labs.search.Trace;
 import quorumbook.labs.worker.TrialOutput;
 
 /**
- * The result of one case.
+ * The result of one case of a fault search.
  *
- * @param requests how many requests the workers sent
+ * @param reached whether all planned faults were injected
  * @param failure the case's events up to the expectation that was not met
- * @param check the id of the check that the failure counts against, unless that is the check of the phase
+ * @param check the id of the check that the failure counts against; empty for the search's own check
  * @param error the exception that the scenario threw
- * @param notes the notes that the scenario passed to {@code Case.noteInTrial}
- * @param output is complete once the case's workers are closed
- * @param writes reads from the servers what was written until that failure
+ * @param notes create the events that the scenario asked to add to the trial's history
+ * @param output the workers' output, which is complete once they are closed
+ * @param writes reads from the servers what was written until the given failure
  */
 public record CaseResult(
         Instant began,
@@ -35,7 +35,10 @@ public record CaseResult(
         return failure.isEmpty() && error.isEmpty();
     }
 
-    /** This result without its failure, whose mistake is already known. The search continues, but derives no case from this one. */
+    /**
+     * A copy of this result without the failure, for a mistake that is already known. The search continues, but plans no further cases from
+     * this result.
+     */
     public CaseResult excused(String claim) {
         Trace withoutVisits = new Trace(trace.plan(), List.of());
         return new CaseResult(
@@ -71,7 +74,7 @@ public record CaseResult(
                         .toString());
     }
 
-    /** A shorter walk has fewer steps, and must still count as the same failure. */
+    /** Counts the scenario's actions. Returns 0 for a random walk, because a shortened walk must still count as the same failure. */
     private long scenarioSteps() {
         if (trace.plan().walk().isPresent()) {
             return 0;

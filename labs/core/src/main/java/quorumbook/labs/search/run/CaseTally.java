@@ -9,8 +9,9 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event.CaseOutcome;
 
 /**
- * Counts the cases that are evidence for a claim in a scoring run. A scenario counts only if more of its cases passed than were
- * {@linkplain CaseResult#excused excused}. Otherwise its undisturbed case would count although all faults ended in a known mistake.
+ * Counts the passed cases of each fault search, as evidence for a claim when partial points are computed. A scenario's cases count only if
+ * more of them passed than were {@linkplain CaseResult#excused excused} for a known mistake. Otherwise the case without faults would count
+ * even if every fault led to that mistake.
  */
 public final class CaseTally implements SearchLog {
     private final Clock clock;
@@ -20,7 +21,7 @@ public final class CaseTally implements SearchLog {
     private final Map<Integer, Long> excused = new HashMap<>();
     private int current;
 
-    /** @param listener gets the index and the count of each search that has ended without a failure */
+    /** @param listener receives the index and the number of counted cases of each search that has ended without a failure */
     public CaseTally(Clock clock, Instant deadline, BiConsumer<Integer, Long> listener) {
         this.clock = clock;
         this.deadline = deadline;

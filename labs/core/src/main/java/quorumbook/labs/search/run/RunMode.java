@@ -1,6 +1,6 @@
 package quorumbook.labs.search.run;
 
-/** Where a case runs, and with which timeouts. */
+/** The JVMs in which a case of a fault search runs, and the length of its timeouts. */
 public enum RunMode {
     /** Alone in the shared JVMs, which are still new. */
     FIRST,
@@ -10,7 +10,7 @@ public enum RunMode {
     SHORT_TIMEOUTS,
     /** In parallel with other cases, after a failure was not reproduced. */
     FULL_TIMEOUTS,
-    /** For shrinking a walk that ended in a timeout, because each round of shrinking has to wait for that timeout. */
+    /** For the reruns that shorten a failing random walk that ended in a timeout, because each rerun has to wait for that timeout. */
     SHORTEST_TIMEOUTS;
 
     public int timeoutDivisor() {

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.labs.search.Plan;
 
-/** Cases that have been started. Closing cancels those that still run, and waits for them. */
+/** The started cases of a fault search. Closing cancels the cases that still run, and waits for them. */
 final class RunningCases implements AutoCloseable {
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(15);
 
@@ -25,7 +25,7 @@ final class RunningCases implements AutoCloseable {
         return run;
     }
 
-    /** Returns false if the executor's clock reaches the deadline first. */
+    /** Waits until fewer than {@code count} cases run. Returns false if the executor's clock reaches the deadline first. */
     boolean awaitFewerThan(int count, Duration deadline) throws InterruptedException {
         while (executor.now().compareTo(deadline) < 0) {
             runs.removeIf(run -> run.result().isDone());

@@ -2,7 +2,7 @@ package quorumbook.labs.search.run;
 
 import quorumbook.labs.history.Event.CaseOutcome;
 
-/** Receives what the searches do, in the order in which they are judged. A search is given by its index. */
+/** Receives the progress of fault searches, in the order in which cases are judged. A {@code search} parameter is an index. */
 public interface SearchLog {
     void retrying(int search);
 
@@ -12,7 +12,7 @@ public interface SearchLog {
 
     void confirming(int search, CaseResult first);
 
-    /** The trial shows the output of this case, in place of any earlier one. */
+    /** Makes the trial show the output of this case, in place of any earlier case's output. */
     void keepOutput(CaseResult result);
 
     void casePassed(CaseResult result, CaseOutcome outcome);

@@ -19,9 +19,9 @@ import quorumbook.labs.search.WalkShrinker;
 import quorumbook.labs.search.run.CaseQueue.Task;
 
 /**
- * Judges the cases of some searches in order, until one fails. Cases share JVMs and have short timeouts, either of which could fail a
- * right program. So a failure counts only if the case fails alone in new JVMs, with the full timeouts. If such a run ends with an error
- * instead, that is thrown, and the trial has no verdict.
+ * Judges the cases of fault searches in order, until one fails. Shared JVMs or short timeouts could make a correct program fail. So a
+ * failure counts only if the case fails alone in new JVMs, with the full timeouts. If that run ends with an exception instead, the
+ * exception is thrown, and the trial has no verdict.
  */
 public final class SearchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(SearchRunner.class);
@@ -33,7 +33,7 @@ public final class SearchRunner {
     private final SearchListener listener;
     private boolean jvmsAreUsed;
 
-    /** @param retried whether the previous check's failure occurred again, in which case no search has begun */
+    /** @param retried true if the failure from the last time the program was checked occurred again, so that no search has begun */
     public record Failure(int search, CaseResult result, boolean retried) {}
 
     /** @param jvmsAreUsed whether earlier searches have passed in the shared JVMs */
@@ -53,9 +53,9 @@ public final class SearchRunner {
     }
 
     /**
-     * Returns nothing only if every case has passed.
+     * Runs the searches, and returns the first confirmed failure. Empty only if every case has passed.
      *
-     * @param retryable the searches whose last failure may run first
+     * @param retryable selects the searches whose previously failed case may run first
      */
     public Optional<Failure> run(long seed, IntPredicate retryable) throws Exception {
         Optional<FailedCase> last = listener.lastFailure();
@@ -79,7 +79,8 @@ public final class SearchRunner {
             log.keepOutput(result);
             listener.lastFailurePasses(result.reached());
         } else {
-            // The edit may have broken something more basic, which the usual order shows in a simpler case.
+            // The learner's edit may have broken something more basic, which the usual order of cases shows in a
+            // simpler case.
             executor.discard(result);
             jvmsAreUsed = false;
         }
@@ -138,7 +139,10 @@ public final class SearchRunner {
         return Optional.empty();
     }
 
-    /** Whether a shrunk case fails may depend on timing, so the whole case is repeated if it does not. */
+    /**
+     * Reruns a failed case alone, in a shrunk form if possible. If the shrunk case does not fail, which may depend on timing, the whole
+     * case is rerun.
+     */
     private CaseResult confirm(Task task, CaseResult first, RunMode shrinking) throws Exception {
         Duration deadline = executor.now().plus(SHRINKING_LIMIT);
         WalkShrinker.Runner runner = candidates -> failingLike(first, task.search(), candidates, shrinking, deadline);

@@ -10,15 +10,15 @@ import quorumbook.labs.search.Trace;
 import quorumbook.labs.search.WalkPlan;
 import quorumbook.labs.search.WalkShrinker;
 
-/** Chooses the cases of a search. The choice never depends on the order in which cases finish. */
+/** Chooses the cases of a fault search, in batches called waves. The choice never depends on the order in which cases finish. */
 public sealed interface Strategy {
     /** The cases to run after all earlier waves have passed with these traces. An empty list ends the search. */
     List<Plan> nextWave(List<List<Trace>> earlier, long seed);
 
-    /** How many case numbers to reserve, at least one for each case. Changing this changes the paths in all later searches. */
+    /** How many case numbers to reserve, at least one per case. Znode paths contain them, so a change affects all later searches. */
     int caseNumbers();
 
-    /** The plan may be from a cache that another version of the exercise has written. */
+    /** Whether the plan is valid for this strategy. It may come from a cache that another version of the exercise has written. */
     boolean canRun(Plan plan);
 
     Strategy withBudget(int cases);
@@ -27,12 +27,12 @@ public sealed interface Strategy {
         return this;
     }
 
-    /** A smaller case to confirm in place of the one that failed. */
+    /** Returns a smaller plan to rerun in place of the failed plan; empty if this strategy cannot shrink plans. */
     default Optional<Plan> shrink(Plan failed, WalkShrinker.Runner runner) throws Exception {
         return Optional.empty();
     }
 
-    /** Runs each scenario undisturbed, then with one disturbance, then with several. So the first failure is already small. */
+    /** Runs each scenario without faults, then with one fault, then with several. So the first failing case needs no shrinking. */
     record Systematic(int scenarios, int disturbedCases) implements Strategy {
         /** Far more than a trial can run. An author may write Integer.MAX_VALUE for a budget without a limit. */
         private static final int MAX_CASES = 1_000_000;
@@ -64,7 +64,7 @@ public sealed interface Strategy {
         }
     }
 
-    /** Runs the walks from 1 to {@code count} and those whose numbers are in {@code kept}, in one wave. */
+    /** Runs the random walks with the seeds from 1 to {@code count} and the seeds in {@code kept}, in one wave. */
     record Walks(int count, List<Integer> kept) implements Strategy {
         @Override
         public List<Plan> nextWave(List<List<Trace>> earlier, long seed) {

@@ -1,5 +1,5 @@
 /**
- * Decides which cases of a fault search run when, and whether a failure counts. All of it runs on the trial's thread; only the
+ * Decides which cases of a fault search run when, and whether a failure counts. This package runs on the trial's thread; only the
  * {@link quorumbook.labs.search.run.CaseExecutor} has threads, JVMs and a clock.
  */
 @NullMarked
