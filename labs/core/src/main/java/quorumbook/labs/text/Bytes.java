@@ -9,7 +9,7 @@ import java.util.HexFormat;
 public final class Bytes {
     private Bytes() {}
 
-    /** Whether it is UTF-8 without control characters, other than tabs and line breaks. */
+    /** Whether the data is UTF-8 without control characters, other than tabs and line breaks. */
     public static boolean isText(ByteBuffer data) {
         return UTF_8.decode(data.slice())
                 .chars()
