@@ -20,8 +20,8 @@ import quorumbook.repl.grading.term.MarkedWork;
  * One row of the gradebook.
  *
  * @param results by exercise
- * @param work the work from which each result was computed
- * @param absent the exercises for which this person is in no download, and has no override
+ * @param work by exercise, the submitted work that the teacher's marks refer to
+ * @param absent the exercises for which no import has this person, and the teacher has set no points
  */
 public record Entry(Person person, Map<String, Scored> results, Map<String, MarkedWork> work, Set<String> absent) {
     public Entry {
@@ -35,7 +35,7 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
         return new Entry(person, changed, work, absent);
     }
 
-    /** A copy in which these exercises also count as absent, so that their cells are empty in a course site's file. */
+    /** A copy in which these exercises also count as absent, so that their cells are empty in a file for Canvas or Moodle. */
     public Entry withAbsent(List<String> more) {
         return new Entry(
                 person,
@@ -64,8 +64,8 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
     }
 
     /**
-     * Like {@link #points}, but also empty without a submission, because the download may be partial and an import cannot be undone. It is
-     * also empty if a mark exceeds a maximum that was lowered later.
+     * The points to import into Canvas or Moodle. Like {@link #points}, but also empty without a submission, because the download of
+     * submissions may be partial and the import cannot be undone. Also empty if a teacher's mark exceeds a maximum that was lowered later.
      */
     Optional<BigDecimal> pointsForASite(List<String> exercises) {
         return absent.containsAll(exercises) || exceedsMaximum(exercises) ? Optional.empty() : points(exercises);

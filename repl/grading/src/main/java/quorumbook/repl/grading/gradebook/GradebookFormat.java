@@ -21,18 +21,20 @@ public interface GradebookFormat {
     /**
      * The exercises that a file can cover, in the course's order.
      *
-     * @param assigned all that the class page shows
-     * @param current those of {@code --exercise}, or else all assigned ones. A course site's file has only these, so that importing it does
-     *     not change the grades of earlier weeks.
-     * @param assignments the term's assignments whose exercises are all graded
+     * @param assigned all exercises that the report's page for the whole class shows
+     * @param current the exercises of {@code --exercise}, or else all assigned exercises. A file for Canvas or Moodle has only these, so
+     *     that importing it does not change the grades of earlier weeks.
+     * @param assignments the teacher's assignments (groups of exercises) whose exercises are all graded
      */
     record Exercises(List<String> assigned, List<String> current, List<Total> assignments) {
-        /** The assignments, or else the one sum that the class page shows. */
+        /** A total for each assignment or, without assignments, a single total of all assigned exercises. */
         public List<Total> totals() {
             return assignments.isEmpty() ? List.of(new Total("assigned", assigned)) : assignments;
         }
 
-        /** A column for each current assignment. Without one, a column for each exercise, and their sum if there are several. */
+        /**
+         * A column for each current assignment and each other current exercise. Several exercises without any assignment also get a sum.
+         */
         List<Total> siteColumns() {
             List<Total> columns = new ArrayList<>(assignments);
             columns.removeIf(each -> !current.containsAll(each.exercises()));
@@ -56,10 +58,10 @@ public interface GradebookFormat {
     /** The format's name on the command line. */
     String name();
 
-    /** Why the file cannot be written for these students, and what to do. Empty if it can. Called before anything is graded. */
+    /** Why the file cannot be written for these students, and what to do. Empty if it can be written. Called before grading. */
     Optional<String> refusal(Optional<Roster> roster, Collection<Identity> learners);
 
-    /** Whether the file is imported into a course site, where students see it. */
+    /** Whether the file is imported into a course site such as Canvas or Moodle, where students see the grades. */
     default boolean isForASite() {
         return true;
     }

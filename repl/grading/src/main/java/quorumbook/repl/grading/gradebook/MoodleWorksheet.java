@@ -18,9 +18,9 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 
 /**
- * Fills in the grading worksheet of one Moodle assignment ({@code mod/assign/feedback/offline}). Moodle finds its three columns by their
- * headings in the teacher's language, so these are copied from the original. The feedback column is left out, because it would overwrite
- * comments. Moodle skips a grade above its maximum without an error, so points are scaled to that maximum.
+ * Fills in the grading worksheet of one Moodle assignment ({@code mod/assign/feedback/offline}). Moodle finds the columns by their headings
+ * in the teacher's language, so the headings are copied from the original. The feedback column is left out, because it would overwrite
+ * comments. Moodle silently skips a grade above its maximum, so points are scaled to that maximum.
  *
  * @param original the worksheet that Moodle wrote
  * @param unlisted the students who are in no worksheet for these exercises
@@ -28,7 +28,7 @@ import quorumbook.repl.grading.rubric.Score;
  */
 public record MoodleWorksheet(
         Roster original, List<Line> lines, List<Entry> unlisted, List<String> exercises, BigDecimal ourMaximum) {
-    /** @param isOverdue whether Moodle has no submission from this student, and their deadline has passed */
+    /** @param isOverdue whether Moodle has no submission from this student, and the student's deadline has passed */
     public record Line(MoodleRow row, Entry entry, boolean isOverdue) {}
 
     public static Optional<String> refusal(Roster worksheet) {
@@ -73,7 +73,9 @@ public record MoodleWorksheet(
         return new Written(SiteCsv.write(file, rows), notes, warnings());
     }
 
-    /** Moodle leaves an empty grade out of the course total, so overdue work gets a 0, unless the teacher has graded it there. */
+    /**
+     * The grade to write. Moodle leaves an empty grade out of the course total, so overdue work gets a 0 unless it has a grade in Moodle.
+     */
     private Optional<BigDecimal> grade(Line line) {
         BigDecimal moodleMaximum = line.row()
                 .number(Column.MAXIMUM_GRADE)
@@ -90,7 +92,7 @@ public record MoodleWorksheet(
                 .or(() -> Optional.of(BigDecimal.ZERO.setScale(2)).filter(any -> getsZero));
     }
 
-    /** Moodle writes this time in the teacher's language, but reads it with PHP's {@code strtotime}, which knows only English. */
+    /** The time of the last grade. Moodle writes it in the teacher's language, but PHP's {@code strtotime} reads only English. */
     private static String modified(MoodleRow row) {
         return row.graded().equals(Arrival.UNKNOWN)
                 ? row.cells().cell(Column.GRADE_MODIFIED)

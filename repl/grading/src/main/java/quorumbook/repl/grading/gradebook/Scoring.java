@@ -10,7 +10,8 @@ import quorumbook.repl.grading.term.Term;
 /**
  * The rules that turn results into points.
  *
- * @param best chooses and scores the version that counts, given the latest result of each of a learner's workbooks
+ * @param term the assignments and their deadlines
+ * @param best chooses and scores the version that counts, given the latest result under each id that one learner has used
  */
 public record Scoring(Rubric rubric, Term term, Function<List<AttemptResult>, Scored> best) {
     /** Scores by the rubric alone, without late rules. */
