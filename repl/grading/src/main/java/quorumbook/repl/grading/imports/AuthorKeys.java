@@ -9,7 +9,9 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.Student;
 
-/** Gives each author one key for all their uploads, even if a name change, a namesake or anonymous marking has produced several keys. */
+/**
+ * Gives each author one key (learner id) for all uploads, even if a name change, a shared name or anonymous marking has produced several.
+ */
 final class AuthorKeys {
     private final Map<String, Identity> identities = new HashMap<>();
     /** Maps each additional key of a person to the main key, under which their work counts. */
@@ -45,14 +47,14 @@ final class AuthorKeys {
         return mainKeys.getOrDefault(authorship.key(), authorship.key());
     }
 
-    /** The additional keys of these learners. The teacher may have used one of them in the overrides or in the term's file. */
+    /** The additional keys of these learners. The teacher may have used such a key when setting points or extending a deadline. */
     List<String> furtherKeys(Set<String> learners) {
         return mainKeys.keySet().stream()
                 .filter(key -> learners.contains(mainKeys.get(key)))
                 .toList();
     }
 
-    /** Adds these identities, but keeps the stored name of a classroom's learner, which the teacher may have corrected since the import. */
+    /** Adds these identities. A learner from the classroom server keeps the stored name, which the teacher may have corrected. */
     Learners addTo(Learners stored) {
         Map<String, Identity> own = new HashMap<>(identities);
         own.entrySet()

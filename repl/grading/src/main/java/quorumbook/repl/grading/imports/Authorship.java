@@ -7,11 +7,11 @@ import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.Student;
 
 /**
- * Links an upload to one of its authors. A group's upload has several.
+ * Links an upload to one of its authors. A group's upload has several authors.
  *
- * @param student empty unless one of Moodle's worksheets lists the author
- * @param isDraft whether the author had not yet submitted the upload when it was downloaded
- * @param times the submission time in the worksheet that was last imported with the download, and then those in its other worksheets
+ * @param student empty unless one of Moodle's grading worksheets (a CSV export) lists the author
+ * @param isDraft whether the author had not yet submitted the upload when the teacher downloaded it
+ * @param times the submission times in the worksheets that were imported with the download, the last imported worksheet first
  */
 record Authorship(
         Import source, Submitted upload, String key, Optional<Student> student, boolean isDraft, List<Arrival> times) {
@@ -36,8 +36,9 @@ record Authorship(
     }
 
     /**
-     * The upload's submission time. If two different uploads get the same time, one was imported with the other's worksheet. That upload
-     * then takes its time from another of its worksheets. If both have another, the earlier import's upload takes it.
+     * The upload's submission time. If two different uploads get the same time, one of them was imported with the wrong worksheet. The
+     * upload that has a second worksheet then uses that worksheet's time. If both uploads have a second worksheet, only the earlier import
+     * uses it.
      *
      * @param all the learner's authorships of all uploads
      */

@@ -18,7 +18,7 @@ import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.Participants;
 import quorumbook.repl.grading.roster.Roster;
 
-/** Who has handed in what, and when. It is computed only from the imports, the term and the roster, never from an earlier run's results. */
+/** Who has handed in what, and when. It is computed only from the imports, the assignments and the roster, never from earlier results. */
 public final class ClassWork {
     private final Scopes scopes;
     private final MoodleClass moodle;
@@ -61,7 +61,7 @@ public final class ClassWork {
         addUngradedWork();
     }
 
-    /** @param graded the exercises that any import counts for */
+    /** Adds one author's hand-ins for the {@code counted} exercises. {@code graded} has the exercises that any import is graded for. */
     private void add(Authorship authorship, Arrival arrival, List<String> counted, Set<String> graded) {
         Submitted upload = authorship.upload();
         for (String exercise : counted) {
@@ -78,8 +78,8 @@ public final class ClassWork {
             problem.ifPresent(each ->
                     handIns.add(handIn(authorship, exercise, "", arrival).with(each)));
         }
-        // Note work for exercises that this import does not count for. Skip anonymous learners, who get a different row
-        // in each assignment.
+        // Record work for exercises that this import is not graded for. Skip anonymous learners, whose key differs in
+        // each assignment.
         upload.texts().keySet().stream()
                 .filter(exercise ->
                         !authorship.isAnonymous() && graded.contains(exercise) && !counted.contains(exercise))
@@ -115,7 +115,7 @@ public final class ClassWork {
                 .add(each));
     }
 
-    /** Drops a result of an earlier release that has no time or is under a group's name, if a download has the same upload. */
+    /** Drops a result migrated from an earlier release if it has no time or is under a group's name, and a download has the same upload. */
     private void dropReplacedResults() {
         Map<List<String>, HandIn> downloaded = new HashMap<>();
         handIns.stream()
@@ -130,7 +130,8 @@ public final class ClassWork {
     }
 
     /**
-     * Marks work as not graded, instead of missing, if a folder has it for an exercise that the command did not name, as for a late joiner.
+     * Marks work as not graded, instead of missing, if it is in a folder that was imported only for other exercises. This happens, for
+     * example, when a learner joins the course late.
      */
     private void addUngradedWork() {
         Set<List<String>> withText = handIns.stream()
@@ -154,13 +155,14 @@ public final class ClassWork {
         return scopes;
     }
 
-    /** All hand-ins. Those of one learner are in the order of their imports. */
+    /** All hand-ins. The hand-ins of one learner are in the order of their imports. */
     public List<HandIn> handIns() {
         return Collections.unmodifiableList(handIns);
     }
 
     /**
-     * For each learner and exercise without a text that counts: the latest draft, or else the latest text in an import for other exercises.
+     * The work that is not graded. For each learner and exercise without a graded answer, this is the latest draft, or else the latest
+     * answer in an import for other exercises.
      */
     public List<HandIn> uncounted() {
         Map<List<String>, List<HandIn>> all = new LinkedHashMap<>(inOtherImports);

@@ -25,8 +25,8 @@ import quorumbook.repl.grading.term.Term;
 
 /**
  * Migrates the results that releases up to 1.11.0 have stored into imports that give the same points. Each assignment gets its own import,
- * and so does each named exercise without an assignment, so that the teacher can withdraw one week whose points were wrong. The old files
- * are not changed.
+ * and so does each exercise that the teacher named outside an assignment, so that the teacher can withdraw one week whose points were
+ * wrong. The old files are not changed.
  */
 public final class EarlierRelease {
     private static final StateFile<HandInsFile> HAND_INS = new StateFile<>("hand-ins.json", HandInsFile.class);
@@ -34,7 +34,7 @@ public final class EarlierRelease {
     private final Path out;
     private final Store store;
 
-    /** @param term whether any run had assignments */
+    /** @param term whether any grading run used a file with assignments and deadlines */
     record HandInsFile(boolean term, List<StoredHandIn> handIns) {}
 
     /** @param origin {@code COPY} for a text that was only uploaded to another assignment */
@@ -117,7 +117,7 @@ public final class EarlierRelease {
                 Import.Kind.EARLIER_RELEASE, List.of(), List.copyOf(uploads.values()), texts, List.of());
     }
 
-    /** Returns false if no receipt of that learner and exercise has the text. */
+    /** Copies the submitted text with this hash from its receipt into {@code texts}. Returns false if there is no such receipt. */
     private boolean addText(AttemptResult answer, String sha256, Map<String, String> texts) throws IOException {
         Optional<AttemptResult> judged = store.judged(answer.learner(), answer.exercise(), sha256);
         if (judged.isPresent()) {

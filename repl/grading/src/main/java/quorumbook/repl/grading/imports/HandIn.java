@@ -7,10 +7,10 @@ import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
 
 /**
- * One version of one learner's answer, or the reason why an import has none.
+ * One version of one learner's answer, or the reason why an import has no answer.
  *
- * @param submitted the SHA-256 of its text; empty if there is a problem
- * @param upload the upload that contained it, which the members of a group share
+ * @param submitted the SHA-256 of the answer's text; empty if there is a problem
+ * @param upload the upload that contained the answer, which the members of a group share
  */
 public record HandIn(
         String learner,
@@ -28,7 +28,7 @@ public record HandIn(
         return arrival.equals(Arrival.UNKNOWN);
     }
 
-    /** The key under which its verdict is stored. */
+    /** The learner key under which this hand-in's verdict is stored. */
     public String receiptKey() {
         return upload.receiptKey();
     }

@@ -20,8 +20,8 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.Deadlines;
 
 /**
- * The versions of each answer, and which of them counts. The candidates are the last punctual version and the last one of each late day.
- * The one with the most points after the late rule counts, so handing in late cannot lower a grade.
+ * The versions of each answer, and which version counts for the grade. The candidates are the last punctual version and the last version of
+ * each day after the deadline. The candidate with the most points after the late penalty counts, so handing in late cannot lower a grade.
  */
 public final class HandIns {
     /** Undecided points count as earned, because such a version may be the best one, and only a person can decide that. */
@@ -30,7 +30,7 @@ public final class HandIns {
             .thenComparing(each -> !each.needsReview())
             .thenComparing(each -> !each.is(Adjustment.Flag.LATE));
 
-    /** By learner and exercise, the oldest first. */
+    /** The versions, the oldest first. The key is a list of the learner and the exercise. */
     private final Map<List<String>, List<HandIn>> versions;
 
     private final Deadlines deadlines;
@@ -44,7 +44,7 @@ public final class HandIns {
     }
 
     /**
-     * Sorts the versions that have a position, and leaves the others in place. An undated text gets the time of an identical dated text.
+     * Sorts the versions that have a {@link HandIn#position}; the rest stay in place. An undated text gets an identical dated text's time.
      */
     static List<HandIn> inOrder(List<HandIn> own) {
         List<HandIn> dated = own.stream()
@@ -67,7 +67,7 @@ public final class HandIns {
         return deadlines;
     }
 
-    /** Whether any import counts for that exercise. */
+    /** Whether there is any hand-in, even a missing one, for that exercise. */
     public boolean has(String exercise) {
         return versions.keySet().stream().anyMatch(answer -> answer.get(1).equals(exercise));
     }
@@ -81,7 +81,7 @@ public final class HandIns {
         return versions.getOrDefault(List.of(learner, exercise), List.of());
     }
 
-    /** The last version of each answer. If that one is missing or cannot be opened, it is the last version with a text. */
+    /** The last version of each answer. If that version is missing or cannot be opened, the last readable version is used. */
     public Stream<HandIn> latest() {
         return versions.values().stream().map(HandIns::latest);
     }
@@ -136,9 +136,9 @@ public final class HandIns {
     }
 
     /**
-     * The version that counts, with its points after the late rule.
+     * The version that counts, with its points after the late penalty.
      *
-     * @param latest the latest result of one exercise, for each of a learner's workbooks
+     * @param latest the latest result of one exercise, under each id that one learner has used
      */
     public Scored best(List<AttemptResult> latest, Rubric rubric, Verdicts verdicts) {
         List<Scored> all = latest.stream()

@@ -8,13 +8,13 @@ import java.util.Map;
 import quorumbook.labs.text.Texts;
 
 /**
- * One set of submissions that a {@code grade} command was given, such as a download or a folder.
+ * One set of submissions that a {@code grade} command was given, such as a download from Canvas or Moodle, or a folder.
  *
- * @param number by which the teacher withdraws it; never reused
+ * @param number identifies the import when the teacher withdraws it; never reused
  * @param paths absolute, as they were at the time of the import
  * @param time when this content was first imported
- * @param content the SHA-256 that names the files with its uploads and their texts
- * @param worksheets the Moodle worksheets that were imported with it, the latest first
+ * @param content the SHA-256 that is the name of the stored files with the uploads and their texts
+ * @param worksheets the Moodle grading worksheets that were imported with the submissions, the latest first
  * @param remarks messages about files that were not submissions
  */
 public record Import(
@@ -33,7 +33,7 @@ public record Import(
         CLASSROOM,
         /** Moodle's grading worksheet without a download. */
         WORKSHEET,
-        /** Results that were stored before the folder had imports. */
+        /** Results migrated from a release that did not store imports. */
         EARLIER_RELEASE
     }
 
@@ -50,7 +50,7 @@ public record Import(
                 .toList();
     }
 
-    /** The names of its files or folders. */
+    /** The name of the first imported file or folder, with the number of further paths. */
     public String name() {
         if (kind == Kind.EARLIER_RELEASE) {
             return Texts.of("the results of an earlier release");
@@ -67,7 +67,7 @@ public record Import(
         return new Import(number, kind, paths, time, scope, content, worksheets, remarks, true);
     }
 
-    /** A copy of this import that replaces an earlier import of the same source, and inherits its number and its worksheets. */
+    /** A copy of this import that inherits the number and worksheets of {@code earlier}, an import of the same source that it replaces. */
     Import replacing(Import earlier) {
         Map<String, WorksheetFile> all = new LinkedHashMap<>();
         worksheets.forEach(each -> all.put(each.content(), each));

@@ -24,7 +24,7 @@ import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.term.StateFile;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The files in {@code imports/}, which are named after their content and never change. New ones are in memory until they are saved. */
+/** The files in {@code imports/}, which are named after their content's hash and never change. New files stay in memory until saved. */
 final class ImportFiles {
     static final String FOLDER = "imports";
 
@@ -82,7 +82,7 @@ final class ImportFiles {
         return worksheets.computeIfAbsent(file.content(), content -> Roster.read(path(content + ".csv")));
     }
 
-    /** Reads texts of a saved import. The wanted keys and those of the result are the texts' SHA-256. */
+    /** Reads the texts of a saved import whose SHA-256 is in {@code wanted}. The result's keys are those hashes. */
     Map<String, String> texts(Import source, Set<String> wanted) throws IOException {
         Map<String, String> texts = new HashMap<>();
         try (ZipFile zip = new ZipFile(path(source.content() + ".zip").toFile())) {

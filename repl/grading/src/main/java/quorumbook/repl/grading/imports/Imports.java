@@ -42,7 +42,7 @@ public final class Imports {
      */
     public record Reading(
             Kind kind, List<Path> paths, List<Submitted> uploads, Map<String, String> texts, List<String> remarks) {
-        /** @param whole the same submissions, read for every exercise */
+        /** @param whole the same submissions as {@code named}, read for every exercise and not only for those that the command names */
         public static Reading of(Kind kind, List<Path> paths, Intakes named, List<Intake> whole) {
             Map<String, Intake> byKey = whole.stream().collect(Collectors.toMap(Intake::learner, each -> each));
             Map<String, String> texts = new HashMap<>();
@@ -65,7 +65,7 @@ public final class Imports {
         stored = FILE.read(out);
     }
 
-    /** @throws IllegalArgumentException if the list cannot be read */
+    /** @throws IllegalArgumentException if the list of imports cannot be read */
     public static Imports in(Path out) {
         Imports imports = new Imports(out);
         if (imports.stored.filter(each -> each.version() != VERSION).isPresent()) {
@@ -76,12 +76,12 @@ public final class Imports {
         return imports;
     }
 
-    /** Whether the folder has results from before it had imports. */
+    /** Whether the folder has results from an earlier release, which did not store imports. */
     public boolean needMigration() throws IOException {
         return stored.isEmpty() && !Store.learners(out).isEmpty();
     }
 
-    /** Whether another run has changed the list since it was read. */
+    /** Whether another run has changed the stored list of imports since this object read it. */
     public boolean areOutdated() {
         return !stored.equals(FILE.read(out));
     }
@@ -114,7 +114,7 @@ public final class Imports {
         all.set(all.indexOf(found), found.asWithdrawn());
     }
 
-    /** Adds the submissions as an import, which replaces any earlier import of the same source, and returns it. */
+    /** Adds the submissions as a new import and returns that import. It replaces any earlier import of the same source. */
     public Import add(Reading reading, Scope scope, List<Path> worksheets, Term term) throws IOException {
         List<WorksheetFile> sheets = new ArrayList<>();
         for (Path each : worksheets) {
@@ -143,7 +143,7 @@ public final class Imports {
         return next;
     }
 
-    /** Links each upload to its earlier anonymous key, so that its verdicts and marks are kept when the site reveals its author. */
+    /** Links each upload to its earlier anonymous key, so that its verdicts and marks are kept when Canvas or Moodle reveals its author. */
     private List<Submitted> withAnonymousKeys(List<Submitted> uploads) {
         Map<String, String> anonymous = new HashMap<>();
         counting().stream()
@@ -158,7 +158,7 @@ public final class Imports {
                 .toList();
     }
 
-    /** Applies the exercises that are named for a download to the earlier downloads of the same assignment too. */
+    /** Applies the exercises that the teacher has named for a download to the earlier downloads of the same assignment too. */
     private Import reassign(Import next, Term term) {
         List<Import> earlier = ofSameAssignment(uploads(next), participants(next));
         List<String> before = earlier.stream()
@@ -179,10 +179,10 @@ public final class Imports {
     }
 
     /**
-     * Finds the downloads of the same assignment on the site, which have mostly the same uploads. One shared upload is not enough, because
-     * Canvas lets a student hand in one stored file twice.
+     * Finds the earlier downloads of the same Canvas or Moodle assignment, which have mostly the same uploads. One shared upload is not
+     * enough, because Canvas lets a student hand in one stored file twice.
      *
-     * @param participants the numbers in its worksheets. A group has the same id in each assignment, but its members get new numbers.
+     * @param participants Moodle's participant numbers in the download's worksheets. They differ between assignments, unlike a group's id.
      */
     public List<Import> ofSameAssignment(List<Submitted> uploads, Set<String> participants) {
         Set<String> own = fingerprints(uploads);
@@ -228,7 +228,7 @@ public final class Imports {
         };
     }
 
-    /** Tolerates students who have joined or left, but not a worksheet that is filtered by section, which must not replace a full one. */
+    /** Tolerates students who have joined or left, but not a worksheet of a single section, which must not replace the full worksheet. */
     private static boolean areMostlySame(Set<String> participants, Set<String> others) {
         return 2 * participants.stream().filter(others::contains).count()
                 > Math.max(participants.size(), others.size());
@@ -244,7 +244,8 @@ public final class Imports {
     }
 
     /**
-     * The learners who, or whose work, the later import of a folder lacks. The earlier work still counts, because a folder may be reused.
+     * The learners of the earlier import whom the later import lacks, or for whom it lacks an answer. Their earlier work still counts,
+     * because a folder may be reused.
      */
     public List<String> onlyIn(Import earlier, Import later, Term term) {
         Map<String, Submitted> present =
@@ -261,7 +262,7 @@ public final class Imports {
                 .toList();
     }
 
-    /** The list is written last, so a crash leaves the imports as they were. */
+    /** Saves the changes. The list of imports is written after the files that it refers to, so a crash leaves the imports as they were. */
     public void save(Store store) throws IOException {
         files.save();
         Content content = new Content(VERSION, List.copyOf(all));

@@ -28,7 +28,7 @@ final class MoodleClass {
     private final Map<List<String>, Map<String, List<MoodleRow>>> groups = new HashMap<>();
     private final Map<WorksheetFile, Map<String, MoodleRow>> rows = new HashMap<>();
 
-    /** A number in a download is a participant's or a group's, so the two kinds of assignment are kept apart. */
+    /** The number in an upload's name is a participant's or a group's, so individual and group assignments are kept apart. */
     private record WeekKey(List<String> exercises, boolean hasGroups) {}
 
     MoodleClass(Scopes scopes, Optional<Roster> roster) {
@@ -85,7 +85,7 @@ final class MoodleClass {
         });
     }
 
-    /** Orders worksheets by their latest hand-in or grade, because a worksheet does not contain the time of its download. */
+    /** The time of the latest hand-in or grade in the worksheet. It orders the worksheets, which do not contain their download time. */
     private String latestTime(WorksheetFile file) {
         return rows(file).values().stream()
                 .flatMap(
@@ -107,8 +107,8 @@ final class MoodleClass {
             return List.of(Authorship.of(source, upload, upload.key(), Optional.empty()));
         }
         if (source.kind() == Import.Kind.EARLIER_RELEASE) {
-            // The number may be a group's id, so the names must match too. One part is enough, as the student may have
-            // a new family name.
+            // The number may be a group's id, so the names must match too. One shared word is enough, as the student
+            // may have a new family name.
             Optional<Student> student = participants
                     .student(identity.id())
                     .filter(each -> identity.hidesName()
@@ -149,7 +149,7 @@ final class MoodleClass {
                 relevantRows.stream().map(MoodleRow::submitted).distinct().toList());
     }
 
-    /** Adds the participant number to an ambiguous name. The download alone reveals namesakes only if both have uploaded. */
+    /** The learner's key. An ambiguous name gets the participant number, because the download shows a shared name only if both uploaded. */
     private String key(Submitted upload) {
         Identity identity = upload.identity();
         boolean isAssignedByTeacher =

@@ -9,13 +9,13 @@ import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Roster;
 
 /**
- * One Moodle assignment, as its worksheets and downloads describe it.
+ * One Moodle assignment, as its grading worksheets and downloads describe it.
  *
- * @param exercises empty if none was named
- * @param worksheet the newest one, if any was imported
- * @param rows by participant, each from the newest worksheet that has it
- * @param recipients maps the number in each upload's name to the keys of the learners who receive a feedback file with that number. It is a
- *     participant's number or a group's id, and empty for the default group.
+ * @param exercises the exercises that the teacher has named for the assignment; may be empty
+ * @param worksheet the newest worksheet, if any was imported
+ * @param rows by participant, each from the newest worksheet that lists the participant
+ * @param recipients maps the number in each upload's name to the keys of the learners who receive a feedback file with that number. The
+ *     number is a participant's number or a group's id, and empty for the default group.
  */
 public record MoodleWeek(
         List<String> exercises,

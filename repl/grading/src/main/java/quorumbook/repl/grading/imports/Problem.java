@@ -6,7 +6,8 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 
 /**
- * Why an exercise has no text to judge. Only missing work scores 0. An unreadable file may be right, so its points stay undecided.
+ * Why a learner has no answer to judge for an exercise. Only missing work scores 0. An unreadable file may be right, so its points stay
+ * undecided.
  *
  * @param replacesEarlierWork false if it is not certain that the file was meant as an answer to this exercise
  */

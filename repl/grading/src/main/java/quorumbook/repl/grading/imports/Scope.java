@@ -8,9 +8,10 @@ import quorumbook.repl.grading.term.Term;
 /**
  * The exercises that the teacher has named for an import.
  *
- * @param assignments their names, if the exercises were whole assignments. The import then follows changes of the term's file.
- * @param exercises empty if none was named
- * @param earlier without a term, the exercises that only earlier commands have named for the same download
+ * @param assignments the assignments' names, if the exercises were whole assignments. The import then follows changes to those assignments
+ *     in the {@link Term}, the teacher's list of assignments.
+ * @param exercises empty if the teacher named no exercise
+ * @param earlier the exercises that only earlier commands have named for the same download; used only without a {@link Term}
  */
 public record Scope(List<String> assignments, List<String> exercises, List<String> earlier) {
     public static Scope of(List<String> exercises, Term term) {
@@ -38,9 +39,9 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
     }
 
     /**
-     * Merges this scope with the download's previous one. A new assignment replaces the old, but single exercises accumulate.
+     * Merges this scope with the download's previous scope. A new assignment replaces the old assignment, but single exercises accumulate.
      *
-     * @param before the exercises that the download counted for
+     * @param before the exercises that the download was graded for until now
      */
     Scope after(List<String> before, Term term) {
         List<String> others =

@@ -12,12 +12,13 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * The exercises that each import counts for.
+ * Determines the exercises for which each import is graded.
  *
+ * @param term the teacher's assignments
  * @param course the ids of all exercises
  */
 public record Scopes(Imports imports, Term term, List<String> course) {
-    /** The exercises named for the import. A worksheet without a download gets those of the download that has its participants. */
+    /** The exercises that the teacher named for the import. A lone Moodle worksheet uses the download that has the same participants. */
     public List<String> named(Import source) {
         Import owner = source.kind() == Kind.WORKSHEET
                 ? downloadOf(imports.participants(source)).orElse(source)
@@ -40,7 +41,10 @@ public record Scopes(Imports imports, Term term, List<String> course) {
                 .findFirst();
     }
 
-    /** With a term, a download without an assignment counts for nothing, because it has copies of earlier weeks' work. */
+    /**
+     * The exercises for which the import is graded. If there are assignments, a download with no named exercise is graded for nothing,
+     * because it has copies of earlier weeks' work.
+     */
     public List<String> counted(Import source) {
         List<String> named = source.scope().in(term);
         return switch (source.kind()) {
@@ -62,7 +66,7 @@ public record Scopes(Imports imports, Term term, List<String> course) {
         };
     }
 
-    /** Whether another download of mostly the same learners, and not of another section, was imported for that exercise. */
+    /** Whether a download of mostly the same learners (so not of another class section) was imported for that exercise. */
     private boolean hasOwnDownload(String exercise, Import source) {
         Set<String> keys = imports.uploads(source).stream().map(Submitted::key).collect(Collectors.toSet());
         long shared = imports.counting().stream()
@@ -75,7 +79,7 @@ public record Scopes(Imports imports, Term term, List<String> course) {
         return 2 * shared >= keys.size();
     }
 
-    /** All exercises that were named for any import. They stay on the pages even if no learner has handed them in. */
+    /** All exercises that the teacher has named for any import. They stay in the report even if no learner has handed them in. */
     public List<String> everNamed() {
         return imports.counting().stream()
                 .filter(each -> !each.scope().exercises().isEmpty())

@@ -14,12 +14,12 @@ import quorumbook.repl.grading.intake.Revision;
 import quorumbook.repl.grading.intake.SiteUpload;
 
 /**
- * One learner's or group's part of an import. It has the answers to every exercise, also to those that the import does not count for.
+ * One learner's or group's upload in an import. It has the answers to every exercise, even to those that the import is not graded for.
  *
- * @param anonymousKey the key that the same upload had while the site hid its author; otherwise empty
+ * @param anonymousKey the learner key that the same upload had while Canvas or Moodle hid its author; otherwise empty
  * @param texts by exercise, the SHA-256 of the latest text
  * @param problems by exercise, why there is no text
- * @param versions the history of the exercises that have one, the oldest first
+ * @param versions the recorded versions of the answers, if the upload has any, the oldest first
  */
 public record Submitted(
         String key,
@@ -77,7 +77,7 @@ public record Submitted(
         return (upload.id().isEmpty() ? key : upload.id()) + new TreeSet<>(texts.values());
     }
 
-    /** The key under which its receipts are stored. */
+    /** The learner key under which this upload's receipts are stored. */
     String receiptKey() {
         return anonymousKey.isEmpty() ? key : anonymousKey;
     }

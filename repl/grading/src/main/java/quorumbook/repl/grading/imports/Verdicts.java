@@ -19,7 +19,7 @@ public final class Verdicts {
     private final Store store;
     private final Results results;
     private final long seed;
-    /** The results without a text that earlier releases have stored. They are reused, so that they keep their ids and times. */
+    /** Stored results without a submitted text, from earlier releases. They are reused, so that they keep their ids and times. */
     private final Map<List<String>, AttemptResult> unjudged = new HashMap<>();
 
     private final Map<String, AttemptResult> latestOfExercise = new HashMap<>();
