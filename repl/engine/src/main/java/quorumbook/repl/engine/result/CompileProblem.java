@@ -54,7 +54,11 @@ public record CompileProblem(
                 message, isError, start, end, line, start - lineStart + 1, text.replace('\r', ' '), "", "", "");
     }
 
-    /** @param index the index of the line, counted from 0 */
+    /**
+     * Creates a warning that marks a whole line of {@code text}.
+     *
+     * @param index the index of the line, counted from 0
+     */
     public static CompileProblem warningAtLine(String text, int index, String message) {
         int start = Stream.of(text.split("\n", -1))
                 .limit(index)
@@ -80,7 +84,7 @@ public record CompileProblem(
         return new CompileProblem(message, isError, from, to, line, column, lineText, file, code, other);
     }
 
-    /** The same problem at that offset of another text, without a file. */
+    /** Returns the same problem, positioned at {@code offset} in {@code source}, and without a file name. */
     public CompileProblem movedTo(String source, int offset) {
         return at(source, offset, offset + to - from, message, isError)
                 .withCode(code)
@@ -125,7 +129,7 @@ public record CompileProblem(
                 .replaceAll("\\s+", " ");
     }
 
-    /** The line number, the summary and the advice, without the line's text. It is meant for a reader who can see the source. */
+    /** The line number, the summary and the advice, without the line's text, for a reader who can see the source. */
     public String withLineAndAdvice() {
         return advice.isEmpty()
                 ? Texts.of("Line {0}: {1}", line, summary())
@@ -149,7 +153,7 @@ public record CompileProblem(
         return new CompileProblem(message, isError, from, to, lineOfFile, column, lineText, sourceFile, code, advice);
     }
 
-    /** The first error on one line: {@code "cannot find symbol: method increment(String)"}. */
+    /** Formats the first error as one line, such as {@code "cannot find symbol: method increment(String)"}. */
     public static String firstErrorOnOneLine(List<CompileProblem> problems) {
         return problems.stream()
                 .filter(CompileProblem::isError)

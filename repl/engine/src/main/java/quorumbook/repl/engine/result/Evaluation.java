@@ -12,7 +12,10 @@ public record Evaluation(List<Result> results) {
         return results.stream().allMatch(Result::succeeded);
     }
 
-    /** Success is not enough: JShell accepts a declaration that uses an unknown name. It does not compile the snippets after a failure. */
+    /**
+     * Whether every snippet succeeded and no declaration uses an unknown name, which JShell accepts. JShell does not compile the snippets
+     * after a failure.
+     */
     public boolean isFullyCompiled() {
         return succeeded()
                 && results.stream()
@@ -20,7 +23,7 @@ public record Evaluation(List<Result> results) {
                                 && !declared.missing().isEmpty());
     }
 
-    /** Whether the compiler refused its first snippet, so that nothing ran and nothing was lost. */
+    /** Whether the compiler rejected the first snippet, so that nothing ran and no variable lost its value. */
     public boolean hadNoEffect() {
         return !results.isEmpty()
                 && results.stream().skip(1).allMatch(Result.Note.class::isInstance)

@@ -14,7 +14,7 @@ public sealed interface Result {
         return !(this instanceof Failure);
     }
 
-    /** What {@code jshell} would print for it, line by line. */
+    /** The lines that {@code jshell} would print for this result. */
     List<String> shown();
 
     /**
@@ -109,7 +109,7 @@ public sealed interface Result {
     /**
      * The snippet does not compile.
      *
-     * @param lostVariable the variable that it would have redeclared, whose earlier value JShell has dropped
+     * @param lostVariable the variable that the snippet would have redeclared, whose earlier value JShell has dropped
      */
     record Rejected(String source, List<CompileProblem> problems, Optional<String> lostVariable) implements Failure {
         public Rejected {
@@ -153,7 +153,7 @@ public sealed interface Result {
         CRASHED,
         /** The compiler's JVM was ended, so the snippet never ran. */
         COMPILATION,
-        /** Its JVM exceeded a resource limit. */
+        /** The learner's JVM exceeded a resource limit. */
         LIMIT
     }
 }
