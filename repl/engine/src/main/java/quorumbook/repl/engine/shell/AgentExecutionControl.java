@@ -64,12 +64,15 @@ final class AgentExecutionControl extends LocalExecutionControl {
         loader.capturing = Optional.empty();
     }
 
-    /** Passes each later successful invocation to that observer, which replaces the previous one. */
+    /** Passes the command of each later successful invocation to {@code next}, which replaces the previous observer. */
     void observeInvocations(Consumer<byte[]> next) {
         observer = Optional.of(next);
     }
 
-    /** Retires all other classes, and returns the names that the current ones have in the learner's JVM. See {@link RetiredClasses}. */
+    /**
+     * Retires all classes except {@code current}, and returns the names that the {@code current} classes have in the learner's JVM. A
+     * retired class gets a new name there if JShell uses it again: see {@link RetiredClasses}.
+     */
     Set<String> retireAllBut(Supplier<Set<String>> current) {
         currentClasses = current;
         loadReused();
@@ -81,7 +84,10 @@ final class AgentExecutionControl extends LocalExecutionControl {
         return classes.stream().map(retired::inJvm).collect(Collectors.toSet());
     }
 
-    /** Loads the retired classes that are in use again. They belong to the learner's snippets, so they are sent even during a capture. */
+    /**
+     * Loads the retired classes that are in use again. They belong to the learner's snippets, so they are sent even during a
+     * {@link #capture}.
+     */
     private void loadReused() {
         Optional<CapturedCommands> capturing = loader.capturing;
         loader.capturing = Optional.empty();
@@ -124,7 +130,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
         }
     }
 
-    /** Replaces all classes of source files in the learner's JVM. */
+    /** Replaces all classes in the learner's JVM that were compiled from source files. */
     void loadSources(Map<String, byte[]> classes) {
         load(CommandType.LOAD_SOURCES, classes);
     }

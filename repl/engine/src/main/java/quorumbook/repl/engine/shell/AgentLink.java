@@ -5,15 +5,12 @@ package quorumbook.repl.engine.shell;
  * happened.
  */
 public interface AgentLink {
-    /**
-     * Invokes a snippet or reads a variable, and returns the reply. That is {@code STOPPED} if the command was aborted
-     * in any way.
-     */
+    /** Invokes a snippet or reads a variable, and returns the reply. The reply is {@code STOPPED} if the command was aborted in any way. */
     byte[] perform(byte[] command);
 
     /** Defines classes, and returns the reply. */
     byte[] load(byte[] load);
 
-    /** Registers an invocation to be repeated in each later JVM, after the classes are defined. */
+    /** Registers an invocation to be repeated after each restart of the agent JVM, once the classes are defined. */
     void repeatAfterRestart(byte[] invocation);
 }

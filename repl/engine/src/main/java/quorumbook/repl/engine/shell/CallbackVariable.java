@@ -13,9 +13,9 @@ import quorumbook.repl.input.ParsedMembers;
  * A variable whose value holds code that runs later, such as {@code ProgressListener w = event -> refresh();}. That code may use methods
  * that are declared, or declared again, after the variable.
  *
- * @param declaration without the initializer
- * @param assignment gives it its value, on the same lines as the declaration does
- * @param eagerCode the declaration without the code that runs later
+ * @param declaration the declaration without the initializer
+ * @param assignment a block that assigns the initializer to the variable, with the same line numbers as the original declaration
+ * @param eagerCode the original declaration without the code that runs later
  */
 record CallbackVariable(String declaration, String assignment, String eagerCode) {
 
@@ -47,7 +47,8 @@ record CallbackVariable(String declaration, String assignment, String eagerCode)
     }
 
     /**
-     * The lambdas and anonymous methods in the value. A lambda that is passed to a method is left out, since the method may run it at once.
+     * The lambdas and the methods of anonymous classes in the value. A lambda that is passed to a method is left out, since the method may
+     * run it at once.
      */
     private static Stream<? extends Tree> callbacks(Tree value) {
         if (value instanceof NewClassTree creation) {

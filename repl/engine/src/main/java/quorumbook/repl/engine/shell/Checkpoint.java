@@ -7,7 +7,11 @@ import java.util.List;
 import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
 
-/** The declarations that a shell had at one point in time. Restoring them is much faster than declaring them again in a new shell. */
+/**
+ * The declarations that a shell had at one point in time. Restoring them is much faster than declaring them again in a new shell.
+ *
+ * @param hadWaiting whether a declaration was waiting for a name that was not declared yet
+ */
 record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting) {
     static Checkpoint of(LearnerCode code) {
         return new Checkpoint(
@@ -24,7 +28,7 @@ record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting
      * replaced.
      */
     boolean restore(LearnerCode code) {
-        // JShell may compile overloads into one class, where a dropped one would stay visible.
+        // JShell may compile overloads into one class, in which a dropped overload would stay visible.
         if (hadWaiting || !Collections.disjoint(methodNames(active), methodNames(addedLastFirst(code)))) {
             return false;
         }

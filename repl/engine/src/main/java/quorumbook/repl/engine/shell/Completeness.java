@@ -3,7 +3,7 @@ package quorumbook.repl.engine.shell;
 /** Whether the Java that has been typed so far is complete enough to run. */
 public enum Completeness {
     COMPLETE,
-    /** More text must follow, or may, as after an {@code if} without {@code else}. */
+    /** More text must follow, or more text may follow, as after an {@code if} without {@code else}. */
     INCOMPLETE,
     /** Only whitespace and comments. */
     EMPTY,

@@ -3,8 +3,8 @@ package quorumbook.repl.engine.shell;
 /**
  * A suggestion for the text at the cursor.
  *
- * @param from the offset of the text that it replaces
+ * @param from the offset of the text that the suggestion replaces
  * @param text the replacement
- * @param isFinal whether it ends a word, unlike {@code zk.} or {@code getData(}
+ * @param isFinal whether the replacement ends a word, unlike {@code zk.} or {@code getData(}
  */
 public record Completion(int from, String text, boolean isFinal) {}

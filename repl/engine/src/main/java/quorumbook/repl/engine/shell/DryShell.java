@@ -31,9 +31,10 @@ final class DryShell implements AutoCloseable {
     private LocalShell shell;
     private Optional<ProgramDraft> program = Optional.empty();
 
-    /** The number of steps before the first of the loaded inputs. */
+    /** The number of steps that prepare a program (its imports and its class), and so come before the steps of the loaded inputs. */
     private int preliminarySteps;
 
+    /** One compiled input, with the checkpoint that undoes it and its compile errors. */
     private record Step(Checkpoint before, String input, List<Result.Rejected> rejections) {}
 
     /**
@@ -63,7 +64,7 @@ final class DryShell implements AutoCloseable {
         return steps.isEmpty();
     }
 
-    /** Valid until the next {@link #load}. */
+    /** The underlying shell, which is valid until the next {@link #load}. */
     Shell shell() {
         return shell;
     }
@@ -72,7 +73,10 @@ final class DryShell implements AutoCloseable {
         return new InputReader(java -> shell.completeness(java) == Completeness.INCOMPLETE);
     }
 
-    /** Makes the shell hold this program and nothing else. The inputs are the program's helpers and its Java. */
+    /**
+     * Makes the shell hold this program and nothing else. The inputs are the earlier definitions that the program uses, and the program's
+     * Java.
+     */
     void load(ProgramDraft draft, List<String> inputs) {
         declare(draft, inputs);
         List<Step> imports = List.copyOf(steps.subList(0, preliminarySteps));
@@ -85,10 +89,13 @@ final class DryShell implements AutoCloseable {
         }
     }
 
-    /** Compiles only the program's class, which is enough to find its trial lines and set-up. Each other input would cost a javac run. */
+    /**
+     * Compiles only the program's class, which is enough to find its {@link TrialLine}s and {@link SetUpLine}s. Compiling the other inputs
+     * too would cost one javac run each.
+     */
     void declare(ProgramDraft draft, List<String> inputs) {
         if (!program.equals(Optional.of(draft))) {
-            // An import makes JShell compile all predefined snippets again, so those that have not changed are kept.
+            // An import makes JShell compile all predefined snippets again, so unchanged imports are kept.
             loadImports(inputs);
             beginProgram();
             shell.state().ifPresent(SessionState::retireClasses);
@@ -97,7 +104,7 @@ final class DryShell implements AutoCloseable {
         }
     }
 
-    /** The program's declarations as members of a class, for completion. The shell must have its imports. */
+    /** The program's declarations as members of a class, for completion. The program's imports must already be loaded. */
     String classBody(ProgramDraft draft) {
         beginProgram();
         return shell.learnerCode().program().javac(shell.partsOf(draft)).classBody();
@@ -204,14 +211,16 @@ final class DryShell implements AutoCloseable {
         return shell.learnerCode().program().setUpLines();
     }
 
-    /** If the program runs as snippets, the errors for which javac has refused its class. */
+    /** If javac rejected the program's class, so that the program runs as snippets, returns javac's errors. */
     List<InputError> refusals() {
         return shell.learnerCode().program().refusals().stream()
                 .flatMap(each -> locate(each, steps.size() - 1).stream())
                 .toList();
     }
 
-    /** The errors that the loaded inputs have in each release of Java. Valid until the next {@link #load}. */
+    /**
+     * Returns a function from a Java release to the errors that the loaded inputs have in that release. Valid until the next {@link #load}.
+     */
     IntFunction<List<InputError>> errorsByRelease() {
         ReleaseCompiler compiler = new ReleaseCompiler(shell.learnerCode());
         return release -> compiler.errors(release).stream()
@@ -219,7 +228,10 @@ final class DryShell implements AutoCloseable {
                 .toList();
     }
 
-    /** Finds each error's input. It may be from an earlier step, because a waiting declaration is rejected only when it is retried. */
+    /**
+     * Finds the input that contains each error. That input may be from an earlier step, because a declaration that waits for a later
+     * declaration is rejected only when it is retried.
+     */
     private List<InputError> locate(Result.Rejected rejected, int step) {
         // JShell adds a missing semicolon.
         String snippet = LearnerCode.written(rejected.source()).replaceFirst(";\\z", "");

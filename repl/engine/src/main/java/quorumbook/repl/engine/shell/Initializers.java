@@ -30,7 +30,7 @@ final class Initializers {
 
     private final List<SavedInvocation> saved = new ArrayList<>();
 
-    /** The program's set-up that has not been evaluated yet. */
+    /** The program's set-up statements (those that every worker runs) that have not been evaluated yet. */
     private final List<String> expectedSetUp = new ArrayList<>();
 
     private record SavedInvocation(Snippet snippet, byte[] invocation) {
@@ -78,7 +78,10 @@ final class Initializers {
                 .collect(Collectors.toSet());
     }
 
-    /** Reading standard input counts, because it would block. */
+    /**
+     * Whether the source mentions a client, {@code report} or standard input. Reading standard input counts as an effect, because it would
+     * block.
+     */
     private static boolean hasEffects(String source) {
         JavaWords words = new JavaWords(source);
         return Predefined.namesAClient(source)

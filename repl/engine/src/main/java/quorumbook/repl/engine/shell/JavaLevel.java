@@ -18,12 +18,12 @@ import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.Language;
 
-/** Finds the lines of a submission that need a newer release of Java than the given one. Runs none of them. */
+/** Finds the lines of a submission that need a newer Java release than a given release. Does not run the submission. */
 public final class JavaLevel {
     private JavaLevel() {}
 
     /**
-     * A line that the given release of Java cannot compile.
+     * A line that the given Java release cannot compile.
      *
      * @param line its number in the submission, counted from 1
      * @param needs the first release that compiles it
@@ -62,7 +62,7 @@ public final class JavaLevel {
             return found;
 
         } catch (RuntimeException | AssertionError | InternalError | StackOverflowError e) {
-            // The result only explains a verdict and never changes it, so it may be left out.
+            // The refusals only explain a verdict and never change it, so it is safe to return an empty list.
             Unexpected.log("The compiler failed while it looked for newer Java.", e);
             return List.of();
         }
@@ -79,7 +79,11 @@ public final class JavaLevel {
                 error.line(), error.lineText().strip(), needs, CompileProblem.firstErrorOnOneLine(List.of(error)));
     }
 
-    /** @param errorsIn gives the first error of each line, for a release */
+    /**
+     * Finds the lines that compile in this JDK's release but not in {@code level}, each with the first release that compiles it.
+     *
+     * @param errorsIn takes a release, and returns the first error of each line
+     */
     private static List<Refusal> refusals(int level, IntFunction<Map<Integer, CompileProblem>> errorsIn) {
         int newest = Runtime.version().feature();
         Map<Integer, CompileProblem> refused = errorsIn.apply(level);

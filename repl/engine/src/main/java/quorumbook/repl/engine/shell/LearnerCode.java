@@ -110,8 +110,8 @@ record LearnerCode(
         try {
             shell.drop(snippet);
         } catch (AssertionError e) {
-            // The snippet is dropped by then. javac throws this while it recompiles overloads that have lost a
-            // parameter's type.
+            // javac throws this error while it recompiles overloads whose parameter type was dropped. JShell has
+            // already dropped the snippet.
             Unexpected.log("JShell failed after it dropped snippet " + snippet.id() + ".", e);
         }
     }
@@ -125,7 +125,10 @@ record LearnerCode(
                 .or(() -> lineOfCallback(className, line));
     }
 
-    /** A worker runs a callback variable's assignment, which is a generated snippet with the same lines as the declaration. */
+    /**
+     * Finds the line in a {@link CallbackVariable}. A worker runs that variable's assignment, which is a generated snippet with the same
+     * lines as the declaration.
+     */
     private Optional<SnippetLine> lineOfCallback(String className, int line) {
         return active().filter(VarSnippet.class::isInstance)
                 .map(Snippet::source)
@@ -152,8 +155,7 @@ record LearnerCode(
     }
 
     /**
-     * The learner's methods that may act on the cluster. Another JVM may call the others again to initialize a
-     * variable.
+     * The learner's methods that may act on the cluster. All other methods are safe to call again when another JVM initializes a variable.
      */
     List<String> methodsThatUseCluster() {
         Set<String> clusterMethods = Initializers.namesThatUseAClient(Stream.concat(
@@ -167,7 +169,10 @@ record LearnerCode(
                 .toList();
     }
 
-    /** Variables come last, because something that they use may have been redeclared after them. */
+    /**
+     * The definitions that can be evaluated again without side effects. Variables come last, because something that they use may have been
+     * redeclared after them.
+     */
     List<Definition> definitions() {
         List<String> methods = methodsThatUseCluster();
         List<Definition> all = new ArrayList<>();
@@ -226,7 +231,8 @@ record LearnerCode(
                 .map(new UnresolvedReferences(shell)::describe);
         Stream<String> waits = waiting.all().stream()
                 .filter(each -> words.contain(each.snippet().name()))
-                // Of several overloads, the one with the mistake comes first.
+                // Among overloads, prefer an overload that has a mistake to an overload that only waits for other
+                // waiting declarations.
                 .sorted(Comparator.comparing(waiting::needsOnlyWaitingOnes))
                 .map(each -> UnresolvedReferences.describe(each.snippet(), each.missing()));
         return Stream.concat(waits, undefined).findFirst();

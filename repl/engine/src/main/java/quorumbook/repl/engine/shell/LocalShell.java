@@ -36,7 +36,10 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.JavaWords;
 
-/** The shell that runs JShell in this JVM. It passes each input to the source files, to the program's class or to JShell. */
+/**
+ * The shell that runs JShell in this JVM. It passes each input to {@link SourceClasses} (source files), to {@link ShellProgram} (members of
+ * the program's class) or to JShell.
+ */
 final class LocalShell implements Shell {
     private final LibraryFiles libraries;
     private final JShell shell;
@@ -326,7 +329,7 @@ final class LocalShell implements Shell {
         return sources(Definition.usedBy(source, learnerCode.definitions()));
     }
 
-    /** The variables of {@code int a, b;} share one source. */
+    /** The distinct sources of the definitions. The variables of {@code int a, b;} share one source. */
     private static List<String> sources(List<Definition> definitions) {
         return definitions.stream().map(Definition::source).distinct().toList();
     }

@@ -25,16 +25,19 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * Makes overloads outside of classes work as those of one class do, on every JDK.
+ * Makes overloaded methods that are declared outside of classes behave like the overloads of one class, on every JDK.
  *
- * <p>JShell puts overloads into one class only when it compiles them at the same time. Otherwise a method's name hides the other
- * overloads from it, and callers can see an outdated copy. JShell compiles a method again whenever a name in it is declared, so we
- * <em>link</em> overloads: each gets dead code that mentions their name, and every name that one of them uses.
+ * <p>JShell puts overloads into one class only when it compiles them at the same time. Otherwise a method cannot see its other overloads,
+ * and callers can see an outdated copy. JShell compiles a method again whenever a name that the method mentions is declared. So this class
+ * <em>links</em> overloads: it adds dead code to each overload that mentions the method's name, and every name that any of the overloads
+ * uses.
  */
 final class Overloads {
     private final JShell shell;
 
-    /** For each linked name, that name and all others that one of its overloads uses. */
+    /**
+     * For each linked method name, the names that the dead code mentions: the method name, and every name that any of its overloads uses.
+     */
     private final Map<String, Set<String>> mentions = new HashMap<>();
 
     Overloads(JShell shell) {
@@ -42,10 +45,10 @@ final class Overloads {
     }
 
     /**
-     * If the snippet is a method with other overloads, their name is linked from now on.
+     * If the snippet declares a method that has other overloads, links the method's name from now on.
      *
-     * @param waiting the declarations that JShell does not hold
-     * @return the earlier methods that must be declared again for this
+     * @param waiting the declarations that wait for a later declaration, which JShell does not hold
+     * @return the earlier overloads that must be declared again to get the new dead code
      */
     List<MethodSnippet> link(String snippet, Stream<DeclarationSnippet> waiting) {
         String name = ParsedMembers.of(snippet)
@@ -129,7 +132,10 @@ final class Overloads {
                 .toList();
     }
 
-    /** When JShell 17 moves overloads to a new class, it may compile a caller against both classes. A second try succeeds. */
+    /**
+     * Whether the caller has an "ambiguous" error about a linked method. When JShell 17 moves overloads to a new class, it may compile a
+     * caller against both the old and the new class. Compiling the caller again succeeds.
+     */
     boolean seesTwoVersions(Snippet caller) {
         return shell.status(caller).isActive()
                 && shell.diagnostics(caller)

@@ -50,7 +50,7 @@ public final class ProgramCompiler {
         this.taskMethods = taskMethods;
     }
 
-    /** Opens the shell in the background, so that the first program is quick. */
+    /** Opens the shell in the background, so that the first program compiles quickly. */
     public void warmUp() {
         CompletableFuture<?> unused = factory.submit(
                 cluster,
@@ -59,7 +59,7 @@ public final class ProgramCompiler {
                         : List.of());
     }
 
-    /** The errors in text order, without those that another error causes. If there is a syntax error, only that is returned. */
+    /** The errors in text order, without those that another error causes. If there is a syntax error, only one syntax error is returned. */
     public List<CompileProblem> errors(String fileName, String text, List<String> helpers) {
         return problemsIn(fileName, shell -> errors(shell, ProgramText.of(text, shell.reader()), helpers));
     }
@@ -69,7 +69,7 @@ public final class ProgramCompiler {
         return problemsIn("", shell -> allErrors(shell, ProgramText.of(text, shell.reader()), helpers));
     }
 
-    /** The Java of the text that no worker runs. */
+    /** The Java in the text that is not part of the program's class, so that no worker runs it. */
     public List<TrialLine> trialLines(String text, List<String> helpers) {
         return afterDeclaring(text, helpers, DryShell::trialLines);
     }
@@ -86,7 +86,7 @@ public final class ProgramCompiler {
                 .join();
     }
 
-    /** For a program that runs as snippets, a warning at each place where javac has refused its class. */
+    /** If the program runs as snippets because javac rejected its class, returns a warning for each of javac's errors. */
     public List<CompileProblem> snippetWarnings(String fileName, String text, List<String> helpers) {
         String advice = Texts.of(
                 "A Java class cannot have this code. Your program still runs, but by the rules of JShell, which ignores modifiers and has no \"this\".");
@@ -99,7 +99,10 @@ public final class ProgramCompiler {
         });
     }
 
-    /** An error for each method of the starter that the check needs but could not call. Empty while there are other {@link #errors}. */
+    /**
+     * An error for each method of the exercise's starter code that the check needs but could not call in {@code text}. Empty while there
+     * are other {@link #errors}.
+     */
     public List<CompileProblem> signatureErrors(String fileName, String text, String starter, List<String> helpers) {
         return problemsIn(fileName, shell -> {
             ProgramText program = ProgramText.of(text, shell.reader());
@@ -156,7 +159,10 @@ public final class ProgramCompiler {
                 .toList();
     }
 
-    /** If the declarations compile neither as a class nor as snippets, reports javac's errors, because JShell also rejects valid Java. */
+    /**
+     * Returns the errors of each declaration. If the declarations compile neither as a class nor as snippets, javac's errors are reported
+     * instead of JShell's, because JShell also rejects some valid Java.
+     */
     private List<CompileProblem> allErrors(DryShell shell, ProgramText program, List<String> helpers) {
         int first = load(shell::load, program, helpers);
         List<CompileProblem> errors = located(shell.errors(), program, first);
@@ -187,7 +193,11 @@ public final class ProgramCompiler {
                 .orElseGet(() -> errors.isEmpty() ? errors : Advice.causes(errors, program.names()));
     }
 
-    /** @param query gets an unfinished class that has all other members, and then the edited one up to the cursor */
+    /**
+     * Runs a query, such as completion, at the cursor.
+     *
+     * @param query receives the source of an unfinished class: all other members, and then the edited member up to the cursor
+     */
     private <T> List<T> atCursor(
             String text, int cursor, List<String> helpers, BiFunction<Shell, String, List<T>> query) {
         String before = text.substring(0, cursor);
@@ -232,9 +242,11 @@ public final class ProgramCompiler {
         }
 
         /**
+         * Creates a compiler for the programs of one exercise.
+         *
          * @param cluster decides which imports and predefined names there are
          * @param required the names of the methods without which nothing can be checked
-         * @param taskMethods see {@link ProgramDraft}
+         * @param taskMethods the names of the methods that a check calls; empty if the exercise does not state them
          */
         public ProgramCompiler of(Connections cluster, List<String> required, List<String> taskMethods) {
             return new ProgramCompiler(this, cluster, required, taskMethods);
@@ -247,7 +259,10 @@ public final class ProgramCompiler {
                     : CompletableFuture.supplyAsync(() -> run(cluster, work), thread);
         }
 
-        /** A compiler crash is not the learner's fault and must not prevent the check, so it gives an empty result. */
+        /**
+         * Runs the work on the cluster's shell. A compiler crash is not the learner's fault and must not prevent the check, so it gives an
+         * empty result.
+         */
         private <T> List<T> run(Connections cluster, Function<DryShell, List<T>> work) {
             try {
                 return work.apply(

@@ -29,20 +29,29 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * Tracks the members of programs' classes, which count as definitions in the shell like its snippets. Of two definitions with the same
- * signature, the later one wins. JShell sees a member through an import, which is added when a snippet first mentions the name.
+ * Tracks the members of the classes that are generated from programs. These members count as definitions in the shell, as snippets do. Of
+ * two definitions with the same signature, the later definition wins. JShell sees a member through an import, which is added when a snippet
+ * first mentions the name.
  */
 final class ProgramMembers {
-    /** A type and a method or field may have the same name, and have separate imports. */
+    /**
+     * The prefix of a type's key in the maps of imports. A type and a method or field may have the same name, and have separate imports.
+     */
     private static final String TYPE = "type:";
 
     private final JShell shell;
     private final Consumer<String> preload;
 
-    /** The oldest first. The members of other exercises' programs stay here, and serve as helpers. */
+    /**
+     * Oldest first. The members of other exercises' programs stay here, and serve as helpers: definitions from outside its file that a
+     * program may use.
+     */
     private final Map<ParsedInput, Origin> members = new LinkedHashMap<>();
 
-    /** Holds only the class name and not the {@link Part}, because a part retains the javac instance that parsed it. */
+    /**
+     * The class that contains a member. Holds only the class name and not the {@link Part}, because a {@code Part} retains the javac
+     * instance that parsed it.
+     */
     private record Origin(String className, boolean isHelper) {}
 
     /** Whether the learner's snippets may use a name that is not imported from its latest class. */
@@ -81,7 +90,10 @@ final class ProgramMembers {
         hasChanged = true;
     }
 
-    /** A method also replaces its predefined overloads, because the program's class has its own copies of them. */
+    /**
+     * Whether the member replaces the snippet. A method also replaces its predefined overloads, because the program's class has its own
+     * copies of them.
+     */
     private static boolean replaces(Declaration member, Snippet snippet) {
         if (!(snippet instanceof PersistentSnippet named) || !named.name().equals(member.name())) {
             return false;
@@ -97,7 +109,10 @@ final class ProgramMembers {
         };
     }
 
-    /** Removes the members that an accepted snippet redeclares. One import covers all members of a name, so all of those are removed. */
+    /**
+     * Removes the members that an accepted snippet redeclares. One import covers all members with the same name, so all members with that
+     * name are removed.
+     */
     void removeReplacedBy(String snippet) {
         if (!members.isEmpty()) {
             Declaration.in(snippet).stream()
@@ -172,7 +187,10 @@ final class ProgramMembers {
         }
     }
 
-    /** Types are always imported, because JShell writes their plain names when it declares a variable for a value. */
+    /**
+     * Imports the mentioned members and all types. Types are always imported, because JShell writes their simple names when it declares a
+     * variable for a value.
+     */
     private void importAll(Predicate<String> isMentioned) {
         Map<String, String> byKey = new LinkedHashMap<>();
         members.forEach((member, owner) -> {

@@ -20,14 +20,15 @@ import quorumbook.repl.input.SolutionFiles;
 /**
  * The text of a program, and its Java as the prompt would read it.
  *
- * @param inputs normalized, so they have the text's lines but may differ within a line
+ * @param inputs the Java inputs. Normalizing them, such as removing a pasted prompt, keeps the line numbers but may change the text of a
+ *     line.
  */
 record ProgramText(String text, List<Input> inputs) {
     private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
 
     static ProgramText of(String text, InputReader reader) {
         String opened = SolutionFiles.submission("", text, path -> Optional.empty());
-        // A source file gets one line before it, which marks it.
+        // If the text is a Java source file, {@code submission} puts one marker line before it.
         int added = opened.equals(text) ? 0 : 1;
         return new ProgramText(
                 text,
@@ -96,9 +97,9 @@ record ProgramText(String text, List<Input> inputs) {
     }
 
     /**
-     * The helpers that the program uses and does not replace.
+     * Selects the helpers (definitions from outside the program's file) that the program uses and does not replace.
      *
-     * @param alsoUsed selects the names of further helpers
+     * @param alsoUsed accepts the names of helpers that count as used even if the program does not mention them
      */
     List<String> usedAmong(List<String> helpers, Predicate<String> alsoUsed) {
         if (helpers.isEmpty()) {

@@ -19,8 +19,8 @@ import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 
 /**
- * Gives javac the classes that JShell wraps a shell's snippets in, to find their errors in another release of Java. JShell itself
- * would stop at a snippet's first newer syntax, and then also reject the snippets that use it.
+ * Finds the errors that a shell's snippets have in another Java release, by passing JShell's wrapper classes to javac. JShell itself would
+ * stop at the first newer syntax in a snippet, and would then also reject the snippets that use that snippet.
  */
 final class ReleaseCompiler {
     private final LearnerCode code;
@@ -29,8 +29,8 @@ final class ReleaseCompiler {
     ReleaseCompiler(LearnerCode code) {
         this.code = code;
         JShell shell = code.shell();
-        // The other classes import these. One of them may hold several snippets, so its errors could not be mapped to a
-        // snippet.
+        // First add the classes of the declarations, only so that the examined snippets can import them. Such a class
+        // may hold several snippets, so its errors could not be mapped to a snippet.
         shell.snippets()
                 .filter(each ->
                         each instanceof DeclarationSnippet && shell.status(each).isDefined())
@@ -65,7 +65,10 @@ final class ReleaseCompiler {
         private final String text;
         private final boolean isExamined;
 
-        /** @param suffix makes the class name unique, as JShell gives all examined snippets the same one; empty for an imported class */
+        /**
+         * @param suffix makes the class name unique, because JShell gives all examined snippets the same class name; empty for a class that
+         *     is only imported
+         */
         WrapperFile(SnippetWrapper wrapper, String suffix) {
             super(URI.create("snippet:/" + wrapper.fullClassName() + suffix), Kind.SOURCE);
             String header = "class " + wrapper.fullClassName().replaceFirst(".*\\.", "");
@@ -79,7 +82,10 @@ final class ReleaseCompiler {
             return text;
         }
 
-        /** Empty for an error in what JShell has added, such as an import or an inferred type. */
+        /**
+         * Maps an error to the learner's snippet. Empty for a class that is only imported, and for an error in text that JShell has added,
+         * such as an import or an inferred type.
+         */
         Optional<Result.Rejected> rejection(Diagnostic<?> error) {
             int inWrapper = (int) error.getPosition()
                     - (text.length() - wrapper.wrapped().length());

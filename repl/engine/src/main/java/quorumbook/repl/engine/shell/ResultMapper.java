@@ -111,7 +111,7 @@ final class ResultMapper {
         return new Result.Declared(source, kind(snippet.subKind()), name(snippet), change, unresolved.missing(snippet));
     }
 
-    /** A waiting declaration is shown like any other forward reference. */
+    /** The result of a declaration that waits for a later declaration. It is shown like any other forward reference. */
     Result waiting(WaitingDeclarations.Waiting waiting) {
         DeclarationSnippet snippet = waiting.snippet();
         return new Result.Declared(

@@ -16,13 +16,17 @@ import org.objectweb.asm.ClassWriter;
 import quorumbook.agent.protocol.GeneratedNames;
 
 /**
- * Lets JShell reuse the class name of a dropped snippet, by giving the class another name in the learner's JVM.
+ * Lets JShell reuse the class name of a dropped snippet. A class that is no longer in use is <em>retired</em>: if JShell uses its name
+ * again, the class gets a new name in the learner's JVM.
  *
- * <p>When a dropped name is declared again, JShell compiles it once for each earlier version, until it finds a free class name. If the
- * bytes equal those of an earlier version, JShell loads nothing, and relies on a class whose code has already been stopped.
+ * <p>When a dropped name is declared again, JShell compiles the declaration once for each earlier version, until it finds a free class
+ * name. If the bytes equal those of an earlier version, JShell loads nothing, and relies on a class whose code has already been stopped.
  */
 final class RetiredClasses {
-    /** JShell's latest bytes, by the outermost class. No entry is removed, because JShell keeps the same arrays and may reuse any name. */
+    /**
+     * The latest bytes of each class, by outermost class and then by class name. No entry is removed, because JShell keeps the same arrays
+     * and may reuse any name.
+     */
     private final Map<String, Map<String, byte[]>> classes = new HashMap<>();
 
     private final Map<String, Integer> generations = new HashMap<>();
@@ -60,7 +64,7 @@ final class RetiredClasses {
         return reused;
     }
 
-    /** The text with the names that the classes have in the learner's JVM. */
+    /** Replaces each generated class name in the text with the name that the class has in the learner's JVM. */
     String inJvm(String text) {
         return GeneratedNames.withSuffixes(
                 text, name -> generations.containsKey(name) ? "v" + generations.get(name) : "");

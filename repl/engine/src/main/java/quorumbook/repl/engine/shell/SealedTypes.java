@@ -17,8 +17,9 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * Lets a sealed type have its subclasses in other snippets, as it may in one file. JShell cannot infer a {@code permits} clause, and with
- * one it rejects most hierarchies in every order. So such a type is <em>opened</em>: it is compiled without {@code sealed}.
+ * Lets a sealed type have its subclasses in other snippets, as Java allows within one file. JShell cannot infer a {@code permits} clause,
+ * and with an explicit clause it rejects most hierarchies in any declaration order. So such a type is <em>opened</em>: it is compiled
+ * without {@code sealed}.
  *
  * @param snippets the earlier snippets, as they were passed to JShell
  */
@@ -40,7 +41,8 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
     }
 
     /**
-     * Rejects a subclass that its parent does not permit. javac cannot, since it does not see the {@code permits} clause of an opened type.
+     * Rejects a subclass that its parent does not permit. javac cannot check this, since it does not see the {@code permits} clause of an
+     * opened type.
      */
     Optional<Result> refuseUnlisted(String snippet, String whole, int offset) {
         List<ClassTree> parents = snippets.get()
@@ -81,7 +83,10 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
                 || (!subclasses.isEmpty() && permitted(type).allMatch(subclasses::contains));
     }
 
-    /** Whether the snippet adds a subclass to a sealed type without {@code permits}. A new version of that type adds nothing. */
+    /**
+     * Whether the snippet adds a subclass to a sealed type in {@code parents} that has no {@code permits} clause. A snippet that redeclares
+     * the sealed type does not count.
+     */
     private static boolean addsSubclass(String snippet, String parents) {
         List<ClassTree> types = typesIn(parents);
         return types.stream()
@@ -109,10 +114,11 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
     }
 
     /**
-     * Since Java 21, a switch over a sealed type needs no {@code default}, but one over an open type does.
+     * Adds a {@code default} case to each switch that lacks one. Since Java 21, a switch over a sealed type needs no {@code default}, but a
+     * switch over an opened type does.
      *
      * @param offset where the snippet begins in the text that the problems refer to
-     * @return the snippet with that case added; empty if it has other errors
+     * @return the edited snippet; empty if the snippet has other errors
      */
     Optional<String> withDefaultCases(String snippet, List<CompileProblem> problems, int offset) {
         if (!lacksOnlyDefaultCases(problems)) {
@@ -124,7 +130,8 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
             String code = new JavaWords(snippet.substring(start, error.to() - offset)).code();
             Matcher firstCase = FIRST_CASE.matcher(code);
             if (firstCase.find()) {
-                // The last case of a statement may fall through into the default.
+                // The last case of a switch statement may fall through into the default, so that default must not
+                // throw.
                 boolean staysEmpty =
                         firstCase.group(1).equals(":") && error.message().contains("statement");
                 edits.insert(

@@ -40,10 +40,12 @@ public final class SessionState {
     private final Consumer<String> evaluate;
     private final Deque<Snippet> resultsOfCalls = new ArrayDeque<>();
 
-    /** The variables of earlier attempts. Their definitions stay, because a program may use them as helpers. */
+    /**
+     * The variables of earlier attempts. Their definitions stay, because a program may use definitions from outside its file (its helpers).
+     */
     private final Set<VarSnippet> ofEarlierAttempts = new HashSet<>();
 
-    /** The variables that JShell has reset, each with the template of the sentence that names it. */
+    /** The variables that JShell has reset, each with the template of the message that reports the reset. */
     private final Map<VarSnippet, String> reset = new LinkedHashMap<>();
 
     private ShellProgram.Version earlier = ShellProgram.Version.NONE;
@@ -57,7 +59,10 @@ public final class SessionState {
         var unused = shell.onSnippetEvent(this::noteRecompilation);
     }
 
-    /** JShell compiles a variable again when something that it depends on changes. One that gets a new class, or none, has no value. */
+    /**
+     * Records a variable that JShell has reset. JShell compiles a variable again when something that the variable depends on changes. If
+     * the variable then gets a new class, or no class, it loses its value.
+     */
     private void noteRecompilation(SnippetEvent event) {
         boolean isReset = event.isSignatureChange()
                 && event.previousStatus() == Snippet.Status.VALID
@@ -72,7 +77,9 @@ public final class SessionState {
         }
     }
 
-    /** Names the variables that JShell has reset since the last call, except those that were dropped or declared again. */
+    /**
+     * Returns messages that name the variables that JShell has reset since the last call, except those that were dropped or declared again.
+     */
     public List<String> notesOnResetVariables() {
         Map<String, String> namesByTemplate = new LinkedHashMap<>();
         reset.forEach((variable, template) -> {
@@ -116,7 +123,10 @@ public final class SessionState {
         return named;
     }
 
-    /** The latest version's types count too, because that version moves the types of its helpers into its own class. */
+    /**
+     * Whether the variable's type, or a callback in it, depends on a replaced version of the program. A type of the latest version counts
+     * too, because that version moves the types of its helpers into its own class.
+     */
     private boolean holdsReplacedCode(VarSnippet variable, ShellProgram.Version latest) {
         boolean isCallback = isDefinition(variable)
                 && earlier.isUsedBy(variable.source())
@@ -140,7 +150,8 @@ public final class SessionState {
     }
 
     /**
-     * Drops these variables, and returns the names to report. The program's own variables are omitted, as loading it declares them again.
+     * Drops these variables, and returns the names to report. The program's own variables are not reported, because loading the program
+     * declares them again.
      */
     public List<String> dropVariables(List<String> names) {
         List<VarSnippet> dropped = shell.variables()
@@ -154,7 +165,10 @@ public final class SessionState {
                 .toList();
     }
 
-    /** Retires all classes but those of the active snippets and programs, which it returns. No later snippet will use a retired class. */
+    /**
+     * Retires the classes that no active snippet or program uses, and returns the names of the remaining classes. No later snippet will use
+     * a retired class.
+     */
     public Set<String> retireClasses() {
         Set<String> classes = new HashSet<>(control.retireAllBut(() -> classesOf(any -> true)));
         classes.addAll(code.program().members().classNames());
@@ -179,7 +193,7 @@ public final class SessionState {
                 .collect(Collectors.toSet());
     }
 
-    /** The next attempt has a new JVM, in which no variable has a value. */
+    /** Resets the state for the next attempt, which has a new JVM in which no variable has a value. */
     public void endAttempt() {
         code.snippets().filter(each -> !isDefinition(each)).toList().forEach(each -> LearnerCode.drop(shell, each));
         resultsOfCalls.clear();
@@ -190,7 +204,7 @@ public final class SessionState {
         earlier = ShellProgram.Version.NONE;
     }
 
-    /** The learner's variables of this attempt. One of an unknown type has no value. */
+    /** The learner's variables of this attempt. A variable of an unknown type is left out, because it has no value. */
     Stream<VarSnippet> variables() {
         return shell.variables()
                 .filter(each -> !LocalShell.isPreloaded(each)
@@ -219,7 +233,10 @@ public final class SessionState {
         return variables().map(each -> LearnerCode.written(each.source())).toList();
     }
 
-    /** Names the variables of earlier attempts that the source uses, also through methods. Each is named once. */
+    /**
+     * Returns a note that names the variables of earlier attempts that the source uses, directly or through methods. Each variable is
+     * reported only once.
+     */
     public Optional<Result> noteOnLostValues(String source) {
         ofEarlierAttempts.removeIf(each -> !shell.status(each).isActive());
         if (ofEarlierAttempts.isEmpty() || code.program().has(source)) {

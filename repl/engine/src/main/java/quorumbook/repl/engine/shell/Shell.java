@@ -60,10 +60,10 @@ public interface Shell extends AutoCloseable {
     /** Evaluates a predefined snippet. The result is empty if it succeeded. */
     Optional<Result> preload(String source);
 
-    /** As {@link #preload}, and the snippet runs again after each restart of the learner's JVM. */
+    /** Like {@link #preload}, but the snippet also runs again after each restart of the learner's JVM. */
     Optional<Result> preloadEachTime(String source);
 
-    /** Whether a predefined variable of that name exists, and has not been replaced by one of the learner's. */
+    /** Whether a predefined variable of that name exists, and has not been replaced by a variable of the learner. */
     boolean hasPreloaded(String name);
 
     /** Drops the predefined variable of that name. */
@@ -87,9 +87,10 @@ public interface Shell extends AutoCloseable {
     Optional<Result> evaluate(String snippetSource, String whole, int offset);
 
     /**
-     * Compiles again the declarations that wait for a later one.
+     * Compiles again the declarations that wait for a later declaration.
      *
-     * @return those that now turn out to have an error of their own, and notes on what the last declaration did to earlier ones
+     * @return the results of the declarations that now turn out to have an error of their own, and notes on how the last declaration
+     *     affected earlier declarations
      */
     List<Result> retryWaiting();
 
@@ -115,7 +116,9 @@ public interface Shell extends AutoCloseable {
 
     List<String> snippets();
 
-    /** Empty in a compiler JVM, because a submission has one version and one attempt. */
+    /**
+     * The state that tracks program versions and attempts. Empty in a compiler JVM, because a submission has one version and one attempt.
+     */
     default Optional<SessionState> state() {
         return Optional.empty();
     }

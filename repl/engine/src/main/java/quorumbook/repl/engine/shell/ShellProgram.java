@@ -34,8 +34,12 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * The learner's program in a shell. Its class is compiled and loaded first. Its inputs are then evaluated in order like any others. This
- * class supplies the results for the inputs that are members of the program's class, so that JShell gets only the rest.
+ * The learner's program in a shell. The program's class is compiled and loaded first. The program's inputs are then evaluated in order,
+ * like any other input. This class supplies the results for the inputs that are members of the program's class, so that JShell gets only
+ * the remaining inputs.
+ *
+ * <p>A trial line is Java in the program's file that is not part of the class. A helper is a definition from outside the file that the
+ * program uses.
  */
 final class ShellProgram {
     private final JShell shell;
@@ -44,7 +48,7 @@ final class ShellProgram {
     private final DeclarationLog log;
     private final ProgramMembers members;
 
-    /** The parts whose inputs have not been evaluated yet. */
+    /** The parts of the program, such as members and statements, whose inputs have not been evaluated yet. */
     private final Set<Part> pending = new HashSet<>();
 
     private ProgramJavac.Outcome latest = ProgramJavac.Outcome.NO_CLASS;
@@ -55,7 +59,10 @@ final class ShellProgram {
     private int versions;
 
     /**
-     * @param definitions the file's declarations except the variables of trial lines, and the helpers in its class; an edit replaces them
+     * One version of the program.
+     *
+     * @param definitions the definitions that an edit replaces: the file's declarations except the variables of trial lines, and the
+     *     helpers in the program's class
      */
     record Version(List<ParsedInput> definitions, List<ParsedInput> statements) {
         static final Version NONE = new Version(List.of(), List.of());
@@ -160,7 +167,7 @@ final class ShellProgram {
         return latest.compiled().isPresent();
     }
 
-    /** Empty unless the program runs as snippets because javac has refused its class. */
+    /** javac's errors for the program's class. Empty unless the program runs as snippets because javac rejected the class. */
     List<Result.Rejected> refusals() {
         return latest.refusals();
     }
@@ -177,7 +184,10 @@ final class ShellProgram {
         return find(snippet).isPresent();
     }
 
-    /** A variable or statement matches only once. If it is entered again, JShell must get it, so that it runs again. */
+    /**
+     * Finds the part that has the snippet's text. A variable or statement matches only once: if it is entered again, JShell must get it, so
+     * that it runs again.
+     */
     private Optional<Part> find(String snippet) {
         return currentMembers()
                 .filter(each -> each.hasText(snippet))
@@ -217,9 +227,9 @@ final class ShellProgram {
     }
 
     /**
-     * The error because of which a method that the call needs was left out of the class.
+     * If a method that the call needs was left out of the class, returns the compile error that caused this.
      *
-     * @param declarations include JShell's errors for the declarations that could not be parsed
+     * @param declarations the learner's declarations, with JShell's errors for those that could not be parsed
      */
     Optional<Result> errorThatPrevents(String call, List<CallTarget> declarations) {
         return latest.compiled().stream()
@@ -279,7 +289,7 @@ final class ShellProgram {
         return version;
     }
 
-    /** Removes the replaced classes. Returns the helpers that were their members, and that the latest version does not use. */
+    /** Removes the replaced classes. Returns the helpers that were members of those classes, and that the latest version does not use. */
     List<ParsedInput> removeReplacedClasses() {
         List<ParsedInput> helpers =
                 members.removeReplacedClasses(latest.compiled().map(ProgramClass::name));

@@ -22,7 +22,8 @@ import quorumbook.repl.input.ParsedMembers;
 /** Finds the methods of an exercise's starter code that a check could not call in the learner's program. */
 final class Signatures {
     /**
-     * The test argument for each type. Other reference types get null: like a check's lambda or generic call, it fits more than one type.
+     * The dummy argument of each type, for the call that {@link #isCallable} compiles. Other reference types get null, because null fits
+     * more than one type, as a lambda or a generic call in a check does.
      */
     private static final Map<String, String> ARGUMENTS =
             Map.of("String", "\"\"", "int", "0", "long", "0", "double", "0.0", "boolean", "false");
@@ -42,7 +43,11 @@ final class Signatures {
         }
     }
 
-    /** @param shell has the program loaded, without errors */
+    /**
+     * Returns an error for each required method of the starter that cannot be called in the program.
+     *
+     * @param shell a shell in which the program is loaded without errors
+     */
     static List<CompileProblem> errors(Shell shell, ProgramText program, ProgramText starter, List<String> required) {
         List<Method> given = methods(starter);
         List<String> givenNames = given.stream().map(Method::name).toList();

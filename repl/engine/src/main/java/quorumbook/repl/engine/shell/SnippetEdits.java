@@ -42,7 +42,7 @@ final class SnippetEdits {
         return parsed;
     }
 
-    /** @param keywords a regular expression */
+    /** Comments out the modifiers that match the regular expression {@code keywords}. */
     void hide(ModifiersTree modifiers, String keywords) {
         hide(parsed.start(modifiers), parsed.end(modifiers), "\\b(?:" + keywords + ")\\b");
     }
@@ -55,7 +55,10 @@ final class SnippetEdits {
         }
     }
 
-    /** The offsets are negative for a tree that has no text. */
+    /**
+     * Comments out the tokens in this range that match the regular expression. The offsets are negative for a syntax tree that has no
+     * source text.
+     */
     private void hide(int from, int to, String tokens) {
         String code = new JavaWords(snippet.substring(0, Math.max(0, to))).code();
         for (MatchResult found : Pattern.compile(tokens).matcher(code).results().toList()) {
@@ -88,7 +91,10 @@ final class SnippetEdits {
         return result.toString();
     }
 
-    /** JShell drops these modifiers and adds its own, but overlooks them after an annotation that has arguments. */
+    /**
+     * Comments out the access modifiers and {@code static} of an annotated declaration. JShell normally replaces these modifiers with its
+     * own, but overlooks them after an annotation that has arguments.
+     */
     static String withoutModifiersAfterAnnotations(String snippet) {
         if (!snippet.contains("@")) {
             return snippet;

@@ -129,7 +129,10 @@ final class SnippetEvaluator {
         return result.map(advice::explain).map(code::withUnusableDeclarationNamed);
     }
 
-    /** Restores a definition that JShell dropped for a new version, which JShell does even if the new version does not compile. */
+    /**
+     * Restores a definition that JShell dropped for a new version. JShell drops the old definition even if the new version does not
+     * compile.
+     */
     private void declareAgain(Snippet dropped) {
         // A variable is not declared again, because its initializer may act on the cluster.
         if (LocalShell.isPreloaded(dropped) && !(dropped instanceof VarSnippet)) {
@@ -139,7 +142,9 @@ final class SnippetEvaluator {
         }
     }
 
-    /** Compiles again the declarations that wait for a later one, and returns those that turn out to have an error of their own. */
+    /**
+     * Compiles again the declarations that wait for a later declaration, and returns the results of those that have an error of their own.
+     */
     List<Result> retryWaiting() {
         List<Result> errors = new ArrayList<>();
         if (needsRetry) {
@@ -151,7 +156,7 @@ final class SnippetEvaluator {
     }
 
     private void retry(List<Result> errors) {
-        // An overload can also become incomplete through a change to what it uses.
+        // An overload can also become incomplete when a declaration that it uses changes.
         overloads.ofLearner().forEach(waiting::update);
         retryUntilNoneIsAccepted(errors);
         List<WaitingDeclarations.Waiting> cycle = waiting.cycle();

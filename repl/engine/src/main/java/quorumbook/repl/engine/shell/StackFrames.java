@@ -15,7 +15,7 @@ final class StackFrames {
         List<String> frames = new ArrayList<>();
         for (StackTraceElement each : thrown.getStackTrace()) {
             boolean isInProgram = each.getClassName().startsWith(GeneratedNames.PROGRAM_PREFIX);
-            // Generated methods, such as those of the facade, have no lines.
+            // The methods that Quorumbook generates for a program have no line numbers.
             boolean isOurs = each.getClassName().startsWith(AGENT_PACKAGE) || (isInProgram && each.getLineNumber() < 0);
             if (GeneratedNames.isInitializer(each)) {
                 // The frames below an initializer only show how we create the program's instance.

@@ -10,7 +10,7 @@ import javax.lang.model.element.Modifier;
 final class SynchronizedMethods {
     private static final String KEYWORD = "synchronized";
 
-    /** The lock is the learner's class loader, because that is the only object that each worker has for itself. */
+    /** Starts the synchronized block. The lock is the learner's class loader, because that is the only object that workers do not share. */
     private static final String ENTER = "{ synchronized (new Object() {}.getClass().getClassLoader()) ";
 
     private SynchronizedMethods() {}

@@ -11,7 +11,10 @@ import quorumbook.repl.input.ParsedMembers;
 final class VarDeclarations {
     private VarDeclarations() {}
 
-    /** Empty if the snippet declares no {@code var}, or if its type is an anonymous class or an intersection, which Java cannot express. */
+    /**
+     * Returns the snippet with the inferred type in place of {@code var}. Empty if the snippet declares no {@code var}, or if the type is
+     * an anonymous class or an intersection, which Java cannot express.
+     */
     static Optional<String> withTypeWrittenOut(String snippet, JShell shell) {
         if (!new JavaWords(snippet).contain("var")) {
             return Optional.empty();

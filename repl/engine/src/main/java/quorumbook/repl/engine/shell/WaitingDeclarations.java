@@ -21,9 +21,10 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.JavaWords;
 
 /**
- * Methods, types and callback variables that JShell rejected only because something they use is declared later. JShell accepts a plain forward
- * reference, but not one that causes a second error: a {@code catch} of the later method's exception, an {@code @Override}
- * of the later interface, or a nested type of the later class. Incomplete {@link Overloads} wait here too.
+ * Holds the methods, types and callback variables that JShell rejected only because something they use is declared later. JShell accepts a
+ * plain forward reference, but not a reference that causes a second error: a {@code catch} of the later method's exception, an
+ * {@code @Override} of the later interface, or a nested type of the later class. {@link Overloads} that use an undeclared name wait here
+ * too.
  */
 final class WaitingDeclarations {
 
@@ -113,8 +114,9 @@ final class WaitingDeclarations {
     }
 
     /**
-     * When a declaration breaks or repairs overloads, JShell may reject it for an import of their class that JShell itself has added. In
-     * that case, this takes the learner's overloads out of JShell until the next retry, and returns true.
+     * When a declaration breaks or repairs overloads, JShell may reject the declaration because of an import of the overloads' class that
+     * JShell itself has added. In that case, this method takes the learner's overloads out of JShell until the next retry, and returns
+     * whether there were any.
      */
     boolean suspendOverloadsThatCaused(Result.Rejected rejected) {
         if (rejected.problems().stream()
@@ -127,8 +129,8 @@ final class WaitingDeclarations {
     }
 
     /**
-     * Whether an evaluation may have declared something that a waiting declaration lacks. A needless retry recompiles an overload's
-     * callers.
+     * Whether an evaluation may have declared something that a waiting declaration lacks. This avoids needless retries, which would
+     * recompile an overload's callers.
      */
     boolean mayBeResolvedBy(List<SnippetEvent> events) {
         return events.stream()
