@@ -14,10 +14,10 @@ import quorumbook.repl.engine.shell.Shell;
 /**
  * The commands with which a worker runs one call of the learner's program.
  *
- * @param definitions define all classes; none of the learner's code runs
- * @param openings open {@code zk} and the like
- * @param initializers initialize the learner's variables, where that does not act on the cluster
- * @param invocations make the call
+ * @param definitions the commands that define all classes, without running the learner's code
+ * @param openings the commands that open the predefined clients, such as {@code zk}
+ * @param initializers the commands that initialize the learner's variables, where that does not act on the cluster
+ * @param invocations the commands that make the call
  */
 public record CompiledCall(
         List<byte[]> definitions, List<Opening> openings, List<byte[]> initializers, List<byte[]> invocations) {
@@ -28,10 +28,14 @@ public record CompiledCall(
         invocations = List.copyOf(invocations);
     }
 
-    /** Gives a predefined variable its value, once in each JVM. */
+    /** The commands that give a predefined variable its value. They run once in each JVM. */
     public record Opening(String variable, List<byte[]> loads, List<byte[]> invocations) {}
 
-    /** @param earlier calls of the same definitions, whose openings need not be compiled again */
+    /**
+     * Compiles a call.
+     *
+     * @param earlier compiled calls of the same definitions, whose openings are reused
+     */
     static CompiledCall of(
             Shell shell,
             SnippetJvm jvm,

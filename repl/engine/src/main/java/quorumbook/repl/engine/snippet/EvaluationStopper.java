@@ -8,7 +8,7 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.engine.launch.KillReason;
 import quorumbook.repl.engine.result.Result;
 
-/** Asks an evaluation to stop, repeatedly, and kills its JVM if it does not. */
+/** Repeatedly asks an evaluation to stop, and kills its JVM if the evaluation does not stop. */
 final class EvaluationStopper implements AutoCloseable {
     /** How long a snippet may take to stop before its JVM is ended. */
     private static final Duration GRACE = Duration.ofMillis(1500);
@@ -30,11 +30,11 @@ final class EvaluationStopper implements AutoCloseable {
         return clock.schedule(() -> requestStop(run, Result.Cause.TIME_LIMIT), limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Returns at once. */
+    /** Starts to stop the evaluation, and returns without waiting. */
     void requestStop(RunningEvaluation run, Result.Cause cause) {
         if (run.requestStop(cause)) {
             Duration grace = jvm.stopEndsProgram() ? PROGRAM_GRACE : GRACE;
-            // A separate task, because sending a stop blocks if the JVM no longer reads.
+            // The kill is a separate task, because sending a stop request blocks if the JVM no longer reads its input.
             Future<?> end = clock.schedule(() -> killUnlessFinished(run), grace.toMillis(), TimeUnit.MILLISECONDS);
             run.whenFinished(() -> end.cancel(false));
             clock.execute(() -> sendStop(run));
@@ -47,7 +47,7 @@ final class EvaluationStopper implements AutoCloseable {
         }
     }
 
-    /** Repeated, because the agent cannot stop a snippet that is still being compiled. */
+    /** Sends the stop request until the evaluation finishes, because the agent cannot stop a snippet that is still being compiled. */
     private void sendStop(RunningEvaluation run) {
         if (!run.isFinished()) {
             jvm.stop();
