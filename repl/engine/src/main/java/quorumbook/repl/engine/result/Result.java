@@ -29,12 +29,12 @@ public sealed interface Result {
     }
 
     /**
-     * The snippet declared a method or a type.
+     * The snippet declared a method, a type, or a variable that cannot be used yet.
      *
-     * @param kind method, class, interface, enum, record or annotation interface
+     * @param kind method, class, interface, enum, record, annotation interface or variable
      * @param name for a method, including its parameter types
      * @param change created, modified or replaced
-     * @param missing the names that must be declared before it can be used
+     * @param missing the names that must be declared before this declaration can be used
      */
     record Declared(String source, String kind, String name, String change, List<String> missing) implements Result {
         public Declared {

@@ -24,8 +24,8 @@ record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting
     }
 
     /**
-     * Drops what was declared since the checkpoint. Returns false if that does not restore it, because one of its declarations was
-     * replaced.
+     * Drops what was declared since the checkpoint. Returns false if the checkpoint cannot be restored in this way, for example because one
+     * of its declarations was replaced.
      */
     boolean restore(LearnerCode code) {
         // JShell may compile overloads into one class, in which a dropped overload would stay visible.
