@@ -30,7 +30,7 @@ import quorumbook.repl.input.RequiredConstants;
  * </ol>
  */
 public final class HandInLines {
-    /** Shorter given values are not replaced by their names, because they may occur by chance. */
+    /** A given value with fewer characters is not replaced by its name, because so short a text may occur by chance. */
     private static final int MIN_VALUE_LENGTH = 4;
 
     private static final Duration LATEST_STOP = Duration.ofSeconds(30);
@@ -40,7 +40,7 @@ public final class HandInLines {
 
     private HandInLines() {}
 
-    /** The inputs that repeat the attempt on other servers, with the same given values. */
+    /** The inputs that repeat the attempt on other servers, with the same given values (the names and numbers drawn for the attempt). */
     public static List<String> of(TypedLines typed) {
         return lines(typed).stream().map(Typed::text).toList();
     }
@@ -98,7 +98,11 @@ public final class HandInLines {
         return withGivenNames(typed, given, typed);
     }
 
-    /** @param all the inputs of the whole hand-in, where a case label may need a constant that these inputs declare */
+    /**
+     * Like {@link #withGivenNames(List, Map)}, for a part of a hand-in.
+     *
+     * @param all the inputs of the whole hand-in; a literal stays if any of these inputs needs it as a constant, as a case label does
+     */
     public static List<String> withGivenNames(List<String> typed, Map<String, String> given, List<String> all) {
         RequiredConstants constants = RequiredConstants.of(all.stream()
                 .filter(input -> Language.of(input) == Language.JAVA)

@@ -29,7 +29,7 @@ final class ScratchVariables {
         return declared;
     }
 
-    /** A line may have several snippets, and the same expression twice. */
+    /** The line's text, with {@code var $5 = } before each expression whose result is used. A line may have the same expression twice. */
     private static String withDeclarations(Typed line, Set<String> used) {
         StringBuilder java = new StringBuilder(line.text());
         int from = 0;
@@ -38,7 +38,8 @@ final class ScratchVariables {
             String expression = value.source().replaceFirst(";$", "");
             int start = java.indexOf(expression, from);
             if (start >= 0) {
-                // JShell also shows an assignment to a scratch variable under that name, which needs no declaration.
+                // An assignment such as "$5 = 1" needs no declaration, although JShell also shows its result under the
+                // name of the variable.
                 boolean isNeeded = used.contains(value.name()) && !new JavaWords(expression).contain(value.name());
                 String declaration = isNeeded ? "var " + value.name() + " = " : "";
                 java.insert(start, declaration);

@@ -20,7 +20,8 @@ import quorumbook.repl.input.RequiredConstants;
  * {@code zk2:2181}, which {@code LabAddresses} resolves again, and Java gets a part of {@code connectString()}.
  */
 record ServerNames(Map<NodeId, Endpoint> addresses) {
-    // Only these arguments are rewritten. Anywhere else in a tool's line, an address is data.
+    // Only the arguments that these patterns match are rewritten. Anywhere else in a tool's command, an address is
+    // data.
     private static final Pattern ZK_ADDRESSES = Pattern.compile("^zk\\s+(?:connect|-server)\\s+\\S+");
     private static final Pattern FOUR_LETTER_WORD = Pattern.compile("^zk\\s+[a-z]{4}\\s+[^/-].*");
     private static final Pattern KAFKA_ADDRESSES =

@@ -42,7 +42,8 @@ final class Waits {
     }
 
     /**
-     * The lines, with a wait for everything that the learner has waited for, and with commands for the servers that a check has restored.
+     * The lines, with an {@code /await} wherever the learner has waited, and with commands that bring back the servers that a check
+     * restored.
      */
     static List<Typed> insertInto(List<Typed> typed) {
         List<Typed> lines = new ArrayList<>();
@@ -60,7 +61,7 @@ final class Waits {
         return withSettleWaits(lines);
     }
 
-    /** Avoids a duplicate, because a restored attempt already has its waits. */
+    /** Whether the last line is already this wait command, as it is in an attempt that was restored from a file. */
     private static boolean endsWith(List<Typed> lines, String wait) {
         return !lines.isEmpty() && lines.get(lines.size() - 1).text().equals(wait);
     }
