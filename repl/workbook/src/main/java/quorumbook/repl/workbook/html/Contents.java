@@ -6,9 +6,9 @@ import quorumbook.lessons.Syllabus;
 import quorumbook.repl.page.Span;
 
 /**
- * The list of lessons beside the open one.
+ * The data for the list of lessons that is shown beside the open lesson.
  *
- * @param marks the learner's progress, for the lessons that they have opened
+ * @param marks the progress label of each lesson that the learner has opened
  */
 public record Contents(LessonLinks links, LessonId open, Map<LessonId, Span> marks) {
     public Syllabus syllabus() {

@@ -15,7 +15,7 @@ public record LessonLinks(CourseContent content, Function<LessonId, String> addr
         return address.apply(id);
     }
 
-    /** In the current language. */
+    /** The lesson's title in the current language. */
     public String title(LessonId id) {
         return Translator.current().lookUp(content.lesson(id).title());
     }

@@ -41,7 +41,7 @@ public final class Markdown {
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
     private static final Pattern LESSON = Pattern.compile("(?:\\./|\\.\\./([a-z0-9-]+)/)?([a-z0-9-]+)\\.md(?:#.*)?");
 
-    /** Matches a hyphenated word that fits into a narrow column, such as an option. It is kept on one line, or a browser would break it. */
+    /** Matches a hyphenated word, such as an option, that fits into a narrow column. A browser must not wrap such a word at a hyphen. */
     private static final Pattern UNBROKEN = Pattern.compile("(?=.*-)\\S{1,34}");
 
     private final LessonLinks links;
@@ -49,7 +49,7 @@ public final class Markdown {
     private final boolean hasPrompt;
     private int sections;
 
-    /** The number of the next code block in the section "Try your program"; 0 in other text. */
+    /** While the section "Try your program" is rendered, the number of its next command block, from 1. Otherwise 0. */
     private int nextStepToTry;
 
     private final HtmlRenderer renderer = HtmlRenderer.builder()
@@ -97,7 +97,7 @@ public final class Markdown {
         return renderer.render(document);
     }
 
-    /** The section "Try your program", in which a button runs each block as a step. */
+    /** Renders the lesson's section "Try your program", in which each command block has a button that runs the block. */
     public String linesToTry(String markdown) {
         nextStepToTry = 1;
         String html = html(markdown);
@@ -105,7 +105,7 @@ public final class Markdown {
         return html;
     }
 
-    /** One paragraph, without an element around it. */
+    /** Renders one paragraph, without the enclosing {@code <p>} element. */
     public String inline(String markdown) {
         return html(markdown).replace("<p>", "").replace("</p>", "").strip();
     }
@@ -163,7 +163,10 @@ public final class Markdown {
         return "ink-" + style.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the text is one non-Java line for the prompt. Abbreviated commands are excluded: they look like paths ({@code /app}). */
+    /**
+     * Whether the text is one command for the prompt, and not Java or a shell line. An abbreviated command does not count, because it looks
+     * like a path ({@code /app}).
+     */
     public static boolean isCommand(String text) {
         boolean isKnown = switch (Language.of(text)) {
             case COMMAND ->

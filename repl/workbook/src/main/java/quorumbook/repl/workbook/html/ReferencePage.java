@@ -36,7 +36,11 @@ public record ReferencePage(LessonLinks links, List<Entry> entries) {
         return page;
     }
 
-    /** @param values for the placeholders of each lesson */
+    /**
+     * The page of the terms that the lessons introduce, and of the explained errors.
+     *
+     * @param values supplies the values for a lesson's placeholders
+     */
     public static ReferencePage glossary(LessonLinks links, Function<LessonId, Map<String, String>> values) {
         ReferencePage page = new ReferencePage(links, new ArrayList<>());
         CourseContent content = links.content();

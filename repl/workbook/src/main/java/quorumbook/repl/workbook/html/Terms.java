@@ -17,13 +17,15 @@ import quorumbook.repl.i18n.Translator;
 final class Terms {
     private static final Pattern BOLD = Pattern.compile("\\*\\*([^*]+)\\*\\*");
 
-    /** Up to three words without punctuation, except short sentences and the words that lessons put in bold only for emphasis. */
+    /** Matches a term: up to three words without punctuation. It excludes short sentences, and words that are bold only for emphasis. */
     private static final Pattern TERM = Pattern.compile(
             "(?!(?:before|once|three|wait|read again|[A-Z]\\w+ \\w+ \\w+)$)[\\w`-]{2,}(?: [\\w-]+){0,2}");
 
     /**
-     * @param name in the reader's language
-     * @param markdown with the lesson's placeholders
+     * A term with its definition.
+     *
+     * @param name the term in the reader's language
+     * @param markdown the paragraph that introduces the term, in which the lesson's placeholders are not yet filled in
      */
     record Term(String english, String name, String markdown, LessonId lesson) {}
 
@@ -66,7 +68,10 @@ final class Terms {
         return paragraph;
     }
 
-    /** The translation of a term. A translation may reorder terms, so this first looks for the one with the English term in parentheses. */
+    /**
+     * The translation of a term. A translation may reorder terms, so a bold phrase that is followed by the English term in parentheses is
+     * preferred.
+     */
     private static String nameOf(String term, String translated, String atSamePosition) {
         return Pattern.compile(BOLD + " ?[（(]" + Pattern.quote(term) + "[）)，,]", Pattern.CASE_INSENSITIVE)
                 .matcher(translated)
