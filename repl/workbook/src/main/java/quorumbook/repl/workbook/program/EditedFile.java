@@ -14,7 +14,7 @@ public interface EditedFile {
 
     ProgramFile.Saved read() throws IOException;
 
-    /** Empty, and nothing is written, if the file no longer has that version. */
+    /** Writes the text if the file still has {@code baseVersion}. Otherwise it writes nothing, and returns empty. */
     Optional<ProgramFile.Saved> save(String text, String baseVersion) throws IOException;
 
     /** Writes the text to a new numbered file beside this one, and returns that file. */

@@ -30,7 +30,7 @@ public record Examples(List<String> inputs, List<String> toTry) {
                 });
     }
 
-    /** Whether the examples have their own version of that declaration. */
+    /** Whether an example declares the same thing as {@code declaration}. */
     boolean declare(ParsedInput declaration) {
         return inputs.stream()
                 .flatMap(example -> InputReader.FOR_VALID_JAVA.split(example).stream())

@@ -15,8 +15,9 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * The variables and helpers that a background job gets from the prompt. The variables of its call get copies of their current values. The
- * program's variables are initialized again, as in a worker, so that two jobs are independent instances.
+ * The variables and helpers (definitions from outside the program's file) that a background job gets from the prompt. The job runs one
+ * typed call, and the variables in that call get copies of their current values. The program's variables are initialized again, as in a
+ * worker, so that two jobs are independent instances.
  */
 public final class JobVariables {
     private final ParsedInput call;
@@ -34,14 +35,14 @@ public final class JobVariables {
         List<ParsedInput> users = new ArrayList<>(source.inputs());
         users.add(call);
         copyVariables(program.helpersOf(users));
-        // Compute the helpers again: a copy may need other imports than its declaration, and none of the variables that
-        // it used.
+        // Compute the helpers again. The declaration of a copy may need other imports than the original declaration,
+        // and it does not need the variables that the original used.
         List<ParsedInput> declared =
                 program.helpersOf(Stream.concat(users.stream(), copies.stream()).toList());
         this.helpers = ParsedInput.neededBy(users, withCopies(declared));
     }
 
-    /** Copies the used variables, including those of the file's trial lines and results such as {@code $7}, which are not helpers. */
+    /** Copies the variables that the call and the helpers use, including results such as {@code $7} and the file's non-field variables. */
     private void copyVariables(List<ParsedInput> declared) {
         Set<String> wanted = variablesIn(declared);
         wanted.addAll(call.uses());
@@ -50,7 +51,9 @@ public final class JobVariables {
         wanted.forEach(name -> java.copyOf(name).map(ParsedInput::of).ifPresent(copies::add));
     }
 
-    /** The copies come after the imports and types, and before the variables whose initializers may use them. */
+    /**
+     * Inserts the copies into the declarations: after the imports and types, and before the variables whose initializers may use a copy.
+     */
     private List<ParsedInput> withCopies(List<ParsedInput> declared) {
         Set<String> copied = variablesIn(copies);
         return Stream.of(
@@ -73,7 +76,9 @@ public final class JobVariables {
         return helpers;
     }
 
-    /** The declarations of the copied variables. Outside the prompt, a result such as {@code $7} exists only through them. */
+    /**
+     * The declarations of the copied variables. Outside the prompt, a result such as {@code $7} exists only if it is declared in this way.
+     */
     public String declarations() {
         return InputReader.write(ParsedInput.texts(copies));
     }
@@ -86,7 +91,7 @@ public final class JobVariables {
                 .toList();
     }
 
-    /** Names the variables of the call that may have another value in the job. */
+    /** A warning that names the variables that the job initializes again, so that their values may differ from those at the prompt. */
     public Page note() {
         Set<String> names = variablesIn(helpers.stream()
                 .filter(each -> !copies.contains(each) && !ofProgram.contains(each))

@@ -38,7 +38,11 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.failure.SourceFile;
 
-/** The learner's program for one exercise. This class reads its file, compiles it, and loads it into the Java session. */
+/**
+ * The learner's program for one exercise. This class reads its file, compiles it, and loads it into the Java session.
+ *
+ * <p>The starter is the file's initial text. A helper is a definition from outside the file that the program may use.
+ */
 public final class LearnerProgram {
     private final Starter starter;
     private final LessonId lesson;
@@ -47,7 +51,7 @@ public final class LearnerProgram {
     private final ProgramLoader loader;
     private final InputReader reader;
 
-    // The live page reads these from its own threads.
+    // The live page reads these two fields from its own threads.
     private volatile Optional<ProgramFile.Saved> checked = Optional.empty();
     private volatile List<ParsedInput> helpers = List.of();
 
@@ -110,7 +114,7 @@ public final class LearnerProgram {
         }
     }
 
-    /** Empty if the file cannot be read. The next command that needs it says why. */
+    /** The saved program, or empty if the file cannot be read. The next command that needs the file reports the reason. */
     Optional<ProgramSource> readable() {
         try {
             return Optional.of(parse(file.read().text()));
@@ -136,7 +140,7 @@ public final class LearnerProgram {
         return latestLayout;
     }
 
-    /** Unlike {@link #layout}, this is not cached. */
+    /** Uses the compiler to find which lines workers run. Unlike {@link #layout}, this method does not cache its result. */
     ProgramLayout compiledLayout(ProgramSource program) {
         List<String> usable = ParsedInput.texts(helpersOf(program.inputs()));
         return new ProgramLayout(
@@ -168,10 +172,10 @@ public final class LearnerProgram {
             page.line(Span.warning(Texts.of("Cannot write {0} ({1}).", file.path(), Submission.describeFailure(e))));
         }
         if (host.screen().isAttended()) {
-            // The live page compiles the file before anything has run at the prompt.
+            // Prepare the compiler now, because the live page compiles the file before anything has run at the prompt.
             prepareCompiler();
         }
-        // Wrapping would break the path.
+        // The path is printed verbatim, because line wrapping would split it.
         return page.line(Span.strong("Your program is this file. Open it with /edit, or in any editor:"))
                 .verbatim(Tone.PLAIN, "  " + file.path())
                 .build();
@@ -190,8 +194,8 @@ public final class LearnerProgram {
     }
 
     /**
-     * Whether this defines a method that the task asks for. Such a method from an example or another lesson must not be used as a helper,
-     * or it would be checked in place of one that the file lacks.
+     * Whether the definition is a method that the task asks for. Such a method from an example or another lesson must not be used as a
+     * helper, or the check would call it when the file lacks the method.
      */
     boolean hasRequiredName(ParsedInput definition) {
         return definition.isMethod() && !Collections.disjoint(definition.names(), requiredNames());
@@ -217,7 +221,7 @@ public final class LearnerProgram {
                         .toList());
     }
 
-    /** The definitions from outside the file that it may use. Any thread may call it, and it never blocks. */
+    /** The helpers that were last read from the Java session. Any thread may call this method, and it never blocks. */
     public List<String> helpers() {
         return ParsedInput.texts(helpers);
     }
@@ -274,7 +278,7 @@ public final class LearnerProgram {
         return otherFiles;
     }
 
-    /** Empty unless the built-in editor exited with unsaved changes. */
+    /** A warning that the built-in editor exited with unsaved changes, or else an empty page. */
     public Page unsavedNote() {
         return Files.exists(SavedText.recoveryFile(file.path()))
                 ? Page.of(Span.warning(
@@ -294,7 +298,7 @@ public final class LearnerProgram {
         return compiler().snippetWarnings(file.name(), text, helpersFor(text));
     }
 
-    /** The marks that an editor shows for a text without errors: warnings, and other lines that no worker runs. Any thread may call it. */
+    /** The warnings that an editor shows for a text without errors, including one for each line that no worker runs. Thread-safe. */
     public List<CompileProblem> marks(String text) {
         List<CompileProblem> marks = new ArrayList<>(warnings(text));
         List<String> usable = helpersFor(text);
@@ -311,7 +315,7 @@ public final class LearnerProgram {
         return host.interpreters().compiler(starter.content().lab(lesson).orElseThrow());
     }
 
-    /** Why a check could not call this text: compile errors, or else wrong signatures. Any thread may call it. */
+    /** The compile errors of the text or, if it has none, the method signatures that do not fit the task. Thread-safe. */
     public List<CompileProblem> errors(String text) {
         return errors(text, helpersFor(text));
     }
@@ -361,7 +365,7 @@ public final class LearnerProgram {
         return loadNow(session, program);
     }
 
-    /** The next input that uses the program loads it again, so that its fields have their initial values. */
+    /** Makes the next input that uses the program load it again, so that the program's fields have their initial values. */
     public void resetFields() {
         loader.forgetLoaded();
     }
@@ -384,7 +388,8 @@ public final class LearnerProgram {
         announceReset(version);
         List<Evaluation> failed = loader.load(lesson, version, this::hasRequiredName);
         failed.forEach(host.interpreters()::show);
-        // A grader continues after a trial line that throws, and so does the prompt.
+        // An exception does not count as a failed load: a grader continues after a line of the file that throws, and so
+        // does the prompt.
         return failed.stream().allMatch(ProgramLoader::hasOnlyThrown);
     }
 

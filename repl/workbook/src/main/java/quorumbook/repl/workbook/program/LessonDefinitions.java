@@ -40,12 +40,15 @@ public final class LessonDefinitions {
     /** The restored lesson's definitions in the session. Its file may also have definitions from another workbook. */
     private List<String> inSession = List.of();
 
-    /** The definitions that a failed write did not store. They are merged again with the next input. */
+    /** The definitions that a failed write did not store. The write is tried again after the next input. */
     private List<String> unwritten = List.of();
 
     private boolean hasWarned;
 
-    /** A lesson's cached definitions, valid while its file has that text. After a failed write they are newer than the text. */
+    /**
+     * A lesson's cached definitions, valid while its file contains {@code text}. After a failed write, the definitions are newer than that
+     * text.
+     */
     private record Known(Optional<String> text, List<String> definitions) {}
 
     /** @param data the data folder; empty if nothing is to be stored */
@@ -110,9 +113,9 @@ public final class LessonDefinitions {
     }
 
     /**
-     * Records the definitions that an input has added, and drops those that it has replaced.
+     * Records the definitions that the input {@code java} has added, and drops the definitions that it has replaced.
      *
-     * @param inProgram the definitions that the program's file stores
+     * @param inProgram the definitions that are in the program's file, and so are not stored here
      */
     public void update(LessonId lesson, String java, List<String> inProgram) {
         List<String> before = of(lesson);
@@ -142,7 +145,8 @@ public final class LessonDefinitions {
             unwritten = typed;
             warn(Texts.of("Your Java definitions cannot be stored ({0}). They last until you leave.", e.getMessage()));
         }
-        // If another workbook has changed the file, the next write must still see that, and merge.
+        // The definitions were not written, so cache them. Keep the cached text of the file, so that the next write
+        // still detects and merges the changes of another workbook.
         if (!now.equals(before) && stored(lesson).equals(before)) {
             byLesson.put(
                     lesson, new Known(Optional.ofNullable(byLesson.get(lesson)).flatMap(Known::text), now));
@@ -150,7 +154,7 @@ public final class LessonDefinitions {
     }
 
     private void store(LessonId lesson, List<String> before, List<String> typed) throws IOException {
-        // This throws for a file that cannot be read, which must not be replaced.
+        // Read the file only to throw if it is unreadable, because an unreadable file must not be overwritten.
         Optional<String> unused = files(lesson).orElseThrow().read(lesson);
         List<String> stored = stored(lesson);
         List<String> next = stored.equals(before) ? inSession : merged(lesson, stored, before, typed);
@@ -161,7 +165,10 @@ public final class LessonDefinitions {
         }
     }
 
-    /** If both workbooks have defined the same name, the later definition wins, and the file is copied first. */
+    /**
+     * Merges this workbook's changes into the definitions that another workbook has stored. If both workbooks have defined the same name,
+     * the later definition wins, and the file is backed up first.
+     */
     private List<String> merged(LessonId lesson, List<String> stored, List<String> before, List<String> typed)
             throws IOException {
         List<String> next = new ArrayList<>(stored);
