@@ -27,8 +27,9 @@ public final class OtherFiles {
     /**
      * One version of an opened file.
      *
-     * @param copy the program that replaces the current one, with the file's line numbers; empty if the file is only a part of a program
-     * @param deleted the declarations that the file's previous version had, and this one lacks
+     * @param copy the program that replaces the learner's program, with the file's line numbers; empty if the file is only a part of a
+     *     program
+     * @param deleted the declarations of the file's previous version that this version lacks
      */
     record Version(ProgramSource source, Optional<ProgramSource> copy, List<ParsedInput> deleted) {}
 
@@ -36,7 +37,7 @@ public final class OtherFiles {
         this.program = program;
     }
 
-    /** The name of the opened file of which this program is a copy. */
+    /** The name of the opened file from which the saved program was copied, if there is such a file. */
     public Optional<String> originOf(ProgramSource saved) {
         return versions.entrySet().stream()
                 .filter(each -> each.getValue().copy().map(ProgramSource::text).equals(Optional.of(saved.text())))
@@ -61,14 +62,14 @@ public final class OtherFiles {
     }
 
     /**
-     * The program that an opened file becomes. Commands and experiments run only once, and are left out. Java above the methods stays even
-     * if workers skip it, so that a failure can point to it.
+     * Converts an opened file to a program. Commands and statements that only try out the program run once, and are left out. Java above
+     * the methods stays even if workers skip it, so that a failure message can refer to that Java.
      */
     private ProgramSource copyOf(ProgramSource opened) {
         ProgramLayout layout = program.layout(opened);
-        // After a syntax error, what looks like a statement may be part of a method, so all Java stays. It also stays
-        // if the check skips a statement: the learner may want to move that statement, and only the calls around it
-        // mark it as test data.
+        // After a syntax error, what looks like a statement may be part of a method, so all Java stays. All Java also
+        // stays if workers skip a statement that changes a variable of the program: the learner may want to move that
+        // statement, and without the calls around it, it would look like initialization instead of test data.
         boolean keepsAllJava = isBroken(opened) || opened.placed().stream().anyMatch(layout::isLeftOut);
         Predicate<ProgramSource.Placed> stays = each -> layout.isLoaded(each)
                 || each.input().isInitializerBlock()
@@ -77,7 +78,10 @@ public final class OtherFiles {
         return opened.map(each -> stays.test(each) ? each.input().text() : "");
     }
 
-    /** The program that a pasted text becomes, if the text has set-up statements and redefines all of the learner's methods and types. */
+    /**
+     * Converts a pasted text to a program, if the text has statements that initialize variables and redefines all of the learner's methods
+     * and types.
+     */
     Optional<ProgramSource> copyOfScript(ProgramSource pasted) {
         boolean mayBeAScript = pasted.declarations().stream().anyMatch(program::hasRequiredName)
                 && !pasted.inputs().equals(pasted.declarations());
@@ -115,7 +119,8 @@ public final class OtherFiles {
                         ? new JavaWords(opened.text()).names()
                         : parts.stream().flatMap(each -> each.methods().stream()))
                 .collect(Collectors.toSet());
-        // A script may check several versions, or move to another lesson.
+        // A file with commands above its last declaration may be a script that checks several versions of a program, or
+        // changes the lesson.
         boolean isScript = opened.inputs().stream()
                 .limit(parts.isEmpty() ? 0 : opened.inputs().lastIndexOf(parts.get(parts.size() - 1)))
                 .flatMap(each -> Command.in(each.text()).stream())

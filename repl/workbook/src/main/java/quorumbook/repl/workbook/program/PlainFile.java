@@ -26,7 +26,7 @@ public record PlainFile(Path path) implements EditedFile {
         return Optional.of(Saved.of(text));
     }
 
-    /** Keeps the file's encoding and line ends. */
+    /** Writes the text, and keeps the encoding and line ends of an existing file. */
     static void write(Path file, String text) throws IOException {
         boolean exists = Files.exists(file);
         // Resolve symbolic links, because the learner may have linked the file into a repository.

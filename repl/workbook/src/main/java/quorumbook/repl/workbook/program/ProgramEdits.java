@@ -25,7 +25,12 @@ import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Decides which inputs of an attempt belong in the program's file, and loads the file for those that use it. */
+/**
+ * Decides which inputs of an attempt belong in the program's file, and loads the file before an input uses the program.
+ *
+ * <p>A member is a declaration or initializer block of the program's class. A set-up statement initializes a variable of the program. The
+ * starter is the file's initial text.
+ */
 public final class ProgramEdits {
     private final LearnerProgram program;
     private final LessonId lesson;
@@ -69,12 +74,15 @@ public final class ProgramEdits {
         program.loader().endOpening();
     }
 
-    /** Shows the problems of the whole text. They are not shown earlier, because a later input may supply what an earlier one lacks. */
+    /**
+     * Shows the problems at the end of a typed or pasted text. Earlier would be too soon, because a later input may add a missing
+     * declaration.
+     */
     public void endText() {
         Optional.of(notices.afterTyping()).filter(page -> !page.isEmpty()).ifPresent(session.screen()::show);
     }
 
-    /** The file's actions that have not run. An action that was removed from the file and added again runs again. */
+    /** The file's actions (its statements and commands) that have not run. An action that was removed and added again runs again. */
     public List<ParsedInput> dueActions(ProgramSource saved) {
         List<ParsedInput> actions = program.layout(saved).actions();
         executed.retainAll(actions);
@@ -94,7 +102,10 @@ public final class ProgramEdits {
                 .toList();
     }
 
-    /** Whether a typed input belongs in the file. A new variable does not, because most are experiments; see {@link #addUsedVariables}. */
+    /**
+     * Whether a typed input belongs in the file. A new variable does not, because most variables are temporary; see
+     * {@link #addUsedVariables}.
+     */
     private boolean belongsTo(ProgramSource saved, ParsedInput input) {
         if (input.isInitializerBlock()) {
             return TrialLines.isAlwaysAMember(input) || saved.inputs().contains(input);
@@ -109,7 +120,10 @@ public final class ProgramEdits {
         return !program.loader().isOpening() && !executed.contains(input) && typedMembers.contains(input);
     }
 
-    /** Empty unless the input is a member for the program's class. {@link #afterJava} then writes it to the file, if it is accepted. */
+    /**
+     * Compiles the input if it is a member of the program's class, and otherwise returns empty. {@link #afterJava} writes an accepted
+     * member to the file.
+     */
     public Optional<Evaluation> compileTyped(String source) {
         return Optional.of(ParsedInput.of(source)).filter(this::isTypedMember).map(typedMembers::compile);
     }
@@ -133,8 +147,8 @@ public final class ProgramEdits {
                 .filter(each -> !examples.contain(source) || !(each.isImport() || examples.declare(each)))
                 .toList();
         // Some inputs run even if the program has errors. A declaration may fix the errors, and a wildcard import may
-        // not be needed at all. A variable that was just typed can be set up while a method still uses another one that
-        // is not declared yet.
+        // not be needed at all. The learner may also initialize a newly typed variable while a method still uses a
+        // second variable that is not declared yet.
         boolean runsDespiteErrors = belongsTo(saved, input)
                 || used.stream().allMatch(each -> each.isImport() || script.hasJustDeclared(each));
         if (used.isEmpty()
@@ -148,7 +162,10 @@ public final class ProgramEdits {
         return isLoaded;
     }
 
-    /** A whole script is treated like an opened file, so that its statements keep their places. */
+    /**
+     * If the pasted text is a whole program with set-up statements, treats it like an opened file, so that the statements keep their
+     * positions.
+     */
     private void takeOverPastedScript() throws InterruptedException {
         ProgramSource pasted = new ProgramSource(typedMembers.text(), program.reader());
         Optional<ProgramSource> copy =
@@ -172,7 +189,8 @@ public final class ProgramEdits {
         } else if (evaluation.succeeded()) {
             program.loader().noteReplaced(lesson, input);
             script.forget(input.names());
-            // The learner's own set-up may contain the same line as an example.
+            // An input that equals an example may still be the learner's own set-up statement, if it uses a variable
+            // that the learner has typed.
             if (!input.isDeclaration() && !executed.contains(input) && script.isUsedBy(input)) {
                 afterTyped(input, true);
             }
@@ -181,7 +199,9 @@ public final class ProgramEdits {
                 .storeHelpers(lesson, source, program.helpersOf(program.saved().inputs()));
     }
 
-    /** After the last member of a text, the program is loaded, so that completion and {@code /list} know it. */
+    /**
+     * Writes an accepted member to the file. After the text's last member, loads the program, so that completion and {@code /list} know it.
+     */
     private void afterTypedMember(ParsedInput member, boolean isAccepted) {
         if (isAccepted) {
             accept(member, true);
@@ -200,7 +220,8 @@ public final class ProgramEdits {
         Map<ParsedInput, Boolean> snippets = new LinkedHashMap<>();
         for (Result result : evaluation.results()) {
             String snippet = Shell.written(result.source()).strip();
-            // Skip the other results. They belong to earlier declarations that were unresolved until this one was made.
+            // Skip results whose source is not in this input. They belong to earlier declarations that this input has
+            // resolved.
             if (!snippet.isEmpty() && LessonDefinitions.isWrittenIn(input.text(), snippet)) {
                 snippets.put(ParsedInput.of(snippet), result.succeeded());
             }
@@ -318,8 +339,8 @@ public final class ProgramEdits {
     }
 
     /**
-     * Prepares for running another file. If that is a whole program, it replaces this one and keeps its line numbers. Otherwise its
-     * declarations are added as they run, like typed ones.
+     * Prepares for running another file. If that file is a whole program, it replaces the learner's program and keeps its own line numbers.
+     * Otherwise its declarations are added as they run, as if they were typed.
      */
     public void beforeOpening(Path file, String text) throws InterruptedException {
         beginText(text);
@@ -345,7 +366,7 @@ public final class ProgramEdits {
         session.interpreters().files().add(program.file().name(), copy.text());
     }
 
-    /** Replaces the file's content with exactly this earlier text. */
+    /** Replaces the file's content with exactly {@code text}, which is an earlier version of the program. */
     public void restore(String text) {
         writer.replaceAll(program.parse(ProgramFile.Saved.of(text).text()));
     }

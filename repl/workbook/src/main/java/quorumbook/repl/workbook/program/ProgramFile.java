@@ -26,7 +26,7 @@ public final class ProgramFile implements EditedFile {
     private final LessonId lesson;
     private final Origin origin;
 
-    /** The text that could not be written, with the version that it was to replace. */
+    /** The text that could not be written, paired with the version of the file that this text should have replaced. */
     private @Nullable Saved unwritten;
 
     /**
@@ -43,10 +43,10 @@ public final class ProgramFile implements EditedFile {
 
     /** Supplies the text of a new file. */
     interface Origin {
-        /** The starter, or the program of the stage before. */
+        /** The exercise's starter code or, in a project with several stages, the program of the previous stage. */
         String start() throws IOException;
 
-        /** The code that an earlier release has saved for this exercise. */
+        /** The code that an earlier release of Quorumbook has saved for this exercise. */
         Optional<String> migrated() throws IOException;
     }
 
@@ -61,12 +61,12 @@ public final class ProgramFile implements EditedFile {
         return files.file(lesson);
     }
 
-    /** The file with the program's initial text. While the two are equal, the learner has not changed the program. */
+    /** The hidden file that stores the program's initial text. While the program equals that text, the learner has not changed it. */
     private Path startCopy() {
         return path().resolveSibling("." + name() + ".start");
     }
 
-    /** It never creates the file, because some editors remove a file for a moment while they save it. */
+    /** Reads the program without creating a missing file, because some editors remove a file for a moment while they save it. */
     @Override
     public synchronized Saved read() throws IOException {
         Saved stored = stored();
@@ -101,7 +101,7 @@ public final class ProgramFile implements EditedFile {
         return text.equals(origin.start());
     }
 
-    /** Returns the text that a new file would have now, which from now on counts as untouched. */
+    /** Returns the text that a new file would have now, and stores it as the initial text that {@link #isUntouched} compares with. */
     synchronized String renewStart() throws IOException {
         create();
         String start = origin.start();
@@ -109,7 +109,10 @@ public final class ProgramFile implements EditedFile {
         return start;
     }
 
-    /** The text with which the next stage starts. An untouched file is not used, because the previous stage may have changed since. */
+    /**
+     * The text with which the next stage starts. If the learner has not changed this file, its initial text is built again, because the
+     * previous stage may have changed.
+     */
     synchronized String forNextStage() throws IOException {
         return isUntouched() ? origin.start() : read().text();
     }
@@ -151,8 +154,8 @@ public final class ProgramFile implements EditedFile {
             return false;
         }
         if (unwritten != null) {
-            // Back up the text that would be lost: the one on the disk, or the one in memory if another editor has
-            // saved since.
+            // Back up the text that this write would lose: the file's text, or the unwritten text if another editor has
+            // saved the file meanwhile.
             files.keepCopy(lesson, unwritten.version().equals(expected.version()) ? expected.text() : unwritten.text());
         }
         PlainFile.write(path(), text);
@@ -160,7 +163,7 @@ public final class ProgramFile implements EditedFile {
         return true;
     }
 
-    /** For a text that could not be saved: {@link #read} returns it, and the next save or {@link #create} writes it. */
+    /** Remembers a text that could not be saved. {@link #read} returns that text, and the next save or {@link #create} writes it. */
     synchronized void keepInMemory(String text, String replaced) {
         boolean continues = unwritten != null && unwritten.text().equals(replaced);
         unwritten = new Saved(text, (continues ? Objects.requireNonNull(unwritten) : Saved.of(replaced)).version());
@@ -178,7 +181,7 @@ public final class ProgramFile implements EditedFile {
         return files.lockAndKeepCopy(lesson, text);
     }
 
-    /** Resolves the bare name of this file or of a copy, as messages show it. A file of that name in the current folder has priority. */
+    /** Resolves the bare name of this file or of a numbered backup copy. A file of that name in the current folder has priority. */
     public Path resolve(Path typed) {
         boolean isOwnName = typed.toString().equals(name()) || isNameOfCopy(typed.toString());
         return isOwnName && !Files.exists(typed) ? path().resolveSibling(typed) : typed;

@@ -13,8 +13,11 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * Classifies a program's inputs into declarations, which run when the program is loaded, and actions, which run afterwards. The compiler
- * has decided which lines are {@link TrialLine}s and which are {@link SetUpLine}s.
+ * Classifies the inputs (Java snippets and commands) of a program's file into declarations, which run when the program is loaded, and
+ * actions, which run afterwards. The compiler has decided which lines are trial lines and which are set-up.
+ *
+ * @param trialLines the Java lines that no worker runs, such as calls that try out the program
+ * @param setUpLines the statements and blocks that every worker runs to initialize a variable
  */
 public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, List<SetUpLine> setUpLines) {
     /** The inputs that run when the program is loaded: its declarations and their set-up statements. */
@@ -22,7 +25,7 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
         return select(this::isLoaded);
     }
 
-    /** The other inputs, which run in their order. */
+    /** The inputs that are not among the {@link #declarations}, in the order in which they run. */
     public List<ParsedInput> actions() {
         return select(each -> !isLoaded(each));
     }
@@ -68,13 +71,13 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
                 .toList();
     }
 
-    /** Whether the program has a set-up statement in that line or below. An initializer block does not count. */
+    /** Whether the program has a set-up statement at {@code line} or below. An initializer block does not count. */
     boolean hasSetUpFrom(long line) {
         return setUpLines.stream()
                 .anyMatch(each -> each.line() >= line && !each.variables().isEmpty());
     }
 
-    /** Whether the file has that statement or block, and loading the program runs it. */
+    /** Whether the input is a statement or block of the file that runs when the program is loaded. */
     boolean isSetUp(ParsedInput input) {
         return !input.isDeclaration()
                 && declarations().stream()

@@ -28,7 +28,7 @@ import quorumbook.repl.input.SubmittedProgram;
 
 /**
  * Synchronizes the Java session with a program's file. The session also has helpers: the lesson's examples, variables that were typed, and
- * the code of other lessons. Only the prompt's thread uses this class.
+ * the code of other lessons. A trial line is Java in the file that no worker runs. Only the prompt's thread uses this class.
  */
 final class ProgramLoader {
     private static final Set<String> IMMUTABLE_TYPES = Set.of("String", "Duration");
@@ -56,7 +56,7 @@ final class ProgramLoader {
     /**
      * A version of the program to load.
      *
-     * @param attempt a new attempt has a new JVM, in which variables must be initialized again
+     * @param attempt is part of the version, because a new attempt has a new JVM, in which variables must be initialized again
      * @param helpers the definitions from outside the file that the program uses
      */
     record Version(AttemptSession attempt, String fileName, ProgramLayout layout, List<ParsedInput> helpers) {
@@ -97,7 +97,7 @@ final class ProgramLoader {
         return fromFile.computeIfAbsent(content.firstStage(lesson), any -> new HashSet<>());
     }
 
-    /** The definitions that the lesson's program may use. Variables come last, because their initializers need the others. */
+    /** The definitions that the lesson's program may use. Variables come last, because their initializers need the other definitions. */
     List<ParsedInput> helpers(LessonId lesson) {
         List<ParsedInput> stored = declarationsAmong(definitions.of(lesson));
         return Stream.concat(
@@ -168,7 +168,10 @@ final class ProgramLoader {
         return failed;
     }
 
-    /** Whether the snippets cover the input. They need not equal it, because JShell splits a line and may add a semicolon. */
+    /**
+     * Whether the snippets contain all declarations of the input. The texts may differ, because JShell splits a line and may add a
+     * semicolon.
+     */
     private static boolean isAmong(List<ParsedInput> snippets, ParsedInput input) {
         return input.declarations().stream()
                 .allMatch(declared -> snippets.stream()
@@ -204,8 +207,8 @@ final class ProgramLoader {
     }
 
     /**
-     * Removes the snippets that came from the file, and those that the next declarations replace. Imports that are still needed are kept,
-     * because each change of an import recompiles all snippets. Trial lines that have already run are kept too.
+     * Removes the snippets that came from the file, and the snippets that the declarations in {@code next} replace. Imports that are still
+     * needed are kept, because each change of an import recompiles all snippets. Trial lines that have already run are kept too.
      */
     private void unload(
             LessonId lesson, List<ParsedInput> next, List<ParsedInput> trialLines, Predicate<ParsedInput> obsolete) {
@@ -244,14 +247,15 @@ final class ProgramLoader {
 
     /** Records that these declarations are in the file, so that the session's versions of them are not treated as helpers. */
     private void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
-        // A line with both a variable and its set-up is not classified as a declaration, so compare its text.
+        // A line that both declares a variable and has a statement for it is not classified as a declaration, so
+        // compare its text.
         Predicate<ParsedInput> isAmong = each -> declarations.stream()
                 .anyMatch(input -> input.isDeclaration()
                         ? each.redefines(input)
                         : LessonDefinitions.isWrittenIn(input.text(), each.text()));
         fromFile(lesson).removeIf(isAmong);
         inSession().stream().filter(isAmong).forEach(fromFile(lesson)::add);
-        // The session also remembers a declaration that did not compile, until its name is dropped.
+        // Also record a declaration that did not compile, because the session remembers it until its name is dropped.
         declarations.stream()
                 .filter(each ->
                         each.isDeclaration() && fromFile(lesson).stream().noneMatch(each::redefines))
@@ -266,7 +270,10 @@ final class ProgramLoader {
         }
     }
 
-    /** Forces a reload if the rejected input redefines a name of the program, because the session refuses to check it until then. */
+    /**
+     * Forces a reload if the rejected input redefines a name of the program, because the session refuses to check the program until it is
+     * reloaded.
+     */
     void noteRejected(LessonId lesson, ParsedInput input) {
         boolean mayBeChecked = Stream.concat(
                         fromFile(lesson).stream(), loaded.stream().flatMap(each -> each.helpers().stream()))
@@ -285,7 +292,7 @@ final class ProgramLoader {
         return !pending.isEmpty();
     }
 
-    /** Records that a pending declaration has run. Returns false if the input is not a pending one. */
+    /** Records that a pending declaration has run. Returns false if the input is not a pending declaration. */
     boolean noteOpened(LessonId lesson, ParsedInput input, Evaluation evaluation) {
         boolean wasPending = pending.remove(input);
         if (wasPending) {
@@ -302,9 +309,9 @@ final class ProgramLoader {
     }
 
     /**
-     * Stores the definitions in that source with the lesson, unless they are part of its file.
+     * Stores the definitions in {@code source} with the lesson, unless they are part of the program's file.
      *
-     * @param used are stored too, so that the helpers from other lessons are there after a restart
+     * @param used the helpers that the program uses; they are stored too, so that helpers from other lessons survive a restart
      */
     void storeHelpers(LessonId lesson, String source, List<ParsedInput> used) {
         definitions.update(

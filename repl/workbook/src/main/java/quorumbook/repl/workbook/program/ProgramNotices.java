@@ -51,7 +51,10 @@ public final class ProgramNotices {
                 Texts.of("{0} does not compile now. Line {1}: {2}", first.file(), first.line(), first.summary())));
     }
 
-    /** Notes on the lines that no worker runs, because a failure may be due to a variable that the learner mistakes for a field. */
+    /**
+     * Notes on the file's variables that are not fields, because a check may have failed since the learner mistook such a variable for a
+     * field.
+     */
     public Page trialVariables(ProgramSource saved) {
         return page(TrialLine.notes(program.layout(saved).trialLines()));
     }
@@ -76,7 +79,7 @@ public final class ProgramNotices {
         return page(newLeftOutCode(saved)).then(newCompilerWarnings(saved));
     }
 
-    /** The warnings about skipped code that have not been shown yet. Records them as shown. */
+    /** The new warnings about code that changes a variable of the program, but that no worker runs. Records these warnings as shown. */
     private List<String> newLeftOutCode(ProgramSource saved) {
         List<TrialLine> inFile = program.layout(saved).trialLines().stream()
                 .filter(each -> each.changesProgram()

@@ -15,10 +15,10 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * Supplies the first text of a program's file.
+ * Supplies the initial text of a program's file.
  *
  * @param stageBefore the file of the project's previous stage
- * @param definitions where releases up to 1.3.0 kept programs; it is only read
+ * @param definitions the folder in which releases up to 1.3.0 stored programs; this class only reads it
  */
 public record ProgramOrigin(
         Starter starter, Optional<ProgramFile> stageBefore, LessonFiles definitions, InputReader reader)
@@ -52,7 +52,10 @@ public record ProgramOrigin(
         return Optional.of(starter.withTask((code + rest).stripTrailing() + "\n"));
     }
 
-    /** The text of the stored copies of opened files. Only they have the comments between the definitions. */
+    /**
+     * The text of the copies that earlier releases stored of files opened with {@code /open}. Only these copies have the learner's
+     * comments.
+     */
     private String openedFiles() throws IOException {
         Path folder = Path.of(definitions.file(starter.lesson()) + ".opened");
         StringBuilder texts = new StringBuilder();

@@ -61,7 +61,7 @@ public final class ProgramStore {
         }
     }
 
-    /** What {@code /edit} opens in the playground, and in a lesson that asks for no program. */
+    /** The file that {@code /edit} opens in the playground, or in a lesson that asks for no program. */
     public Path scratchFile(LabId location) {
         return data.resolve("programs").resolve(location + ".jsh");
     }
@@ -71,7 +71,10 @@ public final class ProgramStore {
         return new LessonFiles(data.resolve("programs")).lockAndKeepCopy(LessonId.of(location.toString()), text);
     }
 
-    /** The lesson itself if the learner has written code for it, or else the nearest such stage before it. */
+    /**
+     * The lesson itself if the learner has written code for it, or else the nearest earlier stage of its project that has the learner's
+     * code.
+     */
     public Optional<LessonId> origin(LessonId lesson) {
         return of(lesson)
                 .filter(LearnerProgram::hasOwnCode)

@@ -22,8 +22,8 @@ import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.workbook.handin.HandInLines;
 
 /**
- * Builds the submission of a programming exercise: the program with its line numbers preserved, the helpers that it uses, and the typed
- * inputs that prepared the cluster.
+ * Builds the submission of a programming exercise: the program with its line numbers preserved, its helpers (the definitions from outside
+ * the file that it uses), and the typed inputs that prepared the cluster.
  *
  * @param inputs the attempt's inputs, in their order
  */
@@ -36,8 +36,10 @@ public record ProgramSubmission(
             Pattern.compile("zk\\s+(?:ls|get|stat|getAcl)\\b|kafka-.*--(?:describe|list)\\b");
 
     /**
-     * @param header two lines; they replace the file's first two if those are empty comments, and are appended otherwise
-     * @param leftOut see {@link TypedScript#leftOut}
+     * The text of the submission.
+     *
+     * @param header two lines, which replace the file's first two lines if those lines are empty comments, and are appended otherwise
+     * @param leftOut the typed statements that changed a variable of the program, but are not in its file
      */
     public String text(ProgramSource code, String header, List<String> leftOut) {
         List<ParsedInput> typed = typed(code);
@@ -48,7 +50,7 @@ public record ProgramSubmission(
                 .flatMap(List::stream)
                 .map(ParsedInput::text)
                 .toList();
-        // A hand-in that was opened again has an outdated header.
+        // Remove any old header, which the file has if the learner has opened an earlier hand-in.
         String body = Submission.withoutHeader(
                 program.starter().lesson().toString(),
                 code.map(each -> written(each, layout, everything)).text());
@@ -64,17 +66,26 @@ public record ProgramSubmission(
                 : all + "\n" + header;
     }
 
-    /** Such inputs are not handed in as typed lines: set-up is already in the file, and a typed static block may be an earlier version. */
+    /**
+     * Whether the input initializes the program's variables. Such an input is not handed in as a typed line, because an initializing
+     * statement is already in the file, and a typed static block may be an outdated version.
+     */
     private boolean isInitializer(ParsedInput input, ProgramSource code) {
         return program.layout(code).isSetUp(input) || TrialLines.isAlwaysAMember(input);
     }
 
-    /** Comments the statement out with a mark. Otherwise the grader could mistake it for set-up, once the calls around it are comments. */
+    /**
+     * Turns a statement that no worker runs into a comment with a marker. Otherwise the grader could take the statement for initialization,
+     * because the calls around it become comments too.
+     */
     private static String asLeftOut(String statement) {
         return LeftOutCode.MARK + statement.replace("\n", "\n// ");
     }
 
-    /** The text to hand in for an input of the file. An action that has run is commented out, because the typed inputs already have it. */
+    /**
+     * The text to hand in for an input of the file. A statement or command that has run is commented out, because the typed inputs contain
+     * it.
+     */
     private String written(ProgramSource.Placed placed, ProgramLayout layout, List<String> everything) {
         ParsedInput input = placed.input();
         boolean isAction = !layout.isLoaded(placed);
@@ -95,8 +106,8 @@ public record ProgramSubmission(
     }
 
     /**
-     * The typed inputs that a check or the program may depend on. Calls of the program are left out, because they ran earlier versions. So
-     * are the examples, except in a teacher's exercise, whose check may need what they created.
+     * The typed inputs that a check or the program may depend on. Calls of the program are left out, because they ran earlier versions of
+     * it. The lesson's examples are left out too, except in a teacher's exercise, whose check may need what the examples created.
      */
     private List<ParsedInput> typed(ProgramSource code) {
         boolean keepsExamples = program.starter()
@@ -106,7 +117,8 @@ public record ProgramSubmission(
                 .isPresent();
         List<ParsedInput> helpers = program.helpersOf(code.inputs());
         Set<String> unavailable = new HashSet<>();
-        // Keep helpers that were removed from the file, because one may have created the topic that the check needs.
+        // Keep definitions that were removed from the file, because such a method may have created the topic that the
+        // check needs.
         List<ParsedInput> removedHelpers = new ArrayList<>();
         for (ParsedInput removed : program.removedFrom(code)) {
             boolean wouldChangeProgram = !Collections.disjoint(
