@@ -20,10 +20,13 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** Makes all changes of the prompt to a program's file. It reports each change in one line, with the command that undoes it. */
+/**
+ * Writes the changes that typed input causes to a program's file. It reports each change in one line, with the command that undoes it. The
+ * set-up of a variable is the statements that initialize it.
+ */
 record ProgramWriter(
         ProgramFile file, Supplier<ProgramSource> saved, Function<ProgramSource, ProgramLayout> layout, Screen screen) {
-    /** Adds typed statements and the variables between them as one change. */
+    /** Adds typed set-up statements and the variables that were typed between them, as one change. */
     void addSetUp(List<TypedScript.Addition> additions, Function<ParsedInput, List<String>> comments) {
         String variables = additions.stream()
                 .flatMap(each -> Stream.concat(
@@ -36,7 +39,11 @@ record ProgramWriter(
                         Texts.of("Added the set-up of {0} to {1}. To undo: {2}", variables, file.name(), undo(before)));
     }
 
-    /** @param superseded see {@link SourceEdits#with} */
+    /**
+     * Writes a typed declaration or initializer block to the file, and returns the new program.
+     *
+     * @param superseded selects the inputs of the file that {@code typed} replaces, besides its own earlier versions
+     */
     ProgramSource declare(ParsedInput typed, List<String> comments, Predicate<ParsedInput> superseded) {
         Predicate<ParsedInput> isReplaced = superseded.or(typed::redefines);
 
@@ -134,7 +141,7 @@ record ProgramWriter(
                 .collect(Collectors.joining(", "));
     }
 
-    /** Keeps a copy of that text, unless it is the starter, and returns the command that restores it. */
+    /** Backs up {@code before}, unless it is the file's initial text, and returns the command that restores it. */
     private String undo(ProgramSource before) throws IOException {
         if (file.isStart(before.text())) {
             return "/edit --starter";

@@ -17,15 +17,18 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.ProgramSource.Placed;
 
-/** The edits that the prompt makes to a program, as pure functions. They preserve all other declarations and all comments. */
+/**
+ * The edits that the prompt makes to a program, as pure functions. They preserve all other declarations and all comments. An input is one
+ * snippet or command of the program. The set-up of a variable is the statements that initialize it.
+ */
 public final class SourceEdits {
     private SourceEdits() {}
 
     /**
      * The program with the typed declaration, which replaces its earlier versions or is added.
      *
-     * @param comments the comment lines to put above it, after those of the earlier version
-     * @param superseded selects further inputs that it replaces
+     * @param comments the comment lines to put above the declaration, after the comments of the earlier version
+     * @param superseded selects further inputs that the declaration replaces
      */
     public static ProgramSource with(
             ProgramSource program, ParsedInput typed, List<String> comments, Predicate<ParsedInput> superseded) {
@@ -35,7 +38,7 @@ public final class SourceEdits {
             return inOrder(
                     program.insert(usualPlace(program, typed), lines(comments.stream(), typed.terminated())), typed);
         }
-        // From the bottom up, so that the line numbers of the others stay valid.
+        // Edit from the bottom up, so that the line numbers of the remaining matches stay valid.
         ProgramSource result = program;
         for (int index = old.size() - 1; index > 0; index--) {
             ParsedInput input = old.get(index).input();
@@ -67,7 +70,7 @@ public final class SourceEdits {
     /**
      * Inserts a statement below the variables that it uses, their earlier set-up, and the inputs that have used their earlier values.
      *
-     * @param setUp by the text of an input, the variables that it sets up
+     * @param setUp maps the text of an input to the variables that the input sets up
      */
     private static ProgramSource withStatement(
             ProgramSource program, TypedScript.Addition statement, List<String> lines, Map<String, Set<String>> setUp) {
@@ -97,8 +100,9 @@ public final class SourceEdits {
     }
 
     /**
-     * Prepares for a variable that is typed again. Its set-up is removed, as in JShell. Its old declaration is removed too if the new one
-     * uses a variable that is set up further down, so that it is inserted lower.
+     * Prepares the program for a variable that is declared again. The variable's set-up is removed, because a new declaration also discards
+     * the old value in JShell. The old declaration is removed too if the new declaration uses a variable that is set up further down, so
+     * that the new declaration is inserted lower.
      */
     static ProgramSource preparedFor(ProgramLayout layout, ParsedInput variable) {
         boolean isTooHigh = matching(layout.source(), variable::redefines)
@@ -194,7 +198,10 @@ public final class SourceEdits {
         return result;
     }
 
-    /** A variable stays below a statement or a block that may prepare what its initializer uses. */
+    /**
+     * Whether {@code lower} can move above {@code upper}. A variable must stay below a statement or block that may prepare what its
+     * initializer uses.
+     */
     private static boolean canMoveAbove(ProgramSource program, Placed lower, Placed upper) {
         List<ParsedInput> used = program.declarations().stream()
                 .filter(each -> each.isVariable()
@@ -217,7 +224,10 @@ public final class SourceEdits {
                 .toList();
     }
 
-    /** Whether both inputs have a method that a check could call. A check uses the lower one, and never a class that other code uses. */
+    /**
+     * Whether both inputs have a method of the same name that a check could call. The check would call the input that is lower in the file,
+     * but never calls a class that other code uses.
+     */
     private static boolean haveSameCallableMethod(ParsedInput one, ParsedInput other, List<ParsedInput> all) {
         Predicate<ParsedInput> isCallable =
                 input -> input.isMethod() || all.stream().noneMatch(each -> !each.equals(input) && each.needs(input));

@@ -20,9 +20,9 @@ import quorumbook.repl.page.look.CodeWrapping;
 import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
-/** The text that an exercise's file begins with: the task as a comment, and the starter's code, in the current language. */
+/** The initial text of an exercise's file: the task as a comment, followed by the starter code, in the current language. */
 public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
-    /** The built-in editor shows this many columns of a window of 80, beside its line numbers. */
+    /** The number of columns that the built-in editor shows beside its line numbers, in a window that is 80 columns wide. */
     private static final int WIDTH = 71;
 
     private static final String END_OF_TASK = "// " + "-".repeat(WIDTH - 3);
@@ -41,7 +41,10 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
         return new ProgramSource(code(), InputReader.FOR_VALID_JAVA).declarations();
     }
 
-    /** The names of the methods that the check calls: those that the exercise states, and the starter's whose signature the task gives. */
+    /**
+     * The names of the methods that the check calls: the methods that the exercise requires, and each starter method whose signature is in
+     * the task.
+     */
     Set<String> requiredNames() {
         String task = tasks.whole().apply(content.lesson(lesson)).replaceAll("\\s+", " ");
         Set<String> names = new HashSet<>(RequiredMethods.of(content.lab(lesson).orElseThrow()));
@@ -59,7 +62,8 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
     }
 
     /**
-     * The code below this lesson's task, which replaces another stage's task. The first two lines are reserved for a submission's header.
+     * Puts this lesson's task as a comment above the code, replacing the task of another stage of the project. The first two lines are
+     * reserved for a submission's header.
      */
     String withTask(String code) {
         String rules = tasks.rules().apply(Translator.current().lesson(content.lesson(lesson)));
@@ -78,7 +82,8 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
     }
 
     /**
-     * Replaces placeholders by references, because the file outlives an attempt: {@code $app} in commands, {@code given("app")} in Java.
+     * Replaces each placeholder by a reference to its value, because the file outlives the values of one attempt: {@code $app} in commands,
+     * {@code given("app")} in Java.
      */
     private static String withoutValues(String task) {
         return task.replaceAll("\"\\$\\{(\\w+)}\"", "given(\"$1\")")

@@ -27,7 +27,7 @@ final class TypedMembers {
     private @Nullable List<ParsedInput> inputs;
     private @Nullable ProgramLayout layout;
 
-    /** The program with all members of the text added, so that one compilation finds the errors of all. */
+    /** The saved program with all members of the text added, so that one compilation finds the errors of all members. */
     private @Nullable Compiled together;
 
     private record Compiled(String text, List<CompileProblem> errors) {
@@ -62,7 +62,7 @@ final class TypedMembers {
         return inputs;
     }
 
-    /** Whether the input is a member. A variable or a block may instead be an experiment, which JShell runs at once. */
+    /** Whether the input is a member. A variable or a block may instead be temporary code for the prompt, which JShell runs at once. */
     boolean contains(ParsedInput input) {
         boolean isCandidate = input.isDeclaration() || input.isInitializerBlock();
         if (!isCandidate
@@ -78,7 +78,8 @@ final class TypedMembers {
     }
 
     /**
-     * Whether the text has set-up statements. JShell then gets its variables, as they must exist when those run. See {@link TypedScript}.
+     * Whether the text has statements that initialize variables. JShell must then declare the text's variables, so that they exist when the
+     * statements run. See {@link TypedScript}.
      */
     private boolean isScript() {
         return layout().hasSetUpFrom(
@@ -129,8 +130,8 @@ final class TypedMembers {
     }
 
     /**
-     * Selects the blocks that a typed initializer block replaces, since blocks have no names: an equal block, and any block from another
-     * text that uses one of the same fields.
+     * Selects the blocks that a typed initializer block replaces. Blocks have no names, so it replaces an equal block, and any block that
+     * is not in this text and uses one of the same fields.
      */
     Predicate<ParsedInput> earlierVersionsOfBlock(ParsedInput typed) {
         if (!typed.isInitializerBlock()) {

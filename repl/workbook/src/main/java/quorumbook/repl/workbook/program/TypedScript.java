@@ -20,8 +20,9 @@ import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.ProgramSource.Placed;
 
 /**
- * The variables and statements that were typed in an attempt, in their order. The compiler decides which of them set up the program's
- * variables, so that the same rule applies as in the file.
+ * The variables and statements that were typed in an attempt, in their order. A set-up statement initializes a variable of the learner's
+ * program, and belongs in the program's file. The compiler decides which statements are set-up, so that the same rule applies as in the
+ * file.
  */
 final class TypedScript {
     private static final Pattern CALLBACK = Pattern.compile("->|::|\\bnew\\b[^;]*\\{");
@@ -30,10 +31,10 @@ final class TypedScript {
     private final List<Line> lines = new ArrayList<>();
     private final Set<String> leftOut = new LinkedHashSet<>();
 
-    /** The text of the program whose variables the statements in {@link #leftOut} have changed. */
+    /** The program's text at the time when the statements in {@link #leftOut} changed its variables. */
     private String changedProgram = "";
 
-    /** The last call of one of the task's methods; empty if there was none since those methods last changed. */
+    /** The last call of a method that the task asks for; empty if there was no such call since those methods last changed. */
     private Optional<ParsedInput> lastCall = Optional.empty();
 
     private static final class Line {
@@ -67,8 +68,8 @@ final class TypedScript {
     }
 
     /**
-     * Records a typed variable, and returns whether the caller must write it to the file. A {@link Recreation} is returned by
-     * {@link #additions} instead.
+     * Records a typed variable, and returns whether the caller must write it to the file. The result is false for a {@link Recreation} (a
+     * declaration that only gives an existing variable a new value), which {@link #additions} handles as an assignment.
      */
     boolean addVariable(ParsedInput variable, boolean isForFile) {
         List<ParsedInput> earlier = new ArrayList<>(program.saved().inputs());
@@ -138,9 +139,7 @@ final class TypedScript {
                         .anyMatch(name -> input.uses().contains(name + "("));
     }
 
-    /**
-     * Records that a method of the task was typed, edited or called. Later statements then do not directly follow the earlier variables.
-     */
+    /** Records that a method of the task was typed, edited or called, so that the lines typed so far are no longer recent. */
     void noteTask() {
         lines.forEach(each -> each.isRecent = false);
         lastCall = Optional.empty();
@@ -213,12 +212,12 @@ final class TypedScript {
                 .allMatch(inUse::contains);
     }
 
-    /** The lines that share names with the program, directly or through other lines. The others need not be compiled. */
+    /** The typed lines that share names with the program, directly or through other lines. Only these lines need to be compiled. */
     private List<Line> related() {
         List<ParsedInput> declared = program.saved().declarations().stream()
                 .filter(each -> !each.isImport())
                 .toList();
-        // Forget typed variables that the file declares meanwhile, for example after an edit.
+        // Forget each typed variable that the file now declares itself, for example after an edit.
         lines.stream()
                 .filter(each -> !each.isInFile
                         && !each.isRecreation
