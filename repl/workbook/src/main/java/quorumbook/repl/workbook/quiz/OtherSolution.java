@@ -11,15 +11,15 @@ import quorumbook.lessons.Lesson;
 import quorumbook.repl.proof.Answer;
 
 /**
- * A right answer to show beside the learner's own.
+ * A right answer that is shown beside the learner's own solution.
  *
- * @param advice when to choose it, as Markdown; empty if the lesson does not say
+ * @param advice when to choose this solution, as Markdown; empty if the lesson does not say
  * @param code empty if the answers are not installed, or must not be shown
  */
 public record OtherSolution(String name, String advice, Optional<String> code) {
     /**
-     * The other solutions, first those that the lesson describes, in its order. For a drill, the repairs of other causes are left out,
-     * because the learner has yet to solve them.
+     * The other solutions, beginning with the solutions that the lesson describes, in the lesson's order. In a drill, the learner repairs a
+     * problem whose cause is drawn from the seed. The repairs of other causes are left out, because the learner has yet to solve them.
      *
      * @param right the answers whose code may be shown
      * @param seed the seed of the attempt that passed

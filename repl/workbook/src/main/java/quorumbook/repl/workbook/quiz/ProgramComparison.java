@@ -17,7 +17,7 @@ public record ProgramComparison(List<Phase> phases) {
      *
      * @param cases how many cases the program passed; 1 in a phase without a fault search
      * @param requests the number of requests in the cases without a fault; empty if the history has no count
-     * @param modelRequests the same for the model answer; also empty if that was recorded with another revision of the trial
+     * @param modelRequests that number for the model answer; also empty if the model answer was recorded with another revision of the trial
      */
     public record Phase(String name, long cases, Optional<Long> requests, Optional<Long> modelRequests) {}
 

@@ -63,7 +63,7 @@ public final class QuestionProof {
         }
     }
 
-    /** The parts between ellipses must occur in the answer in their order. Comments and layout may differ. */
+    /** Checks that the excerpt's parts between ellipses occur in the answer, in their order. Comments and layout may differ. */
     private void checkExcerpt(Question question, String excerpt, Answer answer) {
         String source = withoutSpaces(withoutComments(answer.text()));
         int from = 0;

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import quorumbook.lessons.LessonId;
 
 /**
- * One answer to one question, as the journal stores it.
+ * One answer to one quiz question, as the learner's progress journal stores it.
  *
- * @param option its position in the lesson's file, from 1
+ * @param option the position of the chosen option in the lesson's file, counted from 1
  */
 public record QuizAnswer(Instant at, LessonId lesson, String question, int option, boolean isRight) {
-    /** The kind of its line in the journal. */
+    /** The word that marks a journal entry as a quiz answer. */
     public static final String KIND = "quiz";
 
     private static final Pattern DETAILS = Pattern.compile("(\\S+) (\\S+) (\\d{1,2}) (right|wrong)( .*)?");

@@ -55,7 +55,9 @@ public record RecordedAnswers(List<Answer> all) {
                 : judged;
     }
 
-    /** Empty if the recording is missing or damaged, which {@code prove --replay} reports to the author. */
+    /**
+     * The recorded history of the answer. Empty if the recording is missing or damaged, which {@code prove --replay} reports to the author.
+     */
     public static Optional<History> history(Answer answer) {
         try {
             return Optional.of(Recordings.read(answer).run().history());

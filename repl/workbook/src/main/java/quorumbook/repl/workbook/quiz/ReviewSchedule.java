@@ -8,14 +8,21 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.lessons.LessonId;
 
-/** Spaced repetition: each right answer that was due lengthens a question's interval, and a wrong one returns it to a day. */
+/**
+ * Schedules quiz questions by spaced repetition. A right answer to a due question lengthens the interval, and a wrong answer resets it to
+ * one day.
+ */
 public final class ReviewSchedule {
-    /** By the number of right answers in a row. The last interval repeats. */
+    /** The days until the next review, indexed by the number of right answers in a row. The last interval repeats. */
     private static final List<Integer> INTERVAL_DAYS = List.of(1, 3, 7, 21, 60, 180);
 
     private ReviewSchedule() {}
 
-    /** @param streak the right answers in a row, without those that were given before the question was due */
+    /**
+     * The review state of one question.
+     *
+     * @param streak the number of right answers in a row, not counting answers that were given before the question was due
+     */
     public record Entry(LessonId lesson, String question, int streak, LocalDate due) {}
 
     /** Every question that was ever answered, the earliest due first. Days are calendar days in that zone. */
@@ -25,8 +32,8 @@ public final class ReviewSchedule {
             String key = answer.lesson() + " " + answer.question();
             LocalDate day = LocalDate.ofInstant(answer.at(), zone);
             Entry before = entries.getOrDefault(key, new Entry(answer.lesson(), answer.question(), 0, day));
-            // Ignore a right answer before the due day. Repeating a quiz right after its explanations shows nothing
-            // about memory.
+            // Ignore a right answer before the due day. Repeating a quiz right after its explanations does not show
+            // what the learner remembers.
             if (!answer.isRight() || !day.isBefore(before.due())) {
                 int streak = answer.isRight() ? before.streak() + 1 : 0;
                 int days = INTERVAL_DAYS.get(Math.min(streak, INTERVAL_DAYS.size() - 1));
