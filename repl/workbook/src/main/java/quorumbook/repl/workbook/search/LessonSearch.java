@@ -12,8 +12,8 @@ import quorumbook.repl.input.ErrorText;
 import quorumbook.repl.page.look.Columns;
 
 /**
- * Finds the glossary's entries and ranks the lessons for a query. The site repeats this ranking in {@code search.js}, and
- * {@code SiteIT} compares the two. The entries are in {@code glossary.yaml}, and the subjects' other names in {@code synonyms.yaml}.
+ * Finds glossary entries and ranks the lessons for a query. The site repeats this ranking in {@code search.js}, and {@code SiteIT} compares
+ * the two rankings. The entries are in {@code glossary.yaml}. A subject is a topic with several names, listed in {@code synonyms.yaml}.
  */
 public final class LessonSearch {
     private static final int MAX_ENTRIES = 2;
@@ -70,10 +70,11 @@ public final class LessonSearch {
     }
 
     /**
-     * Finds the lessons with all the terms, best first. If nothing else is found, it takes those with the most terms, if that is over half.
+     * Finds the lessons that have all terms of the query, best first. If there is no such lesson and no glossary entry, finds the lessons
+     * with the most terms, provided that they have more than half of the terms.
      */
     public Results find(String typed) {
-        // A Chinese input method types full-width letters and punctuation.
+        // Normalize the query, because a Chinese input method types full-width letters and punctuation.
         String query = Normalizer.normalize(typed, Normalizer.Form.NFKC)
                 .replaceAll("\\s+", " ")
                 .strip();
@@ -150,7 +151,7 @@ public final class LessonSearch {
         return new Hit(LessonId.of(lesson.id()), lesson.title(), best, excerpt(best.text(), terms));
     }
 
-    /** Whole words around the first match. */
+    /** The part of the text around the first match, cut at word boundaries if the text is not Chinese. */
     private static String excerpt(String text, List<Term> terms) {
         int match = terms.stream()
                 .mapToInt(term -> term.indexIn(Term.normalized(text)))
@@ -158,7 +159,7 @@ public final class LessonSearch {
                 .min()
                 .orElse(0);
         if (text.codePoints().anyMatch(Character::isIdeographic)) {
-            // Such text has few spaces, and its characters take two columns.
+            // Chinese text has few spaces, and each of its characters is two columns wide.
             int start = Math.max(0, match - EXCERPT_LEAD / 2);
             return (start > 0 ? "… " : "") + Columns.cut(text.substring(start), EXCERPT_LENGTH, " …");
         }

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.input.ErrorText;
 
-/** Splits a query into terms. The names of subjects and the lessons' own text serve as the dictionary for Chinese. */
+/**
+ * Splits a search query into terms. A subject is a topic with several names. Chinese has no spaces between words, so the subjects' names
+ * and the lessons' text serve as its dictionary.
+ */
 final class QueryParser {
     static final Pattern ERROR_NAME = Pattern.compile("[A-Z]\\w*(?:Exception|Error)\\b|[A-Z]+(?:_[A-Z]+)+");
     private static final String WORD = "[a-z0-9_]+(?:[.$-][a-z0-9_]+){0,20}";
@@ -43,8 +46,8 @@ final class QueryParser {
     }
 
     List<Term> terms(String query) {
-        // In a question, search only for the error's name. A pasted error needs all its words, because many errors
-        // share an exception.
+        // If the query is a question about an error, search only for the error's name. For a pasted error message,
+        // search for all of its words, because many messages share an exception.
         List<Term> errors = ERROR_NAME
                 .matcher(query)
                 .results()
