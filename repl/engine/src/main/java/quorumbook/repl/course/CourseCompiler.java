@@ -51,9 +51,7 @@ final class CourseCompiler {
         return load(classes, sources);
     }
 
-    /**
-     * Identifies the build of the exercise API (the kit), for the cache key. javac inlines its constants, so a new build must recompile.
-     */
+    /** Identifies the build of the exercise API, for the cache key. javac inlines the API's constants, so a new build must recompile. */
     private static String kitVersion() throws IOException {
         java.net.URLConnection kit =
                 Objects.requireNonNull(Lab.class.getResource("Lab.class")).openConnection();

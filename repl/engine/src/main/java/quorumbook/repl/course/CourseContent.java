@@ -131,10 +131,7 @@ public final class CourseContent {
         return lesson;
     }
 
-    /**
-     * The lesson's Java run blocks. Empty if the lesson cannot be read, so that an author's draft does not stop the grading of other
-     * exercises.
-     */
+    /** The lesson's Java run blocks. Empty if the lesson is unreadable, so that an author's draft does not stop other grading. */
     public List<Block.Run> javaExamples(LessonId id) {
         try {
             return lesson(id).runs().stream()
@@ -203,10 +200,7 @@ public final class CourseContent {
         return answer(id, 0);
     }
 
-    /**
-     * The model answer for the attempt with that seed. In a {@link Drill}, the seed selects the cause to diagnose, and each cause has its
-     * own answer.
-     */
+    /** The model answer for the attempt with that seed. A {@link Drill} has an answer for each fault cause that a seed can select. */
     public Optional<String> answer(LessonId id, long seed) {
         String name = lab(id).orElse(null) instanceof Drill drill
                 ? drill.answerName("answer", drill.causes().drawnBy(seed))

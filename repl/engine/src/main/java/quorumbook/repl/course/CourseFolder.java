@@ -86,9 +86,7 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
                 .toList();
     }
 
-    /**
-     * Whether {@code other} contains the course at {@code root}, or is inside one of the course's track folders. Reads only the syllabus.
-     */
+    /** Whether {@code other} contains the course at {@code root}, or is inside one of its track folders. Reads only the syllabus. */
     public static boolean overlaps(Path root, Path other) {
         try {
             Path real = other.toRealPath();

@@ -26,10 +26,7 @@ import quorumbook.repl.file.SavedText;
 
 /** Verifies that a course's syllabus, lessons and exercises refer to the same things. */
 final class CourseLint {
-    /**
-     * Only the ids of the built-in lessons of release 1.0.0 (generation 1) are reserved. A course may already use the id of a newer
-     * built-in lesson.
-     */
+    /** Only the built-in ids of release 1.0.0 (generation 1) are reserved, as a course may already use the id of a newer lesson. */
     private static final int LAST_RESERVED_GENERATION = 1;
 
     private final CourseFolder course;

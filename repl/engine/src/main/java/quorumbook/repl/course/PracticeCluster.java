@@ -14,10 +14,7 @@ import quorumbook.lessons.Lesson;
 
 /** The servers of the playground, or of a lesson that has no exercise. */
 public record PracticeCluster(LabId id, ClusterSpec cluster) implements Lab {
-    /**
-     * The id of the lesson that opens by default. It also opens for a script, or for a user who only wants to run Java or go to another
-     * lesson.
-     */
+    /** The lesson that opens by default. It opens even for a script, or for a user who only wants to run Java or another lesson. */
     public static final LabId WELCOME = LabId.of("welcome/first-steps");
 
     PracticeCluster(LabId id, Lesson.Servers servers) {

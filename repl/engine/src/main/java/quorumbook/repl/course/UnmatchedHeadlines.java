@@ -101,10 +101,7 @@ public final class UnmatchedHeadlines {
                         == call.getArguments().size() - 2;
     }
 
-    /**
-     * The kit's class files as one string, a character per byte. A distribution has no sources, but the class files contain all string
-     * constants.
-     */
+    /** The kit's class files as one string, a character per byte. A distribution has no sources, but class files have all constants. */
     private static String classFilesOfKit() throws IOException, URISyntaxException {
         Path location = Path.of(Headline.class
                 .getProtectionDomain()
