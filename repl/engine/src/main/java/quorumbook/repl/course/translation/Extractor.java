@@ -100,10 +100,7 @@ public final class Extractor {
 
     private Extractor() {}
 
-    /**
-     * Returns the texts by catalogue name: those of the course's own lessons and Java and, for the built-in course, also Quorumbook's
-     * messages.
-     */
+    /** The texts of the course's own lessons and Java, by catalogue name. For the built-in course, also Quorumbook's messages. */
     public static Map<String, List<SourceText>> extract(CourseContent content, Path home) throws IOException {
         Extractor extractor = new Extractor();
         if (content.customFolder().isEmpty()) {

@@ -186,10 +186,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 && call.getArguments().indexOf(value.getLeaf()) == 0;
     }
 
-    /**
-     * Adds the words that a learner can give as an answer: those of {@code oneOf("a", "b")}, and those in a description such as "a, b or
-     * c".
-     */
+    /** Adds the words that a learner can answer with: those of {@code oneOf("a", "b")}, and those in a text such as "a, b or c". */
     private void addAnswerWords(String text, TreePath value) {
         String callee = callee(value.getParentPath().getLeaf());
         if (callee.equals("AnswerType.oneOf") || (callee.equals("AnswerType.of") && isFirstArgument(value))) {

@@ -12,10 +12,7 @@ public record SourceText(String english, boolean isAnswer, String note) {
     private static final Pattern NO_PROSE = Pattern.compile("`[^`]*`|\\$\\{[\\w-]+}");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
 
-    /**
-     * Matches a template that has only placeholders and a full stop or semicolon. It is translated too, because punctuation differs by
-     * language.
-     */
+    /** Matches a template with only placeholders and a full stop or semicolon. It is translated, as punctuation differs by language. */
     private static final Pattern PUNCTUATED = Pattern.compile("(\\{\\d} ?)*[.;]( ?\\{\\d})*");
 
     public SourceText {
