@@ -46,10 +46,7 @@ public record Connections(
         return new Connections("", "", Map.of());
     }
 
-    /**
-     * Placeholder addresses for the kinds of server in {@code cluster}. They only select the imports and predefined names, and cannot be
-     * connected to.
-     */
+    /** Placeholder addresses for the cluster's kinds of server. They cannot be connected to, and only select the predefined Java. */
     public static Connections ofShape(ClusterSpec cluster) {
         return new Connections(placeholder(cluster, NodeId.Kind.ZK), placeholder(cluster, NodeId.Kind.KAFKA), Map.of());
     }

@@ -25,9 +25,7 @@ public final class Predefined {
     public static final List<String> GIVEN =
             List.of("String given(String name) { return quorumbook.agent.Given.value(name); }");
 
-    /**
-     * Methods that return the servers' addresses, for programs that create their own clients. Each worker may be given different addresses.
-     */
+    /** Methods that return the servers' addresses, which may differ by worker. They are for programs that create their own clients. */
     public static final List<String> ADDRESSES = List.of(
             "String connectString() { return quorumbook.agent.Given.connectString(); }",
             "String bootstrapServers() { return quorumbook.agent.Given.bootstrapServers(); }");
@@ -86,10 +84,7 @@ public final class Predefined {
 
     /** A variable that is declared early but initialized only when it is first mentioned, since connecting takes time. */
     public record PredefinedVariable(String name, String declaration, String initializer) {
-        /**
-         * A variant that opens the client without assigning the variable, because a program made of .java files gets the client from the
-         * agent JVM.
-         */
+        /** A variant that opens the client but does not assign the variable, because .java files get the client from the agent JVM. */
         public PredefinedVariable forSourceFilesOnly() {
             return new PredefinedVariable(
                     name, declaration, "{" + initializer.substring(initializer.indexOf('=') + 1) + "}");
@@ -126,10 +121,7 @@ public final class Predefined {
         return names;
     }
 
-    /**
-     * Whether the snippet mentions a client. This compares names, because JShell does not report the types inside a snippet. For programs,
-     * javac's types are used instead.
-     */
+    /** Whether the snippet mentions a client by name. JShell does not report the types in a snippet, as javac does for a program. */
     public static boolean namesAClient(String snippet) {
         return new JavaWords(snippet).names().anyMatch(CLIENT_WORDS::contains);
     }
