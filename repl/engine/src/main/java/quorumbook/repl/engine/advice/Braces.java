@@ -62,9 +62,7 @@ final class Braces {
         return code.chars().map(each -> each == '{' ? 1 : each == '}' ? -1 : 0).sum();
     }
 
-    /**
-     * The end offset of the last line after which all braces are closed. No brace is missing before it, whatever the indentation suggests.
-     */
+    /** The end offset of the last line after which all braces are closed. Up to there no brace is missing, whatever the indentation. */
     private int endOfBalancedCode() {
         int depth = 0;
         int end = 0;
@@ -140,10 +138,7 @@ final class Braces {
         return indent < margin || (indent == margin && !line.closes());
     }
 
-    /**
-     * The error for an unmatched closing brace. If an indented body is above that brace, the error may report a missing opening brace
-     * instead.
-     */
+    /** The error for an unmatched closing brace. If an indented body precedes the brace, the error may be a missing opening brace. */
     private CompileProblem unopened(Line closing, int at) {
         int header = lines.indexOf(closing) - 1;
         while (header >= 0 && lines.get(header).indent() > closing.indent()) {
