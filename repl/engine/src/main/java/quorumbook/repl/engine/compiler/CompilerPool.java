@@ -23,10 +23,7 @@ public final class CompilerPool implements AutoCloseable {
     private final Deque<CompilerJvm> idle = new ArrayDeque<>();
     private boolean closed;
 
-    /**
-     * Opens a shell in an idle compiler JVM, or in a new one. {@code spec} has the class path, and the launcher that records the compiler's
-     * failures and limits.
-     */
+    /** Opens a shell in a pooled JVM. {@code spec} has the class path, and the launcher that records compiler failures and limits. */
     public Shell openShell(AgentLink link, JvmSpec spec, List<String> compilerOptions) {
         RemoteShell shell = new RemoteShell(this, take(), link, spec.launcher());
         shell.open(spec.joinedClassPath(), compilerOptions);
