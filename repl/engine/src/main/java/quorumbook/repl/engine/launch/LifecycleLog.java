@@ -38,14 +38,14 @@ public final class LifecycleLog {
         return log;
     }
 
-    /** Only the first reason is logged, and none after the end. */
+    /** Logs why the JVM is being stopped. Does nothing if a reason or the JVM's exit was already logged. */
     public void ending(KillReason reason) {
         if (!ending.getAndSet(true)) {
             LOG.info("JVM {} for {} is being ended: {}", id, purpose, reason);
         }
     }
 
-    /** @param how the rest of a sentence whose subject is the JVM, such as "ran out of memory" */
+    /** Logs the JVM's exit. {@code how} is the rest of a sentence whose subject is the JVM, such as "ran out of memory". */
     public void ended(String how) {
         ending.set(true);
         LOG.info("JVM {} for {} {}", id, purpose, how);

@@ -9,7 +9,7 @@ import quorumbook.agent.protocol.LogEntry;
 import quorumbook.agent.protocol.RemoteThrowable;
 import quorumbook.labs.sandbox.ResourceLimit;
 
-/** Recognizes the exceptions that a sandbox's limits cause. The kernel reports most limits only to the program. */
+/** Recognizes the exceptions that a sandbox's limits cause. The kernel reports most limit violations only to the sandboxed program. */
 public final class LimitErrors {
     /** The order matters, because the first match wins, and a thread that cannot start also causes an OutOfMemoryError. */
     private static final List<Map.Entry<ResourceLimit, Pattern>> ERRORS = List.of(
@@ -29,7 +29,7 @@ public final class LimitErrors {
 
     private LimitErrors() {}
 
-    /** @param headline an exception's class name and its message */
+    /** The limit that probably caused an exception. {@code headline} is the exception's class name and message. */
     public static Optional<ResourceLimit> causeOf(String headline) {
         return ERRORS.stream()
                 .filter(each -> each.getValue().matcher(headline).find())

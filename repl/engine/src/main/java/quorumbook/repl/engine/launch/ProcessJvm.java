@@ -84,8 +84,8 @@ public final class ProcessJvm implements SandboxedJvm {
     }
 
     /**
-     * A SIGKILL that this class did not send counts as an external kill. Java code cannot send itself SIGKILL, but a machine that is short
-     * of memory may send it to any process.
+     * Waits for the exit. A SIGKILL that this class did not send counts as an external kill. Java code cannot send itself SIGKILL, but a
+     * machine that is short of memory may send that signal to any process.
      */
     @Override
     public End end() throws InterruptedException {

@@ -47,7 +47,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
     /**
      * Starts a JVM that only loads the agent, so that a broken sandbox is reported once, and not for every submission.
      *
-     * @throws ClusterException with the reason that the engine or the JVM gives
+     * @throws ClusterException with the reason that the container engine or the JVM gives
      */
     public void verifyStartup(JvmSpec spec) {
         try {
@@ -104,7 +104,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
         return traffic.addAndGet(bytes) <= maxTraffic;
     }
 
-    /** Replaces the default limit with an exercise's own. */
+    /** Replaces the default limit on traffic to and from the servers with an exercise's own limit. */
     public void limitTraffic(int megabytes) {
         maxTraffic = (long) megabytes << 20;
     }
