@@ -16,9 +16,9 @@ import quorumbook.agent.instrument.ProgramInstances;
 import quorumbook.agent.worker.WorkerLogs;
 import quorumbook.repl.engine.source.SourceCompiler;
 
-/** The generated source file of a program's class. It maps each of its characters back to the {@link Part} that it was copied from. */
+/** The generated source file of a program's class. It maps each character back to the snippet ({@link Part}) that it was copied from. */
 final class ClassSource extends SimpleJavaFileObject {
-    /** In the source that infers types, this method has the {@code var} fields as its local variables. */
+    /** The generated method in which {@link #forInference} declares the {@code var} fields as local variables. */
     static final String INFERENCE_METHOD = "$inferTypes";
 
     private final StringBuilder text = new StringBuilder();
@@ -31,10 +31,10 @@ final class ClassSource extends SimpleJavaFileObject {
     private final int bodyStart;
     private int lines = 1;
 
-    /** @param offset in the text of the part */
+    /** A position in the learner's code, as an offset in the text of the part. */
     record Origin(Part part, int offset) {}
 
-    /** @param index counted from 0 in the text of the part */
+    /** A line of the learner's code, as an index from 0 in the text of the part. */
     record PartLine(Part part, int index) {}
 
     /**
@@ -42,8 +42,8 @@ final class ClassSource extends SimpleJavaFileObject {
      *
      * @param ownImports the learner's imports, whose errors are reported like any other error
      * @param madeStatic the members to which the modifier {@code static} is added
-     * @param setUp the set-up statements; if one of them throws, the program continues, as it does in JShell
-     * @param earlyReferences the field names that must be qualified, each with the field that it refers to
+     * @param setUp the top-level statements that run as initializers; if one throws, the program continues, as it does in JShell
+     * @param earlyReferences the forward references and self-references to fields, which must be qualified, each with its field
      * @param initializersMayThrow whether the initializers of instance fields may throw checked exceptions
      * @param alwaysHasInstance whether those initializers run even if only static methods are called
      */
@@ -64,7 +64,7 @@ final class ClassSource extends SimpleJavaFileObject {
         generate("package " + SourceCompiler.SNIPPET_PACKAGE + ";" + String.join("", layout.imports()) + "\n");
         layout.ownImports().forEach(each -> addPart(each, new TreeMap<>()));
         generate("public final class " + layout.simpleName() + " implements java.io.Serializable {");
-        // An inner class refers to the program, whose fields must not be serialized with it.
+        // Serializing an inner class's object also serializes the enclosing program, whose fields must be left out.
         generate("private java.lang.Object writeReplace() { return new "
                 + ProgramInstances.Reference.class.getCanonicalName() + "(getClass()); }");
         // An initializer may make a library instantiate an inner class, which needs the program's instance while it is
@@ -148,7 +148,7 @@ final class ClassSource extends SimpleJavaFileObject {
         edits.put(part.parsed().end(field.getInitializer()), new Edit(0, after));
     }
 
-    /** Java allows {@code var} only for local variables, so this source declares such fields in a method. */
+    /** Generates a source for type inference. It declares the {@code var} fields in a method, as Java allows only local {@code var}. */
     static ClassSource forInference(Layout layout) {
         ClassSource source = new ClassSource(layout, Map.of());
         StringBuilder locals = new StringBuilder();
@@ -221,14 +221,14 @@ final class ClassSource extends SimpleJavaFileObject {
                 : field.getType().toString();
     }
 
-    /** Empty for generated text. */
+    /** The position in the learner's code that this offset was copied from. Empty for generated text. */
     Optional<Origin> originOf(long offset) {
         return Optional.ofNullable(origins.floorEntry((int) offset))
                 .flatMap(from -> from.getValue()
                         .map(origin -> new Origin(origin.part(), origin.offset() + (int) offset - from.getKey())));
     }
 
-    /** Empty for a generated line. The first line is 1. */
+    /** The learner's line that this line (from 1) was copied from. Empty for a generated line. */
     Optional<PartLine> lineAt(long line) {
         return Optional.ofNullable(partsByFirstLine.floorEntry((int) line))
                 .map(first -> new PartLine(first.getValue(), (int) line - first.getKey()))

@@ -43,9 +43,9 @@ import quorumbook.repl.engine.program.ResolvedCode.Effect;
 import quorumbook.repl.input.Assignments;
 import quorumbook.repl.input.JavaFile;
 
-/** Finds the {@link LineEffects} of a member of the program's class. */
+/** Scans a member of the class that is generated from the learner's program, and collects its side effects in a {@link LineEffects}. */
 final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
-    /** The methods of a client or of a Curator recipe that only prepare it. */
+    /** The methods of a client or of a Curator recipe that only start or configure it, and do not count as requests. */
     private static final Pattern PREPARES_CLIENT = Pattern.compile(
             "start|blockUntilConnected|register|addAuthInfo|initTransactions|(?:un)?subscribe|assign|seek\\w*|setAutoCommit|setTransactionIsolation");
 
@@ -69,7 +69,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
     private final Predicate<String> isTaskMethod;
     private final LineEffects effects;
 
-    /** The fields whose objects each variable may refer to. A class stands for its {@code this}. */
+    /** The fields whose objects each variable may refer to. If the key is a class, the entry is for that class's {@code this}. */
     private final Map<Element, Set<String>> aliases = new HashMap<>();
 
     private final Set<List<Object>> followedCalls = new HashSet<>();
@@ -151,8 +151,8 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         if (isOwn && isTaskMethod.test(method.getSimpleName().toString())) {
             effects.callsTask = true;
         } else if (nameMatches(method, CLOSES)) {
-            // Set-up code may close a stream that it has opened itself, so a library's close counts only if it is
-            // called on a field.
+            // Initialization code may close a stream that it has opened itself, so a library's close counts only if it
+            // is called on a field.
             if (isOwn || !receiver.isEmpty()) {
                 effects.endings.add(method.getSimpleName().toString());
             }
@@ -176,8 +176,8 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
             boolean getsAField = !receiver.isEmpty() || passed.stream().anyMatch(each -> !each.isEmpty());
             Set<String> added = new HashSet<>(effects.changed);
             added.removeAll(before);
-            // Nested calls return here first, so the outermost call has the final say on whether a change is a side
-            // effect.
+            // Nested calls finish first, so the outermost call decides whether a change counts as a side effect of
+            // computing a result.
             if (isVoid(method) || getsAField) {
                 effects.changedAsSideEffect.removeAll(added);
             } else {
@@ -204,7 +204,8 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         } else if (Effect.STARTS_THREAD.isCausedBy(method, types)) {
             effects.startsWork = true;
             effects.started.addAll(receiver);
-            // A thread changes when it starts, but an executor stays as it is.
+            // Thread.start() counts as a change of the thread's field. Submitting a task does not count as a change of
+            // the executor.
             if (nameMatches(method, PREPARES_CLIENT)) {
                 effects.changed.addAll(receiver);
             }
@@ -227,7 +228,8 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
 
     private boolean isRequest(ExecutableElement method) {
         String owner = owner(method).toString();
-        // Kafka's requests declare no exception, and neither do ZooKeeper's asynchronous ones.
+        // A call that declares an exception counts as a request. Kafka's requests and ZooKeeper's asynchronous requests
+        // declare none.
         boolean reachesServer = (isOfClient(method) && (owner.startsWith("org.apache.kafka.") || isVoid(method)))
                 || (CLIENT_LIBRARY.matcher(owner).matches()
                         && !method.getThrownTypes().isEmpty());
@@ -244,7 +246,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
                 || (isVoid(method) && !nameMatches(method, ONLY_READS));
     }
 
-    /** The fields that refer to the expression's value, or to an object that contains it. */
+    /** The fields that refer to the expression's value, or to an object that contains that value. */
     private Set<String> fieldsReferencedBy(TreePath expression) {
         Element element = trees.getElement(expression);
         Set<String> fields = new HashSet<>(

@@ -48,7 +48,7 @@ final class InferredTypes {
         return types;
     }
 
-    /** A field is missing if its initializer has an error. */
+    /** The inferred type of each field, by field name. A field is missing if its initializer has an error. */
     Map<String, String> byField() {
         return byField;
     }

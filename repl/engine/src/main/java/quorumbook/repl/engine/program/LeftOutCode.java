@@ -15,15 +15,15 @@ import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.page.look.ForeignText;
 
-/** Builds the notes, shown first in a verdict, that quote the code of a program that the check did not run. */
+/** Builds the notes that quote the code of a learner's program that the check did not run. They are shown first in a verdict. */
 public final class LeftOutCode {
-    /** In a hand-in, a statement that changes a variable of the program is stored as a comment with this prefix. */
+    /** In a submitted file, a statement that would change a variable of the program is stored as a comment with this prefix. */
     public static final String MARK = "// left out: ";
 
     private static final String HEADING = "The check does not run this code, which changes a variable of your program:";
     private static final String HEADING_OF_OTHERS = "The check does not run this code above your methods:";
 
-    /** Results stored by versions up to 1.11.0 contain this note instead of a reason. */
+    /** Results stored by versions up to 1.11.0 contain this note instead of the explanation of a {@link SkipReason}. */
     private static final String STORED_REMEDY =
             "If your methods need it, put it directly below that variable's declaration in your file, and move any request into a method.";
 
@@ -37,8 +37,8 @@ public final class LeftOutCode {
     private LeftOutCode() {}
 
     /**
-     * Notes on the skipped code that changes a variable of the program. After a failure they also cover the variables that are declared
-     * twice, and the other code above the task's methods, because the check cannot know what those methods need.
+     * Notes on the skipped code that changes a variable of the program. If a check failed, they also cover variables that are declared
+     * twice, and other code above the methods that the task requires, because the check cannot know what those methods need.
      *
      * @param typed see {@link #changes}
      */
@@ -47,8 +47,8 @@ public final class LeftOutCode {
             return changes(text, trialLines, typed);
         }
         List<String> lines = text.lines().toList();
-        // Skip a second declaration in a trial line, because a learner who is trying out the methods may well use a
-        // name twice.
+        // Ignore a second declaration in a line that only tries out the methods, because the learner may well reuse a
+        // name there.
         List<String> fields = ProgramWarnings.variablesDeclaredTwice(text).stream()
                 .filter(later -> trialLines.stream().noneMatch(each -> each.line() == later.line()))
                 .map(LeftOutCode::withRemedy)

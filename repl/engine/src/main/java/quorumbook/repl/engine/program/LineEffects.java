@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The immediate effects of one statement or initializer, including those of the program's methods that it calls. Calls of the task's
- * methods, and callbacks that are only stored, are not followed.
+ * The immediate effects of one line (a statement or initializer) of a learner's program, including the effects of the program's methods
+ * that the line calls. The analysis does not enter the methods that the task requires, or callbacks that are only stored.
  */
 final class LineEffects {
     /** The names of the program's fields that the line changes. A static field of a nested class is listed under that class's name. */
@@ -16,19 +16,19 @@ final class LineEffects {
     /** The changed fields that a helper method changes while it computes a result, as {@code nextId()} does. */
     final Set<String> changedAsSideEffect = new HashSet<>();
 
-    /** The queues that the line takes from and the threads that it interrupts. This undoes what earlier lines did. */
+    /** The queues that the line takes from and the threads that it interrupts. Such calls undo what earlier lines did. */
     final Set<String> undone = new HashSet<>();
 
     /** The threads, executors and clients on which the line starts background work. */
     final Set<String> started = new HashSet<>();
 
-    /** The predefined variables, such as {@code zk}, that the line assigns or whose client it prepares. */
+    /** The predefined variables, such as {@code zk}, that the line assigns, or whose client it starts or configures. */
     final Set<String> changedPredefined = new HashSet<>();
 
-    /** The names of the methods that the line calls to send a request or a report, in call order. */
+    /** The names of the methods that the line calls to send a request to a server or a report to the trial, in call order. */
     final List<String> requests = new ArrayList<>();
 
-    /** The names of the methods that the line calls to close something or to cause {@link #undone}, in call order. */
+    /** The names of the methods that the line calls to close something or to undo something (see {@link #undone}), in call order. */
     final List<String> endings = new ArrayList<>();
 
     boolean startsWork;

@@ -15,7 +15,10 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
 
-/** One snippet of a program or of its helpers, parsed as members of a class. Two parts with the same text are not equal. */
+/**
+ * One snippet of a learner's program, parsed as members of a class. A helper is a snippet that the program uses, but that is not among the
+ * program's own lines. Two parts with the same text are not equal.
+ */
 public final class Part {
     private final ParsedInput input;
     private final OptionalInt line;
@@ -23,7 +26,7 @@ public final class Part {
     private final String code;
     private final boolean isRecreation;
 
-    /** @param line the index of its first line in the program's file; empty for a helper */
+    /** @param line the index of the part's first line in the program's file; empty for a helper */
     Part(ParsedInput input, OptionalInt line) {
         this(input, line, false);
     }
@@ -85,14 +88,14 @@ public final class Part {
         return isRecreation;
     }
 
-    /** Converts a {@link Recreation} to the assignment statement that replaces it. */
+    /** Converts a repeated declaration of a variable ({@link Recreation}) to the assignment statement that replaces it. */
     Part asAssignment() {
         Set<String> uses = new HashSet<>(input.uses());
         uses.addAll(input.names());
         return new Part(new ParsedInput(text(), List.of(), uses), line, true);
     }
 
-    /** Whether it runs when the class is initialized. */
+    /** Whether this part runs when the class is initialized. */
     boolean isInitializer() {
         return input.isVariable() || isBlock();
     }
@@ -101,7 +104,7 @@ public final class Part {
         return !isStatement() && parsed.members().stream().allMatch(Part::isStatic);
     }
 
-    /** Records, enums and interfaces are implicitly static. */
+    /** Whether the member is static. Records, enums and interfaces are implicitly static. */
     static boolean isStatic(Tree member) {
         if (member instanceof BlockTree block) {
             return block.isStatic();
@@ -135,7 +138,7 @@ public final class Part {
                 && text().substring(parsed.start(type), parsed.end(type)).equals("var");
     }
 
-    /** Whether this part uses the other. It only compares names, so it also works for code that does not compile. */
+    /** Whether this part uses {@code other}. It only compares names, so it also works for code that does not compile. */
     boolean needs(Part other) {
         return input.needs(other.input);
     }

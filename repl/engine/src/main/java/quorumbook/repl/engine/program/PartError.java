@@ -17,17 +17,17 @@ import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 
 /**
- * An error that javac reports in a program's class, with the part that it belongs to.
+ * An error that javac reports in the class generated from a learner's program, with the snippet ({@link Part}) that contains it.
  *
  * @param problem the error, with its position in the text of the part
- * @param isInLearnersText false if javac has marked generated text, in which case the position is only the nearest one
+ * @param isInLearnersText false if javac points at generated text, in which case the position is only approximate
  */
 record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
     private static final Pattern STATIC_CONTEXT = Pattern.compile("non-static|enclosing instance");
 
     /**
-     * The javac errors that JShell does not report for a declaration, because it ignores a snippet's modifiers, makes it static, and lets a
-     * later declaration replace an earlier one.
+     * The javac errors that JShell does not report for a declaration. JShell ignores a snippet's modifiers, makes the snippet static, and
+     * lets a later declaration replace an earlier declaration.
      */
     private static final List<String> CODES_ABOUT_DECLARATIONS = List.of(
             "mod.not.allowed",
@@ -42,7 +42,7 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
             "sealed",
             "invalid.permits");
 
-    /** @param first the part that gets an error which belongs to no part */
+    /** Converts a javac error. An error that belongs to no part is assigned to {@code first}. */
     static PartError of(Diagnostic<?> error, ClassSource source, Part first) {
         Optional<ClassSource.Origin> marked = source.originOf(error.getPosition());
         Part part = marked.map(ClassSource.Origin::part)

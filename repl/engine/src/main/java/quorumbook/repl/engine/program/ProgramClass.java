@@ -16,7 +16,7 @@ import quorumbook.repl.engine.source.SourceCompiler;
 import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.JavaWords;
 
-/** A program's compiled class, and the declarations that had to be left out of it. */
+/** The class compiled from a learner's program, and the snippets ({@link Part}s) that had to be left out of that class. */
 public final class ProgramClass {
     private final String name;
     private final ProgramParts parts;
@@ -26,11 +26,11 @@ public final class ProgramClass {
     private final Optional<ClassSource> source;
     private final List<ClassFile> classes;
 
-    /** The lines of helpers get numbers above this one. */
+    /** In stack traces, code from outside the program's file (a helper) gets line numbers above this number. */
     private final int lastLineOfFile;
 
     /**
-     * @param excluded the parts that have an error, and those that use them
+     * @param excluded the parts that have an error, and the parts that use those
      * @param source empty if no member is left
      */
     ProgramClass(
@@ -74,7 +74,7 @@ public final class ProgramClass {
         return types;
     }
 
-    /** The parts that are neither members nor snippets, and have no error of their own. */
+    /** The parts that are left out although they have no error: they use a broken part, or were replaced by a later declaration. */
     public List<Part> skipped() {
         List<Part> skipped = new ArrayList<>(excluded);
         skipped.removeIf(
@@ -105,7 +105,7 @@ public final class ProgramClass {
     /**
      * The class files to load, including the {@link PromptFacade}.
      *
-     * @param clients maps {@code zk} and {@code admin} to the name of the snippet class that holds the prompt's variable
+     * @param clients maps {@code zk} and {@code admin} to the name of the JShell class that holds the prompt's variable of that name
      */
     public List<ClassFile> classFiles(Map<String, String> clients) {
         String fileName = parts.draft().fileName();
@@ -138,7 +138,7 @@ public final class ProgramClass {
                 .map(part -> new SnippetLine(part.text(), line - 1 - part.line().getAsInt()));
     }
 
-    /** The errors that the members have in another release of Java. */
+    /** The errors that the members have when they are compiled for another Java release. */
     public List<Result.Rejected> errorsIn(SourceCompiler release) {
         return source.map(text ->
                         List.copyOf(PartError.rejections(release.javac(List.of(text), new ArrayList<>()).stream()
