@@ -2,7 +2,13 @@ package quorumbook.labs.search.run;
 
 import quorumbook.labs.search.FailedCase;
 
-/** A search without its scenarios and claims. The kit's {@code Search} explains the settings. */
+/**
+ * The settings of a fault search. The authors' class {@code Search} sets them.
+ *
+ * @param phase the search's name
+ * @param startsEarly whether its cases without faults, which mostly wait, start in the background once the first search has passed
+ * @param independent whether its cases use only their own znodes and topics, and so may run in parallel with other such searches
+ */
 public record SearchSpec(String phase, Strategy strategy, int parallelism, boolean startsEarly, boolean independent) {
     public static final int DEFAULT_PARALLELISM = 8;
 
