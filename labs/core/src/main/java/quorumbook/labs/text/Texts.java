@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Composes English texts, and remembers how each was composed. The released API passes plain strings, which are stored, hashed and
- * compared, so the template is kept beside the string object. An equal string from a learner or a server is another object, and
- * has no template. Neither has the result of {@code +} or {@code substring}.
+ * Builds English messages from templates, and remembers each template for later translation. The released API passes plain strings, which
+ * are stored, hashed and compared, so a map associates the template with the string's identity. An equal string from a learner or a server
+ * is a different object, so it has no template. The result of {@code +} or {@code substring} has no template either.
  */
 public final class Texts {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
@@ -21,13 +21,13 @@ public final class Texts {
 
     private Texts() {}
 
-    /** @param template the separator, if the arguments are a list */
+    /** @param template a text with placeholders such as {0}, or the separator if {@code isList} is true */
     public record Source(String template, List<String> arguments, boolean isList) {
         public Source {
             arguments = List.copyOf(arguments);
         }
 
-        /** At least the length of {@link #text}, without composing it. */
+        /** An upper bound for the length of {@link #text}, computed without building the text. */
         public long maxLength() {
             if (isList) {
                 return arguments.stream()
@@ -44,7 +44,7 @@ public final class Texts {
                             .sum();
         }
 
-        /** A new string, for which {@link Texts#sourceOf} returns this. */
+        /** Builds the text as a new string object, for which {@link Texts#sourceOf} returns this record. */
         public String text() {
             String text = new String(isList ? String.join(template, arguments) : fill(template, arguments));
             SOURCES.put(text, this);
@@ -52,7 +52,7 @@ public final class Texts {
         }
     }
 
-    /** Replaces {@code {0}} to {@code {9}}. Without arguments, it marks a word or a stored text as translatable. */
+    /** Fills in the placeholders {@code {0}} to {@code {9}}. Without arguments, it only marks the text as translatable. */
     public static String of(String template, @Nullable Object... arguments) {
         List<String> texts = new ArrayList<>();
         for (Object argument : arguments) {
@@ -61,7 +61,7 @@ public final class Texts {
         return new Source(template, texts, false).text();
     }
 
-    /** A collection is listed with commas, or as "none". */
+    /** Formats a template's argument. A collection becomes a comma-separated list, or "none" if it is empty. */
     public static String argument(@Nullable Object value) {
         if (value instanceof Collection<?> items) {
             return items.isEmpty() ? Texts.of("none") : join(", ", items);
@@ -93,7 +93,7 @@ public final class Texts {
         return new String(text).intern() == text;
     }
 
-    /** A literal of several words. A single word is often an id or a value, which must stay as it is. */
+    /** Whether the text is a string literal of several words. A single word is often an id or a value, which is not translated. */
     public static boolean isPhrase(String text) {
         return text.indexOf(' ') >= 0 && isLiteral(text);
     }

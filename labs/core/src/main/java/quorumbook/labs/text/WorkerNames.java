@@ -2,7 +2,7 @@ package quorumbook.labs.text;
 
 import java.util.List;
 
-/** The names of workers that are shown in the learner's language. Commands and stored data use the English ones. */
+/** Makes workers' names translatable, for display in the learner's language. Commands and stored data use the English names. */
 public final class WorkerNames {
     private static final List<String> TEMPLATES = List.of(
             "caller {0}",
@@ -41,7 +41,7 @@ public final class WorkerNames {
 
     private WorkerNames() {}
 
-    /** An equal text that remembers its template, if it has one. */
+    /** Returns an equal string that {@link Texts} can translate, or the name itself if it is not a known worker name. */
     public static String translatable(String name) {
         int number = name.lastIndexOf(' ') + 1;
         int template = TEMPLATES.indexOf(name.substring(0, number) + "{0}");

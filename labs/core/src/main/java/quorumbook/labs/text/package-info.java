@@ -1,4 +1,4 @@
-/** English texts that remember their templates, so that they can be translated when they are shown. */
+/** Messages in English that are associated with their templates, so that they can be translated when they are shown. */
 @NullMarked
 package quorumbook.labs.text;
 
