@@ -8,7 +8,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.program.Program;
 
-/** Describes the end of a worker's call as an event. */
+/** Converts the end of a call of the learner's code (a result, an exception, an exit or a timeout) into a history event. */
 public final class CallEvents {
     private static final Set<String> CONNECTION_ERRORS = Set.of(
             "ConnectionLossException",
@@ -49,7 +49,7 @@ public final class CallEvents {
         return new Event.Called(at, worker, call.method(), Event.CallEnd.TIMED_OUT, "", Optional.of(waited));
     }
 
-    /** JShell shows a string as a literal. */
+    /** Removes the quotes and escapes with which JShell prints a string value. Other values are returned unchanged. */
     private static String unquoted(String shown) {
         return shown.matches("(?s)\"(?:[^\"\\\\]++|\\\\[\"\\\\nrtbf0-7])*+\"")
                 ? shown.substring(1, shown.length() - 1).translateEscapes()

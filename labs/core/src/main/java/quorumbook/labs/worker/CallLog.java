@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ClientCall;
 
-/** Chooses which of a worker's calls a history keeps. */
+/** Limits how many of a worker's Kafka client calls are stored in a history. */
 final class CallLog {
     private static final int MAX_CALLS = 150;
     private static final int MAX_MERGED = 30;
 
     private CallLog() {}
 
-    /** The calls in their state at {@code end}. If there are too many, the last are kept, and similar earlier ones are merged. */
+    /** The calls in their state at {@code end}. If there are too many, the last calls are kept, and similar earlier calls are merged. */
     static List<Event.ClientCalled> until(Instant end, List<Event.ClientCalled> calls) {
         List<Event.ClientCalled> all = calls.stream()
                 .filter(each -> !each.at().isAfter(end))
@@ -46,7 +46,7 @@ final class CallLog {
                         call.thread()));
     }
 
-    /** Reports are dropped: a report finds its source line through its individual call, so a merged call would be useless. */
+    /** Merges similar calls. Calls of {@code report} are dropped: they only give each report its source line, so merging is useless. */
     private static Collection<Event.ClientCalled> merged(List<Event.ClientCalled> calls) {
         Map<ClientCall.Key, Event.ClientCalled> merged = new LinkedHashMap<>();
         calls.stream()

@@ -11,7 +11,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.program.NotRunnableException;
 
-/** Makes one call in each worker, and lets their reads of a path advance in lockstep. */
+/** Makes workers race: starts one call in each, and delays replies so that their reads of a path advance in lockstep. */
 public final class Race {
     /** Longer than a correct program needs between two reads, and far shorter than a session timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

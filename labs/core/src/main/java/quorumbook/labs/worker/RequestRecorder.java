@@ -6,7 +6,7 @@ import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.fault.Handshake;
 import quorumbook.labs.fault.Interceptor;
 
-/** Records the requests of a worker in a scripted trial, as a search does, but injects no disturbances. */
+/** Records the requests of a worker in a scripted trial. Unlike a fault search, it injects no faults. */
 public final class RequestRecorder implements Interceptor {
     /** A program that sends requests in a loop must not fill the history. */
     private static final int MAX_REQUESTS = 200;

@@ -13,8 +13,9 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ProgramLog;
 
 /**
- * Finds the line and the thread that sent each request of a worker. The xid identifies a request of one client. A worker's clients
- * use the same xids, and a lost connection drops requests, so there may be several candidates. They must then all agree.
+ * Finds the source line and the thread that sent each ZooKeeper request of a worker. Requests are matched by their xid (ZooKeeper's request
+ * number). A worker's clients use the same xids, and a lost connection drops requests, so there may be several matches. A line or thread is
+ * then used only if all matches agree on it.
  */
 final class RequestSources {
     private RequestSources() {}

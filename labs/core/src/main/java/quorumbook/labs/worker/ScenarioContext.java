@@ -14,7 +14,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Faults;
 import quorumbook.labs.history.Event;
 
-/** The state that the workers of one run of a scenario share: the history, the output, and the ways to wait and to end early. */
+/** The state that the workers of one run of a scenario share: the history and the output. It also has methods to wait and abort. */
 public class ScenarioContext {
     private final Bench bench;
     private final TrialOutput output;
@@ -41,10 +41,13 @@ public class ScenarioContext {
         bench.journal().note(event);
     }
 
-    /** Describes a step of the scenario for the failing example of a search. Outside a search, it does nothing. */
+    /** Adds a step of the scenario to the timeline of a fault search's case. Outside a fault search, it does nothing. */
     public void describe(String template, Object... arguments) {}
 
-    /** Every wait for the program whose timeout is a failure goes through here, since a case adjusts such timeouts. */
+    /**
+     * Polls until the condition holds or the timeout passes. Use it whenever a timeout fails the program, because a fault search overrides
+     * this method to adjust such timeouts.
+     */
     public <T> Eventually.Sight<T> poll(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
@@ -57,7 +60,7 @@ public class ScenarioContext {
         }
     }
 
-    /** Runs the action during the fault. Returns false if the fault was on a worker's link, and affected none of its requests. */
+    /** Runs the action during the fault. Returns false if the fault was on a worker's proxy, and affected none of its requests. */
     public final boolean during(Fault fault, LabAction action) throws Exception {
         AtomicBoolean ran = new AtomicBoolean();
         try {

@@ -18,7 +18,7 @@ import quorumbook.labs.fault.Interceptor;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ProgramLog;
 
-/** Collects the logs of the workers of a trial or case. They stay out of its journal, so that no scenario or check sees them. */
+/** Collects the logs of the workers of a trial or case. They are kept apart from its events, so no scenario or check sees them. */
 public final class TrialOutput {
     /** A trial may call a method in a loop, and a failure shows only the last calls. */
     private static final int MAX_CALLS_OF_A_METHOD = 20;
@@ -53,7 +53,7 @@ public final class TrialOutput {
     }
 
     synchronized void add(String worker, ProgramLog log) {
-        // A later worker may have the same name.
+        // Remove the entry, because a later worker may have the same name.
         Instant end = Objects.requireNonNullElseGet(killed.remove(worker), clock::instant);
         List<Event.ClientCalled> calls = log.activity().calls().stream()
                 .map(each -> new Event.ClientCalled(each.getKey(), worker, each.getValue()))
@@ -87,12 +87,12 @@ public final class TrialOutput {
         return event;
     }
 
-    /** A trial keeps the output of one case, since the workers of all cases have the same names. */
+    /** Stores a case's output in place of the previous case's output, because the workers of all cases have the same names. */
     public synchronized void replaceCase(List<Event.Diagnostic> output) {
         ofCase = output;
     }
 
-    /** A scoring run keeps the output of each failing case. The cases ran in sequence, so the timestamps distinguish them. */
+    /** Adds a failing case's output when partial points are computed. Those cases ran in sequence, so timestamps distinguish them. */
     public synchronized void addCase(List<Event.Diagnostic> output) {
         events.addAll(output);
     }
@@ -104,7 +104,7 @@ public final class TrialOutput {
                 .toList();
     }
 
-    /** The same events, in which requests name the lines that sent them. */
+    /** Returns the same events, with the source line that sent each request added where it is known. */
     public synchronized List<Event> withSources(List<Event> history) {
         List<Event> located = history;
         for (Map.Entry<String, List<ProgramLog.Request>> worker : requests.entrySet()) {

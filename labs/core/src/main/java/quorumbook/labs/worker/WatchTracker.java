@@ -45,7 +45,8 @@ final class WatchTracker implements Interceptor {
         return handler.map(inner -> new ReplyHandler() {
             @Override
             public boolean passes(Reply reply) {
-                // A client sets a watch again after a reconnect only if it has got the reply.
+                // After a reconnect, a client restores a watch only if it received the reply to the request that set
+                // it.
                 boolean passes = inner.passes(reply);
                 if (passes && (reply.ok() || request.operation().equals("exists"))) {
                     track(request);

@@ -11,7 +11,7 @@ import quorumbook.labs.program.Report;
 public interface WorkerBackend {
     Programs programs();
 
-    /** The interceptor of the program's requests. Without one, the proxy does not decode Kafka requests. */
+    /** The interceptor of the program's requests. If it is empty, the proxy does not decode Kafka requests. */
     Optional<Interceptor> interceptor();
 
     boolean keepsOutput();
@@ -27,6 +27,6 @@ public interface WorkerBackend {
     /** @param kill stops the program without letting it close its clients */
     default void beforeClose(WorkerProxy proxy, Runnable kill) {}
 
-    /** Closes the links of a closed worker, now or later. */
+    /** Closes the proxy connections of a closed worker, immediately or later. */
     void release(ClientLinks links);
 }

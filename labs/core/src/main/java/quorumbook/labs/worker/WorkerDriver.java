@@ -16,7 +16,7 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
 import quorumbook.labs.text.WorkerNames;
 
-/** Starts, calls and ends one instance of the learner's program. The kit's {@code Worker} documents these operations. */
+/** Starts, calls and stops one instance of the learner's program. Exercises use it through the public class {@code Worker}. */
 public final class WorkerDriver implements AutoCloseable {
     private final ScenarioContext context;
     private final String name;
@@ -100,7 +100,7 @@ public final class WorkerDriver implements AutoCloseable {
             Reach reach = direct.orElseGet(
                     () -> new Reach(proxy.links().connectString(), proxy.links().bootstrapServers()));
             program = Optional.of(backend.programs().start(name, reach, next.java(), this::receive));
-            // A disturbance may have killed the worker before start() returned.
+            // An injected fault may have killed the worker before start() returned.
             if (closing) {
                 killQuietly();
             }
@@ -150,7 +150,7 @@ public final class WorkerDriver implements AutoCloseable {
         return end();
     }
 
-    /** An infrastructure failure also ends a wait, and {@link #end} then throws it. */
+    /** Whether the call has ended. An infrastructure failure also counts, and {@link #end} then throws that failure. */
     private boolean hasEnded() {
         try {
             return end().isPresent();

@@ -13,7 +13,7 @@ import quorumbook.labs.history.Waited;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.text.Texts;
 
-/** Compares what a worker does with what is expected, records that, and ends the trial if they differ. */
+/** Compares a worker's actual behaviour with the expected behaviour, records the result, and ends the trial if they differ. */
 public final class WorkerExpectations {
     public static final String BLOCKED = "still waiting";
 
@@ -102,7 +102,7 @@ public final class WorkerExpectations {
     }
 
     public void awaitReportOf(String what, Callable<?> expected) throws InterruptedException {
-        // The first report also waits for the JVM to start.
+        // The first report gets a longer timeout, because the JVM must start first.
         Duration timeout = reports.isEmpty() && worker.end().isEmpty() ? Timeouts.CALL : Timeouts.REACTION;
         awaitEqual(
                 Texts.of("the last report(\"{0}\", …)", what),

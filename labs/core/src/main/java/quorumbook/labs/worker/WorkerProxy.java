@@ -18,7 +18,7 @@ import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.program.Halt;
 import quorumbook.labs.text.Texts;
 
-/** The proxies between one worker and the servers, and the faults on them. They open at their first use. */
+/** The proxies between one worker and the servers, and the faults that they can inject. The proxies open on first use. */
 public final class WorkerProxy {
     private final ScenarioContext context;
     private final String name;

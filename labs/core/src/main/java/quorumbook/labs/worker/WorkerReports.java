@@ -12,7 +12,10 @@ import quorumbook.labs.program.Halt;
 import quorumbook.labs.program.Report;
 import quorumbook.labs.text.Texts;
 
-/** Receives one worker's {@code report} calls. The program waits in the call until {@link #receive} returns. */
+/**
+ * Receives the values that one worker sends to the trial by calling {@code report(what, value)}. The worker blocks in that call until
+ * {@link #receive} returns.
+ */
 public final class WorkerReports {
     public static final int MAX_RECORDED = 2_000;
 
@@ -89,7 +92,7 @@ public final class WorkerReports {
         return Optional.ofNullable(last.get(what));
     }
 
-    /** The value before the last one, if another thread's call of {@code report} had not returned when the last one began. */
+    /** The second-to-last value of this kind, if the last {@code report} call began while another thread's call had not returned. */
     public Optional<String> overlappedByLast(String what) {
         return Optional.ofNullable(overlapped.get(what));
     }
