@@ -12,7 +12,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import quorumbook.labs.history.Outcome;
 
-/** Converts a client's exception to an outcome: failed if it proves that the operation had no effect, and unknown otherwise. */
+/** Converts a client's exception to an outcome: failed if the exception proves that the operation had no effect, else unknown. */
 public final class ErrorClasses {
     private static final Set<Code> REFUSALS = EnumSet.of(
             Code.NODEEXISTS,

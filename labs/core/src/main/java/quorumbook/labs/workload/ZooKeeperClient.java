@@ -91,7 +91,7 @@ public final class ZooKeeperClient implements AutoCloseable {
         });
     }
 
-    /** Reads the znode's data from the client's server, without a sync. A successful outcome has the data as UTF-8 text, or "" if there is none. */
+    /** Reads the znode's data from the client's server, without a sync. A successful outcome has it as UTF-8 text ("" for null). */
     public Outcome read(String path) throws InterruptedException {
         return callAndRecord(Request.read(path), () -> {
             byte[] data = client.getData(path, false, null);
