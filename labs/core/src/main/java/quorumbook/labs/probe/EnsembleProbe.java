@@ -23,23 +23,26 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Settling;
 import quorumbook.labs.observe.Zxid;
 
-/** Reads the roles, votes and epochs of an ensemble once it has settled. Votes come from the server logs, so none is missed. */
+/**
+ * Reads the roles, votes and epochs of a ZooKeeper ensemble once it has settled, which means that no election is in progress. Votes come
+ * from the server logs, so no vote is missed. Each {@link Note} constant names a value that this probe records.
+ */
 public final class EnsembleProbe {
     public static final Note<Boolean> SETTLED = Note.flag("settled");
 
     /** A server's last epoch, from its disk. */
     public static final Note<Long> EPOCH = Note.number("epoch of ");
 
-    /** An epoch whose leader the server caught up with. */
+    /** An epoch in which the server joined the leader and caught up with it. */
     public static final Note<Long> JOINED = Note.number("epoch joined by ");
 
-    /** The server's log no longer goes back to its start. */
+    /** Whether the server's log no longer goes back to the start of the server's process. */
     public static final Note<Boolean> LOG_TRUNCATED = Note.flag("server log cut of ");
 
     /** For a server with a truncated log, its last zxid when it connected to the current leader, from that leader's log. */
     public static final Note<Zxid> FOUND_BY_LEADER = Note.zxid("zxid that the leader found on ");
 
-    /** In the situation of a prediction: a server's {@link #state}. */
+    /** A server's {@link #state}, as an entry of {@link #situation}. */
     public static final Note<String> STATE = Note.text("");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
@@ -47,7 +50,7 @@ public final class EnsembleProbe {
 
     private EnsembleProbe() {}
 
-    /** The state of each server, and whether they had settled, for {@code Lab.situation}. */
+    /** The state of each server, and whether the servers had settled. An exercise can return this from {@code Lab.situation}. */
     public static Map<String, String> situation(Bench bench) throws InterruptedException {
         Settled settled = settle(bench);
         Map<String, String> situation = new LinkedHashMap<>();
@@ -58,7 +61,7 @@ public final class EnsembleProbe {
         return situation;
     }
 
-    /** {@code leader}, {@code follower}, {@code looking}, {@code down}, {@code paused} and so on. */
+    /** The server's state as one word, such as {@code leader}, {@code follower}, {@code looking}, {@code down} or {@code paused}. */
     public static String state(ServerSight server) {
         boolean byRole = server.condition() == Condition.RUNNING || server.role() == Role.DOWN;
         return (byRole ? server.role().name() : server.condition().name()).toLowerCase(Locale.ROOT);
@@ -66,7 +69,10 @@ public final class EnsembleProbe {
 
     private record Settled(Observation observation, boolean inTime) {}
 
-    /** Also waits for the votes of looking servers, because a server reports that it is looking shortly before it logs its vote. */
+    /**
+     * Waits until the ensemble has settled and each server in the LOOKING state has logged a vote, or until a timeout. A server reports
+     * that state shortly before it logs its vote.
+     */
     private static Settled settle(Bench bench) throws InterruptedException {
         Eventually.Sight<Observation> observed = Settling.await(bench.cluster(), TIMEOUT);
         List<NodeSpec> looking = bench.cluster().spec().nodes().stream()
@@ -88,7 +94,7 @@ public final class EnsembleProbe {
                 .isPresent();
     }
 
-    /** The roles now, and each server's votes since it was last started. The kit's {@code Elections} queries these events. */
+    /** Returns events for the current roles, and for each server's votes since its last start. The kit's {@code Elections} queries them. */
     public static List<Event> inspect(Bench bench) throws InterruptedException {
         Settled settled = settle(bench);
         Instant now = bench.clock().instant();

@@ -56,7 +56,8 @@ public final class GroupProbe {
     }
 
     private List<String> ids() throws ExecutionException, InterruptedException, TimeoutException {
-        // Listing groups queries every broker, and waits for a paused one. Without this topic, there are no groups.
+        // Without the offsets topic there are no groups. Test this first, because listing groups waits for every
+        // broker, even a paused one.
         if (!get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
                 .contains(OFFSETS_TOPIC)) {
             return List.of();

@@ -24,13 +24,13 @@ public record GroupStatus(String id, String protocol, String state, List<Member>
             partitions = List.copyOf(partitions);
         }
 
-        /** The numbers of its partitions, sorted. */
+        /** The numbers of the member's partitions, sorted. */
         public List<Integer> numbers() {
             return partitions.stream().map(TopicPartition::partition).sorted().toList();
         }
     }
 
-    /** @param end the high watermark; empty if the partition's leader did not report it */
+    /** The group's position in one partition. {@code end} is the high watermark, or empty if the partition's leader did not report it. */
     public record Progress(TopicPartition partition, OptionalLong committed, OptionalLong end) {
         public OptionalLong lag() {
             return committed.isPresent() && end.isPresent()

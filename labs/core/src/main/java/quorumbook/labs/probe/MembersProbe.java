@@ -15,7 +15,7 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Settling;
 
-/** Reads the members of a reconfigurable ensemble, once each running server has taken its role. */
+/** Reads the members of a reconfigurable ZooKeeper ensemble, once each running server has the role that the configuration gives it. */
 public final class MembersProbe {
     /** The members at the time of a check. */
     public static final Note<Members> MEMBERS = note("voters and observers");
@@ -27,13 +27,13 @@ public final class MembersProbe {
 
     private MembersProbe() {}
 
-    /** @param observation has no leader if too few voters run */
+    /** The members, and the observation in which the servers had settled. The observation has no leader if too few voters run. */
     public record Settled(Members members, Observation observation) {}
 
     /**
      * Waits up to 45 s until the servers have settled in the roles that the configuration gives them.
      *
-     * @throws Trouble if they do not
+     * @throws Trouble if the servers do not settle in that time
      */
     public static Settled await(Cluster cluster) throws InterruptedException {
         try (ClusterWatch watch = ClusterWatch.over(cluster)) {
@@ -60,7 +60,7 @@ public final class MembersProbe {
         };
     }
 
-    /** Stored as {@code zk1 zk2 zk3; zk4}. */
+    /** Creates a note, a named value in the history, that stores the voters and then the observers, such as {@code zk1 zk2 zk3; zk4}. */
     private static Note<Members> note(String name) {
         return new Note<>(
                 name,

@@ -7,14 +7,14 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.config.MetricsAgent;
 
-/** Reads the JMX metrics that an exercise has requested with {@code ServerSettings.withMetrics}. They are up to 0.2 s old. */
+/** Reads the JMX metrics that an exercise has requested with {@code ServerSettings.withMetrics}. The values are up to 0.2 s old. */
 public final class MetricsProbe {
     private MetricsProbe() {}
 
     /**
-     * The sum of that attribute over the published MBeans; empty if none has it.
+     * The sum of the attribute over the selected MBeans; empty if no selected MBean has the attribute.
      *
-     * @param namePart selects the MBeans whose object name contains it
+     * @param namePart selects the published MBeans whose object name contains this text
      */
     public static Optional<Double> sum(Cluster cluster, NodeId node, String namePart, String attribute) {
         return cluster.dataFile(node, MetricsAgent.FILE)

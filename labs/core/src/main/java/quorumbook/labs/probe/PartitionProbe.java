@@ -24,8 +24,8 @@ import quorumbook.labs.observe.BrokerMetadata;
 import quorumbook.labs.text.Texts;
 
 /**
- * Reads partition 0 of a topic: its leader, leader epoch and ISR, and the offsets of each replica. It asks only running brokers, so
- * unlike {@link ReplicaProbe} it is not delayed by a paused one.
+ * Reads partition 0 of a topic: its leader, leader epoch and in-sync replicas (ISR), and the offsets of each replica. It queries only
+ * running brokers, so unlike {@link ReplicaProbe} it is not delayed by a paused broker.
  */
 public record PartitionProbe(Bench bench, String topic) {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
@@ -44,8 +44,8 @@ public record PartitionProbe(Bench bench, String topic) {
     /**
      * Waits until the partition meets the condition.
      *
-     * @param goal completes "the topic did not …"
-     * @throws ClusterException after 45 s
+     * @param goal the condition as a verb phrase, for the error message "Topic … did not …"
+     * @throws ClusterException if no broker runs, or after 45 s
      */
     public Event.PartitionSeen await(String goal, Predicate<Event.PartitionSeen> condition)
             throws InterruptedException {
@@ -73,7 +73,10 @@ public record PartitionProbe(Bench bench, String topic) {
                         && endsAt(seen, highWatermark(seen)));
     }
 
-    /** For {@code isAtRest}: whether the ISR consists of the replicas on running brokers, if there are any. */
+    /**
+     * Whether the ISR consists of the replicas on running brokers. Also true if no broker runs or the topic does not exist. An exercise can
+     * use this in {@code isAtRest}.
+     */
     public boolean isSettled() throws IOException {
         return runningBrokers().isEmpty() || read().map(this::hasRunningIsr).orElse(true);
     }
@@ -114,7 +117,9 @@ public record PartitionProbe(Bench bench, String topic) {
         return observed.value();
     }
 
-    /** A broker that was just resumed or restarted reports outdated metadata, so all running brokers have to agree. */
+    /**
+     * Reads the partition. All running brokers must agree, because a broker that was just resumed or restarted reports outdated metadata.
+     */
     private Optional<Event.PartitionSeen> read() throws IOException {
         Map<Integer, Endpoint> brokers = runningBrokers();
         Set<BrokerMetadata> views = new HashSet<>();

@@ -19,7 +19,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.BrokerMetadata;
 import quorumbook.labs.text.Texts;
 
-/** Reads where the replicas of topics are, which of them are in sync, and which brokers run. */
+/** Reads which brokers store the replicas of a topic, which replicas are in sync, and which brokers run. */
 public record ReplicaProbe(Bench bench) {
     /** The brokers that do not run, or are paused or isolated. */
     public List<NodeId> brokersDown() {
@@ -64,7 +64,7 @@ public record ReplicaProbe(Bench bench) {
     /**
      * Waits until every partition of the topics has a leader and meets the condition, and returns the partitions.
      *
-     * @param goal completes "the topic did not …"
+     * @param goal the condition as a verb phrase, for the error message "Topic … did not …"
      * @throws ClusterException after the timeout
      */
     public List<Event.PartitionSeen> await(

@@ -28,12 +28,12 @@ public final class SessionProbe {
         return new Event.SessionsSeen(clock.instant(), alive);
     }
 
-    /** The data watches on zk1. */
+    /** The data watches on the first server, zk1. */
     public static Watches watches(Cluster cluster) {
         return Watches.of(ask(cluster, "wchp"));
     }
 
-    /** The number of child watches on zk1. A server reports only their number, and not their paths. */
+    /** The number of child watches on zk1. A server does not report the paths of child watches. */
     public static long childWatches(Cluster cluster, Watches dataWatches) {
         return dataWatches
                 .onChildren(ask(cluster, "mntr"))

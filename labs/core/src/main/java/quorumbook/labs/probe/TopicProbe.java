@@ -42,7 +42,7 @@ import quorumbook.labs.text.Texts;
 
 /** Reads a topic's description, settings, offsets and records with Quorumbook's own clients. */
 public final class TopicProbe {
-    /** The most records that are read from a topic. It is more than any exercise needs, and few enough to read in a second. */
+    /** The maximum number of records to read from a topic. It is more than any exercise needs, and few enough to read in a second. */
     public static final int MOST_ENTRIES = 10_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -95,8 +95,8 @@ public final class TopicProbe {
     }
 
     /**
-     * Tests the broker's partition count against the controller's, with a validate-only request for one more partition. The controller
-     * rejects the request if the topic already has that many.
+     * Whether the partition count that a broker reported differs from the controller's. Sends a validate-only request for one more
+     * partition, which the controller rejects if the topic already has that many partitions or does not exist.
      */
     private static boolean isOutdated(Admin admin, Event.TopicSeen seen)
             throws ExecutionException, InterruptedException {
@@ -122,7 +122,7 @@ public final class TopicProbe {
         return setting(admin, topic, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
     }
 
-    /** The value that applies to the topic: its own, or the brokers' default. */
+    /** The value of the setting that applies to the topic: the topic's own value, or else the brokers' default. */
     public static String setting(Admin admin, String topic, String name)
             throws ExecutionException, InterruptedException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
@@ -165,7 +165,7 @@ public final class TopicProbe {
         return new Event.LogSeen(clock.instant(), topic.topic(), entries);
     }
 
-    /** What a {@code read_committed} consumer gets from the topic now. */
+    /** The records that a {@code read_committed} consumer gets from the topic now. */
     public static List<TopicRecord> committed(Bench bench, String topic)
             throws ExecutionException, InterruptedException {
         return records(

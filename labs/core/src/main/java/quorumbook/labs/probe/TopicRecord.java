@@ -13,7 +13,7 @@ import quorumbook.labs.history.Event;
  * A record of a topic, decoded as UTF-8.
  *
  * @param value empty for a tombstone
- * @param headers the last value of each name
+ * @param headers by name. If a header name occurs several times, the map has its last value.
  */
 public record TopicRecord(
         int partition, long offset, Optional<String> key, Optional<String> value, Map<String, String> headers) {
