@@ -5,11 +5,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A point at which a trial blocks a worker. The sink of the worker's reports calls {@link #standStill}, so the worker's {@code report} call
- * does not return until the trial calls {@link #goOn}. A halt can be released only once. Thread-safe.
+ * A point at which a trial blocks a worker. The trial's handler for the worker's {@code report} calls invokes {@link #standStill}, so
+ * {@code report} does not return until the trial calls {@link #goOn}. A halt can be released only once. Thread-safe.
  */
 public final class Halt {
-    /** Longer than any trial. It prevents a worker from being blocked forever. */
+    /** Prevents a worker from being blocked forever. It is longer than any trial. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
     private final CountDownLatch released = new CountDownLatch(1);
@@ -23,7 +23,8 @@ public final class Halt {
         try {
             return released.await(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
-            // Stopping the worker interrupts this thread, and must also end the wait inside its report.
+            // Stopping the worker interrupts this thread. Treat that as a release, so that the worker's report call can
+            // end.
             Thread.currentThread().interrupt();
             return true;
         }

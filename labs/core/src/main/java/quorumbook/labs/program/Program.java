@@ -7,7 +7,10 @@ import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.text.Texts;
 
-/** A worker: one running instance of the learner's program. It has its own JVM, unless a {@link SharedJvm} started it. */
+/**
+ * A worker: one running instance of the learner's program. It has its own JVM, unless a {@link SharedJvm} started it. "The call" is the
+ * Java expression or statement that the worker was started to run.
+ */
 public interface Program extends AutoCloseable {
     /** The worker's name in the history, such as {@code "worker 1"}. */
     String client();
@@ -35,8 +38,8 @@ public interface Program extends AutoCloseable {
     String printed();
 
     /**
-     * The worker's output and exceptions so far. This may wait for the worker's JVM. If that JVM does not answer, the last entries are
-     * missing.
+     * The worker's output and exceptions so far. This method may wait for the worker's JVM. If that JVM does not answer, the last entries
+     * are missing.
      */
     default ProgramLog log() {
         return ProgramLog.EMPTY;
@@ -48,12 +51,12 @@ public interface Program extends AutoCloseable {
     }
 
     /**
-     * Makes the synchronous ZooKeeper call that gets the next reply return only after the client's watchers have run. Only an instance
-     * in a {@link SharedJvm} does this.
+     * Delays the return of the synchronous ZooKeeper method that gets the next reply, until the client's watchers have run. It has an
+     * effect only on a worker in a {@link SharedJvm}.
      */
     default void delayReturn() {}
 
-    /** Makes the report that is being handled throw an exception in the program. Only an instance in a {@link SharedJvm} does this. */
+    /** Makes the program's {@code report} call that the trial is handling throw an exception. Works only in a {@link SharedJvm}. */
     default void failReport() {}
 
     /** Kills the worker's JVM with SIGKILL, and returns when the process has exited. */

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /** Starts workers, which are instances of the learner's program. Each worker has all definitions that the learner has made so far. */
 public interface Programs {
-    /** Refuses to start any worker. It is used where the learner's code is not available. */
+    /** An implementation that refuses to start any worker. It is used where the learner's code is not available. */
     Programs NONE = (client, reach, call, sink) -> {
         throw new NotRunnableException("nobody runs the learner's programs here");
     };
@@ -16,8 +16,8 @@ public interface Programs {
      *
      * @param client the worker's name in the history, such as {@code "worker 1"}
      * @param call a Java expression or statement that uses the learner's definitions, such as {@code increment("/counter")}
-     * @param sink receives the worker's reports, one at a time. The worker continues when the sink returns, so the sink decides how long
-     *     the worker is blocked in its report.
+     * @param sink receives the worker's calls of the predefined method {@code report}, one at a time. The worker is blocked in each such
+     *     call until the sink returns.
      * @throws NotRunnableException if the learner's definitions do not allow this call, which is the learner's mistake
      * @throws quorumbook.labs.cluster.ClusterException if an infrastructure failure prevents the start
      */

@@ -1,19 +1,19 @@
 package quorumbook.labs.program;
 
 /**
- * Starts programs as instances in one JVM, each with its own variables, threads and clients. An instance starts in milliseconds.
- * It cannot be paused, and {@link Program#kill} only stops its code: disconnect it first to make that a crash.
+ * Starts workers in one shared JVM, each with its own variables, threads and clients. Such a worker starts in milliseconds. It cannot be
+ * paused, and {@link Program#kill} only stops its code. To simulate a crash, cut the worker's connections before killing it.
  */
 public interface SharedJvm extends Programs, AutoCloseable {
     /**
-     * Returns a view that starts all its workers in the same JVM as its first one. That first worker must outlive the others. Without this
-     * view, a JVM that is full is usually replaced by a new one.
+     * Returns a view that starts all its workers in the same JVM as its first worker. That first worker must outlive the other workers.
+     * Without this view, a JVM that has started its maximum number of workers is usually replaced by a new JVM.
      */
     default Programs pinned() {
         return this;
     }
 
-    /** Ends the JVM, with all of its instances. */
+    /** Stops the JVM, with all of its workers. */
     @Override
     void close();
 }
