@@ -21,9 +21,9 @@ import quorumbook.labs.reset.Reset.NotEmptyException;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * Prepares Kafka in ZooKeeper mode for another attempt, if the last one only stopped brokers and changed controllers.
- * Unlike a {@link Reset} it starts brokers and takes seconds, so it runs in the background. Any other change makes the
- * cluster not reusable.
+ * Prepares a Kafka cluster in ZooKeeper mode for another attempt, if the previous attempt only stopped brokers and changed controllers. Any
+ * other change makes the cluster not reusable. Unlike a {@link Reset}, a recovery starts brokers and takes seconds, so it runs in the
+ * background.
  */
 public final class BrokerRecovery {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -39,7 +39,7 @@ public final class BrokerRecovery {
         this.before = before;
     }
 
-    /** Records the initial state of the znodes. Call it before the learner's first line. Empty unless Kafka runs in ZooKeeper mode. */
+    /** Records the initial state of the znodes. Call it before the learner types anything. Empty unless Kafka runs in ZooKeeper mode. */
     public static Optional<BrokerRecovery> from(Bench bench) throws KeeperException, InterruptedException {
         return bench.cluster().spec() instanceof KafkaOnZooKeeper
                 ? Optional.of(new BrokerRecovery(bench, readZnodes(bench)))
@@ -47,8 +47,8 @@ public final class BrokerRecovery {
     }
 
     /**
-     * Recovers the cluster. Call it when the attempt is over and the learner's clients are closed. It also closes the bench's clients.
-     * Epochs are not reset.
+     * Recovers the cluster, and closes the bench's clients. Call it when the attempt is over and the learner's clients are closed. Kafka's
+     * epochs are not reset.
      */
     public ResetResult recover() throws InterruptedException {
         // Closing the bench's clients removes the attempt's watches, so no more events are added to its history.
@@ -78,7 +78,7 @@ public final class BrokerRecovery {
         Readiness.confirm(cluster, START_TIMEOUT);
         Set<Integer> brokers = runningBrokers();
         FeatureAndLoggerLevels levels = FeatureAndLoggerLevels.of(recoveryBench.admin(), brokers);
-        // Use the topics from ZooKeeper, because a broker that has just started does not list any.
+        // Take the topic names from the znodes, because a broker that has just started does not list any topics.
         KafkaCleaner.dropTopics(recoveryBench.admin(), before.topics());
         if (!Eventually.holds(DELETION_TIMEOUT, () -> hasNoTopic(recoveryBench.zooKeeper()))) {
             throw new NotEmptyException("a topic was still in the tree after " + DELETION_TIMEOUT.toSeconds() + " s");

@@ -32,7 +32,7 @@ record DynamicBrokerSettings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<
                 admin, brokers, admin.describeConfigs(resources).all());
     }
 
-    /** @throws NotEmptyException if a changed setting still exists after the timeout */
+    /** Deletes the changed settings. Throws {@link NotEmptyException} if a changed setting still exists after the timeout. */
     void drop(Duration timeout) throws ExecutionException, InterruptedException, NotEmptyException {
         Map<ConfigResource, Collection<AlterConfigOp>> removals = new HashMap<>();
         changed()

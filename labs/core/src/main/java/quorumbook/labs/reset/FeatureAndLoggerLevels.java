@@ -15,12 +15,15 @@ import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.reset.Reset.NotEmptyException;
 
 /**
- * The levels of Kafka's features and loggers, which Kafka's tools can change while brokers run. Different feature levels change elections,
- * groups and commits, and possibly the voters. A verbose logger makes a broker slow. It is not proven that restoring a level undoes all its
- * effects, so a cluster with a changed level is not reused.
+ * The levels of Kafka's features and loggers, which Kafka's tools can change while brokers run. A feature level affects elections, groups,
+ * commits, and possibly which controllers vote. A verbose logger makes a broker slow. It is not proven that restoring a level undoes all
+ * its effects, so a cluster with a changed level is not reused.
  */
 record FeatureAndLoggerLevels(KafkaFuture<FeatureMetadata> features, KafkaFuture<Map<ConfigResource, Config>> loggers) {
-    /** This feature is at level 0 while the voters are listed in the configuration. A new cluster has all others at their highest level. */
+    /**
+     * This feature is at level 0 while the configuration lists the voting controllers. A new cluster has all other features at their
+     * highest level.
+     */
     private static final String KRAFT_VERSION = "kraft.version";
 
     /** The levels that occur in the log configuration with which brokers start. */
@@ -36,7 +39,7 @@ record FeatureAndLoggerLevels(KafkaFuture<FeatureMetadata> features, KafkaFuture
                 admin.describeConfigs(loggers).all());
     }
 
-    /** @throws NotEmptyException if a level differs from that of a new cluster */
+    /** Throws {@link NotEmptyException} if a level differs from the level that a new cluster has. */
     void verifyUnchanged() throws ExecutionException, InterruptedException, NotEmptyException {
         Optional<String> feature = changed(features.get());
         Optional<String> logger = changed(loggers.get().values());

@@ -49,7 +49,7 @@ final class KafkaCleaner {
     /**
      * Cleans the cluster, and returns the evidence that it is clean.
      *
-     * @param faulted whether any action was applied to a server. If so, each broker must show that it replicates again.
+     * @param faulted whether a server was killed, paused or otherwise acted on. If so, each broker must show that it replicates again.
      */
     static List<String> clean(Admin admin, Cluster cluster, boolean faulted)
             throws ExecutionException, InterruptedException, NotEmptyException {
@@ -60,8 +60,8 @@ final class KafkaCleaner {
         Set<String> topics = faulted ? Set.of() : topicsKnownToAll(admin, brokers);
         dropGroups(admin, groups.get());
         if (topics.isEmpty()) {
-            // This also creates a topic. Its deletion is the additional metadata change that the verification below
-            // needs.
+            // This call also creates a topic. Deleting that topic is the metadata change that awaitMetadata waits for
+            // below.
             letEveryBrokerCatchUp(admin, brokers);
             topics = topics(admin);
         }
@@ -70,8 +70,8 @@ final class KafkaCleaner {
         dropGroupSettings(admin);
         dropTopics(admin, topics);
         dropQuotas(admin, quotas.get());
-        // A broker reports a change before it applies it. When it reports our last change, it has applied all of the
-        // learner's.
+        // A broker reports a metadata change before it applies that change. Once it reports this method's last change,
+        // it has applied all of the learner's changes.
         awaitMetadata(admin, brokers);
         DynamicBrokerSettings settings = DynamicBrokerSettings.of(admin, brokers);
         verifyNoReplicas(admin, brokers);
@@ -82,7 +82,9 @@ final class KafkaCleaner {
                 "no groups, no open transactions, no quotas, no changed settings, features or loggers");
     }
 
-    /** Sends the queries of {@link #clean} only as a warm-up, because a new broker takes ten times as long to describe its settings. */
+    /**
+     * Sends the queries of {@link #clean} as a warm-up, because a new broker describes its settings ten times slower than a warm broker.
+     */
     static void warmUp(Admin admin, Cluster cluster) {
         Set<Integer> brokers = brokers(cluster);
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
@@ -104,9 +106,9 @@ final class KafkaCleaner {
     }
 
     /**
-     * Waits until all brokers are registered. A restarted broker is accepted only after the controller has given up on its previous
-     * process. Until then, a list of groups lacks the groups that this broker coordinates, and a request to the broker itself waits for the
-     * whole request timeout.
+     * Waits until all brokers are registered. A restarted broker can register only after the controller's session with the broker's
+     * previous process has expired. Until then, a list of groups lacks the groups that this broker coordinates, and a request to the broker
+     * itself waits for the whole request timeout.
      */
     private static void awaitEveryBroker(Admin admin, Set<Integer> brokers)
             throws InterruptedException, NotEmptyException {
@@ -122,13 +124,14 @@ final class KafkaCleaner {
     }
 
     /**
-     * An open transaction would outlive its topics, and the offsets that it holds would block the next group of that name. Kafka
-     * cannot delete a transactional id, so the id stays listed.
+     * Aborts all open transactions. Such a transaction would outlive its topics, and its pending offset commits would block the next
+     * consumer group with the same name. Kafka cannot delete a transactional id, so the id stays listed.
      */
     private static void abortTransactions(Admin admin)
             throws ExecutionException, InterruptedException, NotEmptyException {
         ListTransactionsOptions ongoing = new ListTransactionsOptions().filterStates(Set.of(TransactionState.ONGOING));
-        // If its cached metadata lacks a restarted broker, the client (4.4.0) fails with "Unexpected key set".
+        // Retry, because the client (4.4.0) fails with "Unexpected key set" if its cached metadata lacks a restarted
+        // broker.
         Eventually.Sight<Collection<TransactionListing>> listed = Eventually.look(
                 TIMEOUT, () -> admin.listTransactions(ongoing).all().get(), any -> true);
         if (!listed.satisfied()) {
@@ -138,7 +141,8 @@ final class KafkaCleaner {
         List<String> ids =
                 listed.value().stream().map(TransactionListing::transactionalId).toList();
         if (!ids.isEmpty()) {
-            // The coordinator grants the new epoch only after it has written the abort markers.
+            // Fencing aborts the transactions. The coordinator replies with a new producer epoch only after it has
+            // written the abort markers.
             admin.fenceProducers(ids).all().get();
         }
     }
@@ -233,8 +237,8 @@ final class KafkaCleaner {
     }
 
     /**
-     * A restarted broker that replays a topic's creation and deletion together keeps its settings (Kafka 4.3.1,
-     * ConfigurationsDelta), and applies them to the next topic of that name. It does replay their explicit removal.
+     * Removes the topics' settings explicitly. Otherwise, a restarted broker that replays a topic's creation and deletion together keeps
+     * the topic's settings (Kafka 4.3.1, ConfigurationsDelta), and applies them to the next topic of that name.
      */
     private static void dropTopicSettings(Admin admin, Set<String> topics)
             throws ExecutionException, InterruptedException {
@@ -244,7 +248,7 @@ final class KafkaCleaner {
         dropSettings(admin, resources, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
     }
 
-    /** Deletes the settings of groups. They outlive their group, and can exist without one. */
+    /** Deletes the settings of groups. These settings outlive their group, and can be created without a group. */
     private static void dropGroupSettings(Admin admin) throws ExecutionException, InterruptedException {
         Collection<ConfigResource> groups = admin.listConfigResources(
                         Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions())
@@ -267,8 +271,8 @@ final class KafkaCleaner {
                             .get();
                 }
             } catch (ExecutionException e) {
-                // Ignore this for a topic: either the topic is already deleted, or its deletion will fail for the same
-                // reason.
+                // Ignore the failure for a topic: either the topic is already deleted, or its deletion will fail for
+                // the same reason.
                 if (described.getKey().type() != ConfigResource.Type.TOPIC) {
                     throw e;
                 }
@@ -292,7 +296,10 @@ final class KafkaCleaner {
                 .get();
     }
 
-    /** Queries each broker's log directories, because a broker removes a deleted topic only after it has learned of the deletion. */
+    /**
+     * Waits until no broker's log directories have a replica of a learner's topic. A broker removes the replicas of a deleted topic only
+     * after it has learned of the deletion.
+     */
     static void verifyNoReplicas(Admin admin, Set<Integer> brokers) throws InterruptedException, NotEmptyException {
         Eventually.Sight<Set<String>> left = Eventually.look(TIMEOUT, () -> replicas(admin, brokers), Set::isEmpty);
         if (!left.satisfied()) {

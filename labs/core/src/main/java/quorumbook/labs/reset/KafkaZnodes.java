@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import quorumbook.labs.history.Znode;
 
 /**
- * A snapshot of the znodes of Kafka 3.9, by path (kafka.zk.ZkData). Topics, groups, settings, quotas and features are all
- * stored there, so comparing two snapshots shows whether anything but brokers and controllers has changed.
+ * A snapshot of the znodes of Kafka 3.9, by path (kafka.zk.ZkData). Kafka stores topics, groups, settings, quotas and features in znodes,
+ * so comparing two snapshots shows whether anything except brokers and controllers has changed.
  */
 record KafkaZnodes(SortedMap<String, Znode> znodes) {
     /** The parents of a topic's znodes, which exist until the topic is completely deleted. */
@@ -42,7 +42,8 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
     }
 
     /**
-     * Describes the first change that neither an election nor a stopped broker explains, as a clause without a full stop.
+     * Describes the first change that prevents reusing the cluster, because neither an election nor a stopped broker explains it. The text
+     * is a clause without a full stop.
      *
      * @param running the ids of the brokers that are running
      */
@@ -91,7 +92,10 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
                 .map(registration -> registration.path() + " is not as its broker wrote it");
     }
 
-    /** A controller creates its znode and raises the epoch by one in one transaction (KafkaZkClient). */
+    /**
+     * Describes what is wrong with the controller's znodes, if anything. A controller creates its znode and increments the epoch in one
+     * transaction (KafkaZkClient).
+     */
     private Optional<String> controllerProblem() {
         Znode controller = znodes.get(CONTROLLER);
         Znode epoch = znodes.get(EPOCH);

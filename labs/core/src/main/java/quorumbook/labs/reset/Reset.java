@@ -12,7 +12,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 
 /**
  * Empties the cluster of a finished attempt, in a twentieth of the time that starting a new cluster takes. If a change cannot be undone, or
- * the result cannot be verified, the cluster is not reusable. So a new attempt never sees the data of an earlier one.
+ * the result cannot be verified, the cluster is not reusable. So a new attempt never sees the data of an earlier attempt.
  */
 public final class Reset {
     private Reset() {}
@@ -46,7 +46,7 @@ public final class Reset {
         }
     }
 
-    /** Warms new brokers up for their first reset while the attempt is running. It changes nothing, and does not wait. */
+    /** Sends queries to new brokers during the attempt, so that their first reset is faster. It changes nothing, and does not wait. */
     public static void warmUp(Bench bench) {
         if (!bench.cluster().bootstrapServers().isEmpty() && blocker(bench).isEmpty()) {
             KafkaCleaner.warmUp(bench.admin(), bench.cluster());
@@ -59,7 +59,8 @@ public final class Reset {
     }
 
     /**
-     * The reason why no cluster with this spec can be reset, as a clause without a full stop. If present, each attempt gets a new cluster.
+     * The reason why no cluster with this spec can be reset, as a clause without a full stop. Such a spec needs a new cluster for each
+     * attempt.
      */
     public static Optional<String> blocker(ClusterSpec spec) {
         return ReuseBlockers.ofSpec(spec);

@@ -20,8 +20,8 @@ import quorumbook.labs.history.History;
 /** Finds the changes of an attempt that a reset cannot undo, and that therefore forbid reusing the cluster. */
 final class ReuseBlockers {
     /**
-     * The actions after which a server runs again with the data that it had. Everything that remains of the attempt is in that data, and
-     * can be removed. For other actions this has not been shown.
+     * The actions after which a server runs again with the data that it had. All remaining effects of the attempt are in that data, so a
+     * reset can remove them. The other actions are not known to be safe in this way.
      */
     private static final Set<Verb> RECOVERABLE =
             Set.of(Verb.KILLED, Verb.STOPPED, Verb.PAUSED, Verb.STARTED, Verb.RESTARTED, Verb.RESUMED);
@@ -40,8 +40,9 @@ final class ReuseBlockers {
     }
 
     /**
-     * The first reason against reuse that remains after the stopped brokers are started again. Any action other than stopping or starting a
-     * broker may have brought a broker's session close to its timeout, so that it would expire during the next attempt.
+     * The first reason against reuse that would remain after the stopped brokers are started again. Any action other than stopping or
+     * starting a broker is such a reason. It may have brought a broker's ZooKeeper session close to its timeout, so that the session would
+     * expire during the next attempt.
      */
     static Optional<String> firstExceptStoppedBrokers(Bench bench) {
         return unproved(bench.history())
@@ -82,7 +83,7 @@ final class ReuseBlockers {
         return history.last(Event.Unproved.class).map(Event.Unproved::fault);
     }
 
-    /** Whether any action was applied to a server, even one from which it recovers. */
+    /** Whether any action, such as a kill or a pause, was applied to a server, even if the server recovers from that action. */
     static boolean wasFaulted(History history) {
         return proofs(history).findAny().isPresent();
     }

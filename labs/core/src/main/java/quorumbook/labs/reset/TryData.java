@@ -26,8 +26,8 @@ public final class TryData {
     private TryData() {}
 
     /**
-     * Repeats the deletion until nothing is found, because a client of the last run may still be writing, or a restarted server may not
-     * answer yet.
+     * Repeats the deletion until nothing is found or a timeout passes, because a client that was started earlier may still be writing, or a
+     * restarted server may not answer yet.
      *
      * @return the names that remain, or the reason why the deletion failed; empty if everything is deleted
      */
@@ -38,7 +38,7 @@ public final class TryData {
                 : left.failure().map(String::valueOf).or(() -> left.last().map(names -> String.join(", ", names)));
     }
 
-    /** Returns the names that it has found. */
+    /** Tries once to delete the znodes, topics and groups with matching names, and returns the names that it found. */
     private static List<String> deleteOnce(Bench bench) throws Exception {
         List<String> found = new ArrayList<>();
         if (!bench.cluster().connectString().isEmpty()) {
@@ -63,8 +63,8 @@ public final class TryData {
                 .filter(group -> NAME.matcher(group.groupId()).matches())
                 .toList();
         for (GroupListing group : groups) {
-            // A static or killed member stays until its session times out. No request can remove the members of a share
-            // group.
+            // Remove the members first: a static or killed member stays until its session times out. Share group
+            // members cannot be removed.
             boolean hasMembers = !group.groupState().equals(Optional.of(GroupState.EMPTY));
             if (hasMembers && !group.type().equals(Optional.of(GroupType.SHARE))) {
                 admin.removeMembersFromConsumerGroup(group.groupId(), new RemoveMembersFromConsumerGroupOptions())

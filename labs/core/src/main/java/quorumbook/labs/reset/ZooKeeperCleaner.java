@@ -28,7 +28,7 @@ final class ZooKeeperCleaner {
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration REPLY_TIMEOUT = Duration.ofMillis(500);
 
-    /** The count that a new server reports: the root under its two names, /zookeeper, /zookeeper/config and /zookeeper/quota. */
+    /** The znodes that a new server counts: the root twice (as "" and "/"), /zookeeper, /zookeeper/config and /zookeeper/quota. */
     private static final int ZNODES_OF_A_NEW_SERVER = 5;
 
     private ZooKeeperCleaner() {}
@@ -95,8 +95,8 @@ final class ZooKeeperCleaner {
                 listChildrenFirst(client, path + "/" + child, paths);
             }
         } catch (KeeperException.NoAuthException | KeeperException.NoNodeException e) {
-            // A znode whose children cannot be listed may still be deletable. The verification afterwards shows whether
-            // it was.
+            // A znode whose children cannot be listed may still be deletable. The verification afterwards finds the
+            // znode if it remains.
             paths.add(path);
             return;
         }
