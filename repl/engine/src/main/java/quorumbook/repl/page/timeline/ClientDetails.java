@@ -66,9 +66,7 @@ final class ClientDetails {
                 .orElse(summary);
     }
 
-    /**
-     * Finds a record that a worker reported as acknowledged and that the failed check refers to. Returns its value and its last send call.
-     */
+    /** The value and last send call of a record that a worker reported as acknowledged and that the failed check refers to. */
     private Optional<Map.Entry<String, Event.ClientCalled>> reportedSend() {
         Set<Long> operations = named.stream()
                 .filter(Event.Ended.class::isInstance)

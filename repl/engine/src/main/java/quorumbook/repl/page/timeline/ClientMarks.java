@@ -50,9 +50,7 @@ final class ClientMarks {
         return mergedStartIndices.contains(index);
     }
 
-    /**
-     * The events that share a timeline entry with this event: the event itself and, if an operation's start was merged into it, that start.
-     */
+    /** The events in this event's timeline entry: the event itself and, if an operation's start was merged into it, that start. */
     List<Event> eventsShownWith(Event event) {
         return event instanceof Event.Ended ended && mergedOperations.contains(ended.operation())
                 ? List.of(begun.get(ended.operation()), ended)

@@ -67,10 +67,7 @@ final class ClientText {
         return texts;
     }
 
-    /**
-     * Unless all clients have the setting, appends the source lines that created the clients with this setting. If those lines are unknown
-     * or ambiguous, appends the names of the clients' workers instead.
-     */
+    /** Unless all clients have the setting, appends the source lines, or else the workers, that created the clients which have it. */
     private static String withOwners(String setting, List<Event.ClientCreated> owners, List<Event.ClientCreated> all) {
         if (owners.size() == all.size()) {
             return setting;

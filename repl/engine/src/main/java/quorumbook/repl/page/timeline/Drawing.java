@@ -13,9 +13,7 @@ import java.util.Set;
  * wider. Each row is a small SVG with its label beside it as text, which the browser wraps.
  */
 public final class Drawing {
-    /**
-     * This many rows fit a laptop's screen. There are more only if the important rows, such as faults and the learner's actions, need them.
-     */
+    /** This many rows fit a laptop's screen. There are more only if important rows, such as faults and typed lines, need them. */
     private static final int USUAL_ROWS = 28;
 
     private static final int LANES_WIDTH = 520;

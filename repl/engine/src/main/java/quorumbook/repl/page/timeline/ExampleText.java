@@ -26,10 +26,7 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
     /** A line of code, truncated to fit one row, and the location by which the steps refer to it, such as "line 12". */
     public record Quote(SourceLine source, String place, String text) {}
 
-    /**
-     * Formats the failure at these event indices. The result has no lines unless a case of a fault search failed, or the failure is about
-     * calls that are not linearizable.
-     */
+    /** Formats the failure at these event indices. Has no lines unless a fault search failed, or calls are not linearizable. */
     public static ExampleText of(History history, List<Integer> failure, int rows) {
         List<Line> bars = CallBars.at(history, failure).map(CallBars::lines).orElse(List.of());
         int left = rows - bars.size();

@@ -22,9 +22,7 @@ final class Grouping {
     private final Ranking ranking;
     private final List<List<Moment>> groups = new ArrayList<>();
     private final Map<Outcome, List<Moment>> operations = new HashMap<>();
-    /**
-     * The group that the next server action may join. Minor entries, such as role changes, do not replace it unless a check failed at them.
-     */
+    /** The group that the next server action may join. A minor entry, such as a role change, replaces it only if a check failed. */
     private List<Moment> previous = new ArrayList<>();
 
     private record Outcome(Sign sign, List<String> broken) {}

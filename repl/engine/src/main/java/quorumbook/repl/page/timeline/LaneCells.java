@@ -5,10 +5,7 @@ import java.util.Optional;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 
-/**
- * Renders the cells of a timeline row in the terminal: the number and time of the row's entry ({@link Moment}), and one character for each
- * participant's column ({@link Lane}).
- */
+/** Renders the cells of a timeline row in the terminal: its number, its time, and a character for each participant's column (lane). */
 final class LaneCells {
     private final Timeline timeline;
     private final int laneWidth;

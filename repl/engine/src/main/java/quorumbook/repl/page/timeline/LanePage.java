@@ -51,10 +51,7 @@ public final class LanePage {
                 .then(NearbyActions.outside(timeline, first, last));
     }
 
-    /**
-     * Selects the lanes of an excerpt. Each lane's heading takes a row, so if there are many lanes, a lane without events in the excerpt is
-     * left out unless it belongs to a server or a lock holder.
-     */
+    /** If there are many lanes, drops those without events in the excerpt, except servers and lock holders: each heading takes a row. */
     private static List<Lane> lanesOfExcerpt(Timeline timeline, int first, int last) {
         if (timeline.lanes().size() <= FEW_LANES) {
             return timeline.lanes();

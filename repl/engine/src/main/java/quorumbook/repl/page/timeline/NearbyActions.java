@@ -11,9 +11,7 @@ final class NearbyActions {
 
     private NearbyActions() {}
 
-    /**
-     * Lists the actions outside the timeline entries numbered {@code first} to {@code last}. The page is empty if there is no such action.
-     */
+    /** Lists the actions outside the timeline entries numbered {@code first} to {@code last}. May return an empty page. */
     static Page outside(Timeline timeline, int first, int last) {
         List<SummaryRow> actions = Grouping.rows(timeline).stream()
                 .filter(row -> !Ranking.serverActions(row.first()).isEmpty())

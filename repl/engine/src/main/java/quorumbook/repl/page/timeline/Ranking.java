@@ -8,9 +8,7 @@ import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 
-/**
- * Decides how important each entry ({@link Moment}) of a timeline is. Failed checks are not considered here: {@link Grouping} ranks them.
- */
+/** Decides how important each entry ({@link Moment}) of a timeline is. Failed checks are ranked separately, by {@link Grouping}. */
 final class Ranking {
     private static final Set<Verb> SERVER_ACTIONS = Set.of(
             Verb.STARTED,
@@ -36,10 +34,7 @@ final class Ranking {
         }
     }
 
-    /**
-     * The index of the last server failure that was followed by votes. Of several failures without a new leader between them, only the
-     * first counts.
-     */
+    /** The index of the last server failure that was followed by votes. Further failures before the next new leader are ignored. */
     private static int lastElectionFrom(List<Moment> moments) {
         int from = 0;
         int lastFailure = 0;

@@ -136,9 +136,7 @@ final class ServerMarks {
         return marks;
     }
 
-    /**
-     * Whether the observation is out of date. An observation that overlapped an action on the server may show the state before that action.
-     */
+    /** Whether the observation is out of date. If it overlapped an action on the server, it may show the state before that action. */
     private boolean isStale(ServerSight observed, Instant at) {
         Proof last = proofs.get(observed.node());
         if (last == null || Duration.between(last.at(), at).compareTo(MAX_OBSERVATION_TIME) > 0) {

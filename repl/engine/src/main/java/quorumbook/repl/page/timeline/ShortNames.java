@@ -18,10 +18,7 @@ public final class ShortNames {
     private static final String SUFFIX = "-[0-9a-f]{4}-\\d{1,3}-\\d{1,4}\\b";
     private static final Pattern ZNODE = Pattern.compile("(?<![\\w-])/[\\w-]+");
 
-    /**
-     * Matches everything that is shortened. It is a single pattern, because otherwise a part of a UUID could be mistaken for the suffix
-     * that makes a path unique, as in {@code /orders-4f2a-1-17}.
-     */
+    /** All parts to shorten. A single pattern, because a UUID can contain what looks like a path's suffix: {@code /orders-4f2a-1-17}. */
     private static final Pattern PART = Pattern.compile("(?<uuid>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"
             + "|(?<id>[0-9a-f]{14,}+)(?![a-z])"
             + "|…?(?=\\d{10}\\b)0{5,8}(?<number>\\d{2,5})\\b"

@@ -170,8 +170,8 @@ final class StepColumns {
         String reply = names.apply(step.reply());
         String separator = step.text().startsWith("multi ") ? ", " : " \"";
         if (Columns.of(text) > width && text.contains(separator)) {
-            // Wrap instead of cutting out the middle. Otherwise a ZooKeeper multi request could seem to check the wrong
-            // version, and a write would lose its path.
+            // Wrap instead of cutting out the middle, which could hide a write's path, or pair a multi's path with the
+            // wrong version.
             return wrapped(step, separator);
         }
         String request = fitted(text, reply);
@@ -211,17 +211,12 @@ final class StepColumns {
         return step.source().map(this::place).orElse("");
     }
 
-    /**
-     * Formats a source location. A Java file is always named, because the program may have several files even if all steps come from one
-     * file.
-     */
+    /** Formats a source location. A Java file is always named, because the program may have more files than these steps use. */
     private String place(SourceLine line) {
         return hasSeveralFiles || line.file().endsWith(".java") ? sourceWithFile(line) : source(line);
     }
 
-    /**
-     * The line number or, for code typed at the prompt, which has no line numbers, the method's name. The timeline shows the code itself.
-     */
+    /** The line number, or the method's name for code typed at the prompt, which has no line numbers. The timeline shows the code. */
     private static String source(SourceLine line) {
         if (line.line() > 0) {
             return Translator.current().value(Message.of("line {0}", line.line()));

@@ -136,10 +136,7 @@ public final class SummaryPage {
         return below;
     }
 
-    /**
-     * The row's description, usually truncated to one line. A failed check, a server action and a data loss get two lines, because the end
-     * of their text matters.
-     */
+    /** The description, cut to one line. A failed check, server action or data loss gets two lines, as the end of its text matters. */
     private Span words(SummaryRow row) {
         boolean mayWrap = !row.broken().isEmpty()
                 || row.importance() == Importance.SERVER_ACTION

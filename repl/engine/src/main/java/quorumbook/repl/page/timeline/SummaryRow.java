@@ -38,10 +38,7 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
         return moments.stream().flatMap(moment -> moment.markIn(lane).stream()).findFirst();
     }
 
-    /**
-     * The number of the moment whose lane states are drawn below the row. A row of operations uses its first moment, because its later
-     * operations may overlap the following rows.
-     */
+    /** The moment whose lane states are drawn below the row. For operations it is the first, as later operations overlap later rows. */
     public int lastNumber() {
         return (first().operations() > 0 ? first() : moments.get(moments.size() - 1)).number();
     }

@@ -20,10 +20,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
     /** The name of an {@link Event.Noted} that holds a line which the learner typed. */
     public static final String TYPED = "typed by the learner";
 
-    /**
-     * The name under which a history stores the sentence that describes a log truncation. The note's subject is the broker that truncated
-     * its log.
-     */
+    /** The history entry that describes a Kafka log truncation in a sentence. Its subject is the broker that truncated its log. */
     public static final Note<String> DISCARDED = Note.text("discarded:");
 
     /** The number of the workers' output entries that are shown. More would hide the other events, and the workers' logs have the rest. */
