@@ -29,9 +29,7 @@ final class ApprovedPage {
         }
     }
 
-    /**
-     * Describes the first line in which the run's page differs from the approved page. Empty if the pages match, or if no page is approved.
-     */
+    /** Describes the first line in which the run's page differs from the approved page. Empty if they match, or no page is approved. */
     static Optional<String> difference(Answer answer, AnswerRun run) {
         return approved(answer).flatMap(approved -> {
             // An approved page without "called" rows stays valid: the current page is compared without those rows too.

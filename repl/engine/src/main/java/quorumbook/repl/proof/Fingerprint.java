@@ -32,10 +32,7 @@ public record Fingerprint(List<Failed> failed) {
     /** Earlier releases wrote "get(…) in copy 2 is" for "get(…) on copy 2 returns". */
     private static final Pattern RETURNS = Pattern.compile("\\(…\\) (?:in [\\w -]+? is|on [\\w -]+? returns) ");
 
-    /**
-     * Matches the description of a round of the exercise kafka/acks. It is replaced by a fixed text, because the faults that it lists
-     * depend on timing, and earlier releases listed records instead.
-     */
+    /** Matches a round's description in the exercise kafka/acks. Its details depend on timing, and differ between releases. */
     private static final Pattern ROUND = Pattern.compile(
             "^(?:In )?(round \\d+)(?:, the check paused | lost records that your program had reported).*");
 

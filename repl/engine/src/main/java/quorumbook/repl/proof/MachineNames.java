@@ -62,9 +62,7 @@ public record MachineNames(Map<Path, String> folders, String user, String host) 
         return result.replaceAll("(?<!" + NAME_CHARACTER + ")" + Pattern.quote(host) + "(?=[:/]\\d)", "localhost");
     }
 
-    /**
-     * A regular expression for the folder. On Windows a separator may be written as a slash, a backslash, or a backslash escaped for JSON.
-     */
+    /** A regular expression for the folder. On Windows a separator may be a slash, a backslash, or a backslash escaped for JSON. */
     private static String pattern(Path folder) {
         return Stream.of(folder.toString().split("[/\\\\]", -1))
                 .map(Pattern::quote)

@@ -25,9 +25,7 @@ public final class ProofOutput {
         this.namesCases = namesCases;
     }
 
-    /**
-     * Counts the result and returns the text to print for it. The result's detail is omitted if the previous result had the same detail.
-     */
+    /** Counts the result and returns the text to print. The result's detail is omitted if the previous result had the same detail. */
     public Page add(ProofResult result) {
         boolean repeats =
                 !results.isEmpty() && results.get(results.size() - 1).detail().equals(result.detail());

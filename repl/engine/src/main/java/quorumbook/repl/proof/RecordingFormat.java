@@ -42,10 +42,7 @@ final class RecordingFormat {
         return compress(filter.apply(text));
     }
 
-    /**
-     * Adds the digest of the answer's code to the header. The history is not encoded again, so it stays as the release that recorded it
-     * wrote it.
-     */
+    /** Adds the hash of the answer's code to the header. The history is not encoded again, so it keeps its original format. */
     static byte[] withCode(byte[] recording, String digest) throws IOException {
         String[] parts = headerAndHistory(recording);
         JsonNode header = JSON.readTree(parts[0]);

@@ -69,9 +69,7 @@ public record Recordings(Versions versions, String command) {
         return RecordingFormat.decode(StoredFile.bytes(answer.recordingFile()));
     }
 
-    /**
-     * Judges the answer's recording with the current checks, and compares the verdict's text with the page that the author has approved.
-     */
+    /** Judges the answer's recording with the current checks, and compares the verdict's text with the page that its author approved. */
     public ProofResult replay(Answer answer) {
         Recording recording;
         try {
@@ -150,10 +148,7 @@ public record Recordings(Versions versions, String command) {
         }
     }
 
-    /**
-     * Adds the digest of the answer's code to an up-to-date recording of an earlier release, so that editing the answer's comments does not
-     * make the recording stale.
-     */
+    /** Adds the code's hash to an earlier release's up-to-date recording, so that editing the answer's comments does not outdate it. */
     public void addCodeDigest(Answer answer) {
         if (replay(answer).status() == Status.STALE) {
             return;

@@ -8,10 +8,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 
-/**
- * Compares a trial's run on real servers with its recorded run. Only verdicts and phases count, because times and values differ in every
- * run.
- */
+/** Compares a trial's live run with its recorded run. Only verdicts and phases count, because times and values differ in every run. */
 final class RunComparison {
     private RunComparison() {}
 
