@@ -149,9 +149,7 @@ public final class AppContext implements AutoCloseable {
         return provider;
     }
 
-    /**
-     * The clusters of this run. Call {@link #removeLeftovers} first, because servers left by a killed run may occupy the clusters' ports.
-     */
+    /** The clusters of this run. Call {@link #removeLeftovers} first, because servers left by a killed run may occupy the ports. */
     public Clusters clusters() {
         return mainResources.clusters();
     }
@@ -223,10 +221,7 @@ public final class AppContext implements AutoCloseable {
         }
     }
 
-    /**
-     * Runs one removal, and returns whether it succeeded. A failure is added to the messages instead of thrown, so that Quorumbook still
-     * starts.
-     */
+    /** Runs one removal, and returns whether it succeeded. A failure is only added to the messages, so that Quorumbook still starts. */
     private static boolean tryRemoval(Runnable removal, List<String> messages) {
         try {
             removal.run();

@@ -15,10 +15,7 @@ import quorumbook.labs.text.Texts;
 
 /** Selects the jars for the class paths of child JVMs. */
 public final class ClassPaths {
-    /**
-     * The libraries that the learner's Java may use. They exclude Quorumbook's own jars, such as the prompt and the code that runs
-     * clusters.
-     */
+    /** The libraries that the learner's Java may use. They exclude Quorumbook's own jars, such as the code that runs clusters. */
     private static final Pattern LEARNER_JARS = Pattern.compile(
             "(zookeeper|zookeeper-jute|kafka-clients|audience-annotations|netty-.*|slf4j-api|snappy-java|lz4-java|zstd-jni"
                     + "|commons-io|metrics-core|curator-[a-z]+|guava|failureaccess|h2)-[0-9].*\\.jar");

@@ -72,10 +72,7 @@ public final class Sandbox {
         }
     }
 
-    /**
-     * Records the kernel's resource limits that the evaluated Java code reached. The code's exception or exit is the only evidence of such
-     * a limit.
-     */
+    /** Records the kernel's resource limits that the evaluated code reached. Its exception or exit is the only evidence of them. */
     public void noteReachedLimits(Evaluation evaluation) {
         for (Result result : evaluation.results()) {
             if (result instanceof Result.Thrown thrown) {
@@ -92,10 +89,7 @@ public final class Sandbox {
         }
     }
 
-    /**
-     * Records the sandbox restrictions and Java version limits that may explain why a submission did not pass. {@link #limits} reports
-     * them.
-     */
+    /** Records the sandbox restrictions and Java version limits that may explain why a submission did not pass. */
     public void explainFailure(String submission, Lab lab, Optional<LearnerJava> java) {
         reachedLimits.addAll(SandboxRestrictions.metBy(submission, lab));
         java.ifPresent(open ->

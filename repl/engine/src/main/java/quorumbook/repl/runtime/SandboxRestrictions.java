@@ -80,9 +80,7 @@ public final class SandboxRestrictions {
         return page.build();
     }
 
-    /**
-     * Whether a Kafka tool reads a file that the submission has not written with {@code >}. In a sandbox, a tool can read no other file.
-     */
+    /** Whether a Kafka tool reads a file that the submission has not written with {@code >}. A sandbox lets it read no other file. */
     private static boolean toolReadsOtherFile(String submission) {
         Set<String> written = TOOL_WRITES
                 .matcher(submission)

@@ -189,8 +189,8 @@ final class SpareCluster implements AutoCloseable {
         // not cancelled, because a cancelled task would not return its finished cluster, which this method must close.
         task.thread().interrupt();
         boolean interrupted = Thread.interrupted();
-        // Keep waiting if this thread is interrupted, as happens when the learner changes the exercise again. No other
-        // code would stop these servers.
+        // Keep waiting after an interrupt, as when the learner changes the exercise again. No other code would stop
+        // these servers.
         while (task.thread().isAlive()) {
             try {
                 task.thread().join();
