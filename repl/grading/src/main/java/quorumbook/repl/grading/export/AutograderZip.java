@@ -79,10 +79,7 @@ public record AutograderZip(Installation installation, Set<Software> servers) {
         return shared.toString();
     }
 
-    /**
-     * Whether the zip needs this software's jars. Kafka's command-line tools come from the newer Kafka's jars, so an exercise with the
-     * older, ZooKeeper-based Kafka needs the jars of both versions.
-     */
+    /** The jars of the newer Kafka are also needed for the older, ZooKeeper-based Kafka, because they have the command-line tools. */
     private boolean isNeeded(Software software) {
         return servers.contains(software)
                 || (software == Software.KAFKA && servers.contains(Software.KAFKA_ON_ZOOKEEPER));
