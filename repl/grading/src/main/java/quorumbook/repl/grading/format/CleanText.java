@@ -6,10 +6,7 @@ import quorumbook.repl.page.look.ForeignText;
 public final class CleanText {
     private CleanText() {}
 
-    /**
-     * Sanitises a text and keeps its line breaks. The text is truncated to {@code maxLength} characters, not counting the remark that it
-     * was cut.
-     */
+    /** Sanitises a text, keeping its line breaks, and truncates it to {@code maxLength} characters plus the remark that it was cut. */
     public static String block(String text, int maxLength) {
         return cut(ForeignText.printed(text), maxLength);
     }

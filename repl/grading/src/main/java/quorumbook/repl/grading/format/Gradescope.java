@@ -68,8 +68,8 @@ final class Gradescope implements Format {
     }
 
     private static void addTests(ArrayNode tests, int number, Scored each, PreviousScores previous) {
-        // Scores from the previous submission may fill only the undecided points, so that they cannot restore points
-        // that a cap on the exercise's score has removed.
+        // Previous scores may fill only the undecided points, so that they cannot restore points that a cap on the
+        // score has removed.
         BigDecimal undecidedPoints = each.points().open();
         int place = 0;
         for (ResultRow row : rows(each, previous)) {
@@ -89,9 +89,7 @@ final class Gradescope implements Format {
         return CleanText.line(exercise + ": " + claim, LONGEST_NAME);
     }
 
-    /**
-     * The result's rows. If some checks have no verdict through no fault of the learner, their rows are added from the previous submission.
-     */
+    /** The result's rows. Checks that lack a verdict through no fault of the learner get their rows from the previous submission. */
     private static List<ResultRow> rows(Scored each, PreviousScores previous) {
         List<ResultRow> rows = new ArrayList<>(ResultRow.withPoints(each));
         if (rows.get(rows.size() - 1).isOpenRest()) {

@@ -51,10 +51,7 @@ record ResultRow(
         return rows;
     }
 
-    /**
-     * The rows for a format that computes the score as the sum of the rows. Missing work is one failed row that is worth the maximum
-     * points, and points that the teacher has set are an additional row.
-     */
+    /** The rows for formats that sum them. Missing work is a failed row worth the maximum, and a teacher's override is an extra row. */
     static List<ResultRow> withPoints(Scored scored) {
         boolean isMissing = scored.result().nothingHandedIn() && !scored.is(Adjustment.Flag.OVERRIDDEN);
         List<ResultRow> rows = new ArrayList<>(isMissing ? List.of(missing(scored.points())) : of(scored));
