@@ -8,10 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/**
- * Determines which exercises a class has been assigned. This is needed because, without {@code --exercise}, grading produces results for
- * every exercise of the course.
- */
+/** Determines which exercises a class has been assigned, since grading without {@code --exercise} has results for the whole course. */
 public final class AssignedExercises {
     private AssignedExercises() {}
 

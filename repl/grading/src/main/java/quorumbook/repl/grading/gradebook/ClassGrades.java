@@ -22,10 +22,7 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
         return results(any -> true);
     }
 
-    /**
-     * The results that pass the filter. Faster than filtering {@link #results()}, which in a large class has each learner's result for
-     * every exercise.
-     */
+    /** The matching results. Faster than filtering {@link #results()}, which has each learner's result for every exercise. */
     public List<Scored> results(Predicate<Scored> filter) {
         return entries.stream()
                 .flatMap(entry -> entry.results().values().stream()

@@ -130,10 +130,7 @@ public final class Entries {
         return Optional.of(derived(key, template, why, Blame.NOBODY));
     }
 
-    /**
-     * Creates a result without a run, such as for missing work. It is never stored, so it disappears as soon as its reason no longer
-     * applies.
-     */
+    /** Creates a result without a run, such as for missing work. It is never stored, so it disappears once its reason is gone. */
     private static AttemptResult derived(String learner, AttemptResult template, String why, Blame blame) {
         UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + template.exercise()).getBytes(StandardCharsets.UTF_8));
         return template.withoutRun(learner, attempt.toString(), 0, why, blame);

@@ -20,7 +20,7 @@ import quorumbook.repl.grading.term.MarkedWork;
  * One row of the gradebook.
  *
  * @param results by exercise
- * @param work by exercise, the submitted work that the teacher's marks refer to
+ * @param work by exercise, the learner's work and the teacher's mark, from which each result was computed
  * @param absent the exercises for which no import has this person, and the teacher has set no points
  */
 public record Entry(Person person, Map<String, Scored> results, Map<String, MarkedWork> work, Set<String> absent) {

@@ -73,9 +73,7 @@ public record MoodleWorksheet(
         return new Written(SiteCsv.write(file, rows), notes, warnings());
     }
 
-    /**
-     * The grade to write. Moodle leaves an empty grade out of the course total, so overdue work gets a 0 unless it has a grade in Moodle.
-     */
+    /** The grade to write. Moodle omits an empty grade from the course total, so overdue work gets a 0 unless Moodle has a grade. */
     private Optional<BigDecimal> grade(Line line) {
         BigDecimal moodleMaximum = line.row()
                 .number(Column.MAXIMUM_GRADE)

@@ -10,8 +10,7 @@ import quorumbook.repl.grading.term.Term;
 /**
  * The rules that turn results into points.
  *
- * @param term the assignments and their deadlines
- * @param best chooses and scores the version that counts, given the latest result under each id that one learner has used
+ * @param best chooses and scores the version that counts, given the learner's latest result from each source of submissions
  */
 public record Scoring(Rubric rubric, Term term, Function<List<AttemptResult>, Scored> best) {
     /** Scores by the rubric alone, without late rules. */

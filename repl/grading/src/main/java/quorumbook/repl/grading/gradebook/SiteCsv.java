@@ -16,7 +16,7 @@ import quorumbook.repl.grading.format.CleanText;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 
-/** Shared code for the CSV files that Canvas and Moodle import: UTF-8, commas, a decimal point, and an empty cell for undecided points. */
+/** Shared code for the CSV files that Canvas and Moodle import: UTF-8, commas, a decimal point, and empty cells for undecided points. */
 final class SiteCsv {
 
     private static final int LONGEST_NAME = 200;
