@@ -9,9 +9,7 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.Student;
 
-/**
- * Gives each author one key (learner id) for all uploads, even if a name change, a shared name or anonymous marking has produced several.
- */
+/** Gives each author one key (learner id), even if a name change, a shared name or anonymous marking has produced several keys. */
 final class AuthorKeys {
     private final Map<String, Identity> identities = new HashMap<>();
     /** Maps each additional key of a person to the main key, under which their work counts. */

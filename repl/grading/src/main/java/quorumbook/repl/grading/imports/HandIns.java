@@ -67,7 +67,7 @@ public final class HandIns {
         return deadlines;
     }
 
-    /** Whether there is any hand-in, even a missing one, for that exercise. */
+    /** Whether any import is graded for that exercise. */
     public boolean has(String exercise) {
         return versions.keySet().stream().anyMatch(answer -> answer.get(1).equals(exercise));
     }
@@ -138,7 +138,7 @@ public final class HandIns {
     /**
      * The version that counts, with its points after the late penalty.
      *
-     * @param latest the latest result of one exercise, under each id that one learner has used
+     * @param latest the learner's latest result in one exercise, from each source of submissions
      */
     public Scored best(List<AttemptResult> latest, Rubric rubric, Verdicts verdicts) {
         List<Scored> all = latest.stream()

@@ -107,8 +107,8 @@ final class MoodleClass {
             return List.of(Authorship.of(source, upload, upload.key(), Optional.empty()));
         }
         if (source.kind() == Import.Kind.EARLIER_RELEASE) {
-            // The number may be a group's id, so the names must match too. One shared word is enough, as the student
-            // may have a new family name.
+            // The number may be a group's id, so the names must match too. One word is enough, as the student may have
+            // a new family name.
             Optional<Student> student = participants
                     .student(identity.id())
                     .filter(each -> identity.hidesName()
