@@ -57,8 +57,8 @@ public final class Linearizability {
                 .collect(
                         Collectors.groupingBy(call -> model.key(call.input()), LinkedHashMap::new, Collectors.toList()))
                 .values());
-        // The keys get growing time slices in turn, so that a slow search for one key does not hide a simple violation
-        // for another key.
+        // The keys get growing time slices in turn, so that one key's slow search does not hide a simple violation for
+        // another key.
         for (Duration timeSlice = FIRST_TIME_SLICE; !undecided.isEmpty(); timeSlice = timeSlice.multipliedBy(4)) {
             for (int keys = undecided.size(); keys > 0; keys--) {
                 List<Operation<I, O>> ofKey = undecided.removeFirst();
