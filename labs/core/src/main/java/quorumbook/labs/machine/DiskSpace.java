@@ -28,10 +28,7 @@ final class DiskSpace {
         }
     }
 
-    /**
-     * Reads the megabytes left on the device from the output of {@code quota}. A row has the device, and then the usage, the soft limit and
-     * the hard limit in kilobytes. A limit of 0 means unlimited.
-     */
+    /** Megabytes left on the device. A {@code quota} row has the device, then usage, soft limit and hard limit in KB (0 is unlimited). */
     static long megabytesInQuota(String report, String device) {
         Matcher row = Pattern.compile("(?m)^ *" + Pattern.quote(device) + "\\s+(\\d+)\\*? +(\\d+) +(\\d+)")
                 .matcher(report);

@@ -12,10 +12,7 @@ public final class FixedLocale {
     public static final List<String> OPTIONS = List.of(
             "-Dfile.encoding=UTF-8", "-Duser.language=en", "-Duser.country=US", "-Duser.script=", "-Duser.variant=");
 
-    /**
-     * The environment for a child process. Without it, the C library would translate error messages that Quorumbook searches for, such as
-     * "Address already in use".
-     */
+    /** For a child process. Stops the C library from translating errors that Quorumbook searches for, such as "Address already in use". */
     public static final Map<String, String> ENVIRONMENT = Map.of("LANGUAGE", "C");
 
     private FixedLocale() {}

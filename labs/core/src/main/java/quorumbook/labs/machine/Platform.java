@@ -17,8 +17,7 @@ public final class Platform {
     private Platform() {}
 
     /**
-     * Whether the path can be an argument of a {@code java} command. Java on Windows reads its command line in the code page of the system
-     * locale, and loses characters that are not in that code page (JDK-8124977).
+     * Whether a {@code java} command can receive the path. On Windows, it loses characters outside the system's code page (JDK-8124977).
      */
     public static boolean canPassToJava(Path path) {
         String codePage = System.getProperty("sun.jnu.encoding", "UTF-8");

@@ -14,10 +14,7 @@ public enum Resource {
     MEMORY(1800, Resource.NO_MEMORY + "|killed from outside|did not start \\(exit status 137"),
     VIRTUAL_MEMORY(8192, Resource.NO_MEMORY + "|" + Resource.NO_THREAD);
 
-    /**
-     * Matches the errors about a thread that cannot be started. Also matches an exit status of 1, because a JVM that cannot start its first
-     * threads may exit without a message.
-     */
+    /** Errors about starting a thread. Includes exit status 1, because a JVM that cannot start its first threads may print nothing. */
     private static final String NO_THREAD =
             "(?:nable to|ailed to|annot) (?:create|start) [\\w ]{0,30}thread|error(?:=|: )11\\b|did not start \\(exit status 1\\)";
 
@@ -42,11 +39,7 @@ public enum Resource {
         return errors.matcher(text).find();
     }
 
-    /**
-     * Describes a shortage of this resource and its remedy.
-     *
-     * @param needed the amount that the message tells the user to provide
-     */
+    /** Describes a shortage of this resource and its remedy. {@code needed} is the amount that the user is advised to provide. */
     Shortage shortage(long limit, long needed) {
         return switch (this) {
             case DISK ->

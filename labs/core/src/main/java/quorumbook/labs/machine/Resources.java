@@ -15,9 +15,7 @@ import quorumbook.labs.text.Texts;
 
 /** Measures how much this machine has left of each {@link Resource}. A resource that cannot be measured counts as unlimited. */
 public final class Resources {
-    /**
-     * A resource counts as exhausted below this amount. It is not 0, because a JVM that failed to start has released some threads again.
-     */
+    /** A resource counts as exhausted below this amount. It is not 0, because a failed JVM start releases some threads again. */
     private static final int EXHAUSTED_BELOW = 16;
 
     /** If the user's thread limit is higher than this, threads are not counted, because counting reads a file for each process. */
@@ -78,10 +76,7 @@ public final class Resources {
         return findShortage(Resource.DISK, 2L * Resource.DISK.recommended()).isEmpty() && allowExtraServers();
     }
 
-    /**
-     * The shortage that explains these error messages. Empty if the machine has enough of the resources that the messages name. In that
-     * case the failing program caused the error itself, for example by a leak.
-     */
+    /** The shortage that explains these error messages. Empty if the machine has enough, as when a leak in the program caused the error. */
     public Optional<Shortage> causeOf(String errors) {
         return Stream.of(Resource.values())
                 .filter(each -> each.isNamedIn(errors))
@@ -163,9 +158,7 @@ public final class Resources {
                 .orElse(UNLIMITED);
     }
 
-    /**
-     * The available memory in bytes, including swap. It is measured only on Linux, because only Linux kills processes when memory runs out.
-     */
+    /** The available bytes of memory and swap. Measured only on Linux, because only Linux kills processes when memory runs out. */
     private long memory() {
         String info = system.text("proc/meminfo");
         long available = number(info, "MemAvailable:").orElse(Integer.MAX_VALUE) << 10;

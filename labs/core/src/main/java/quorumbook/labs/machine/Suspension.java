@@ -21,9 +21,6 @@ public sealed interface Suspension permits PosixSuspension, WindowsSuspension {
         return Platform.IS_WINDOWS ? WindowsSuspension.of(process) : PosixSuspension.of(process);
     }
 
-    /**
-     * Resumes the process, and returns when it runs again or has exited. Call this at most once. A suspended process can be killed without
-     * being resumed.
-     */
+    /** Resumes the process, and returns when it runs or has exited. Call at most once. Killing a suspended process needs no resume. */
     void resume() throws IOException, InterruptedException;
 }

@@ -66,10 +66,7 @@ record WindowsSuspension(Process process) implements Suspension {
         void accept(Pointer handle) throws IOException;
     }
 
-    /**
-     * Opens a handle by the process id, and passes it to the action. {@link Process} holds a handle of its own, so Windows cannot have
-     * given the id to another process.
-     */
+    /** Opens a handle by process id for the action. Windows cannot have reused the id, because {@link Process} holds its own handle. */
     private static void withHandle(Process process, HandleUse use) throws IOException {
         int rights = PROCESS_TERMINATE | PROCESS_SET_QUOTA | PROCESS_SUSPEND_RESUME | PROCESS_QUERY_INFORMATION;
         try {
