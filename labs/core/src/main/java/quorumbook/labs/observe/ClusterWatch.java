@@ -133,9 +133,8 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     /**
-     * Returns the current replies, and the last reply of each server that has missed only a few queries. Runs only on the polling thread.
-     *
-     * @param asked the servers that were queried
+     * Returns the current replies of the {@code asked} servers, or a server's last reply if it has missed only a few queries. Runs only on
+     * the polling thread.
      */
     private Map<NodeId, ServerReply> withRecentReplies(Instant now, Set<NodeId> asked, Map<NodeId, String> answers) {
         lastReplies.keySet().retainAll(asked);

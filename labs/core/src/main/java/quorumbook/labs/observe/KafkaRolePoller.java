@@ -37,8 +37,8 @@ import quorumbook.labs.io.Unexpected;
 final class KafkaRolePoller implements AutoCloseable {
     private static final int QUERY_TIMEOUT_MS = 1_500;
     private static final Duration MAX_FETCH_AGE = Duration.ofSeconds(2);
-    // How long a result is reused. After a broker dies, the admin client may still send one or two queries to that
-    // broker, and these fail.
+    // How long a result is reused. After a broker dies, the admin client may still send one or two queries to the dead
+    // broker.
     private static final Duration MAX_RESULT_AGE = Duration.ofSeconds(4);
 
     private final Cluster cluster;

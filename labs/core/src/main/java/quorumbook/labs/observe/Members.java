@@ -32,10 +32,7 @@ public record Members(List<NodeId> voters, List<NodeId> observers) {
         return new Members(withDuty(spec, NodeSpec.Duty.VOTER), withDuty(spec, NodeSpec.Duty.OBSERVER));
     }
 
-    /**
-     * The members in the newest configuration that any server has. If no server reports a configuration, which happens while there is no
-     * leader, this method reads the transaction logs instead.
-     */
+    /** The members in the newest configuration of any server. Without a leader no server answers, so the transaction logs are read. */
     public static Members of(Cluster cluster) {
         if (!cluster.spec().isReconfigurable()) {
             return atFirst(cluster.spec());

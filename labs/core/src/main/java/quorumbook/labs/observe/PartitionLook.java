@@ -18,8 +18,8 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * Observes the partitions of all topics except Kafka's internal topics. Leaders and in-sync replicas (ISRs) come from the cluster's
- * metadata, and each replica's offsets come from the broker that stores it.
+ * Observes the partitions of all non-internal Kafka topics. Leaders and in-sync replicas (ISRs) come from the cluster's metadata, and each
+ * replica's offsets come from the broker that stores it.
  */
 public final class PartitionLook {
     private PartitionLook() {}

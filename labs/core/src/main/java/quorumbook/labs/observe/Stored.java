@@ -57,11 +57,7 @@ public final class Stored {
                 file -> cluster.dataFile(server, FOLDER + file));
     }
 
-    /**
-     * Reads the files that the server log mentions.
-     *
-     * @param disk returns the content of a file by its name, or empty if the file no longer exists
-     */
+    /** Reads the files that the server log mentions. {@code disk} returns a file's content by name, or empty if the file is gone. */
     static Stored of(List<String> serverLog, Function<String, Optional<byte[]>> disk) {
         return read(names(serverLog, LOG_FILE), names(serverLog, SNAPSHOT), disk);
     }

@@ -129,10 +129,7 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
         return Optional.empty();
     }
 
-    /**
-     * The logs to replay, oldest first. A log is named after its first transaction, so the last log that began before the snapshot is
-     * included.
-     */
+    /** The logs to replay, oldest first. A log is named after its first zxid, so the last log that began before the snapshot is needed. */
     private static List<byte[]> logsAfter(Zxid snapshot, List<String> logs, Function<String, Optional<byte[]>> disk) {
         List<byte[]> needed = new ArrayList<>();
         for (String log : logs) {
