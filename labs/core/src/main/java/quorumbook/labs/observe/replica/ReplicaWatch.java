@@ -137,10 +137,7 @@ public final class ReplicaWatch {
         return reading.isBefore(Instant.now().minus(MAX_AGE));
     }
 
-    /**
-     * Refreshes the partitions, and returns whether a broker answered. If no broker answers, the known partitions are kept, because their
-     * files can still be read.
-     */
+    /** Refreshes the partitions, and returns whether a broker answered. If not, the old partitions stay: their files are still readable. */
     private boolean refreshPartitions(Observation observation) {
         try {
             partitions = PartitionLook.withoutRecords(PartitionLook.runningBrokers(cluster, observation), TIMEOUT);
