@@ -69,10 +69,7 @@ public final class EnsembleProbe {
 
     private record Settled(Observation observation, boolean inTime) {}
 
-    /**
-     * Waits until the ensemble has settled and each server in the LOOKING state has logged a vote, or until a timeout. A server reports
-     * that state shortly before it logs its vote.
-     */
+    /** Waits for the ensemble to settle, and for the votes of LOOKING servers, which report that state shortly before they log a vote. */
     private static Settled settle(Bench bench) throws InterruptedException {
         Eventually.Sight<Observation> observed = Settling.await(bench.cluster(), TIMEOUT);
         List<NodeSpec> looking = bench.cluster().spec().nodes().stream()

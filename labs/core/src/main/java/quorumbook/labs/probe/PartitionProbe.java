@@ -73,10 +73,7 @@ public record PartitionProbe(Bench bench, String topic) {
                         && endsAt(seen, highWatermark(seen)));
     }
 
-    /**
-     * Whether the ISR consists of the replicas on running brokers. Also true if no broker runs or the topic does not exist. An exercise can
-     * use this in {@code isAtRest}.
-     */
+    /** For {@code isAtRest}: whether the ISR consists of the replicas on running brokers. True if no broker runs or there is no topic. */
     public boolean isSettled() throws IOException {
         return runningBrokers().isEmpty() || read().map(this::hasRunningIsr).orElse(true);
     }
@@ -117,9 +114,7 @@ public record PartitionProbe(Bench bench, String topic) {
         return observed.value();
     }
 
-    /**
-     * Reads the partition. All running brokers must agree, because a broker that was just resumed or restarted reports outdated metadata.
-     */
+    /** Reads the partition. All running brokers must agree, because a just resumed or restarted broker reports outdated metadata. */
     private Optional<Event.PartitionSeen> read() throws IOException {
         Map<Integer, Endpoint> brokers = runningBrokers();
         Set<BrokerMetadata> views = new HashSet<>();
