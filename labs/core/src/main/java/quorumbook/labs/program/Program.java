@@ -38,8 +38,7 @@ public interface Program extends AutoCloseable {
     String printed();
 
     /**
-     * The worker's output and exceptions so far. This method may wait for the worker's JVM. If that JVM does not answer, the last entries
-     * are missing.
+     * The worker's output and exceptions so far. May wait for the worker's JVM. If that JVM does not answer, the last entries are missing.
      */
     default ProgramLog log() {
         return ProgramLog.EMPTY;
@@ -51,8 +50,8 @@ public interface Program extends AutoCloseable {
     }
 
     /**
-     * Delays the return of the synchronous ZooKeeper method that gets the next reply, until the client's watchers have run. It has an
-     * effect only on a worker in a {@link SharedJvm}.
+     * Makes the synchronous ZooKeeper call that gets the next reply return only after the client's watchers have run. This has an effect
+     * only on a worker in a {@link SharedJvm}.
      */
     default void delayReturn() {}
 

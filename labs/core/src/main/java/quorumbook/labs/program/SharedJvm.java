@@ -7,7 +7,7 @@ package quorumbook.labs.program;
 public interface SharedJvm extends Programs, AutoCloseable {
     /**
      * Returns a view that starts all its workers in the same JVM as its first worker. That first worker must outlive the other workers.
-     * Without this view, a JVM that has started its maximum number of workers is usually replaced by a new JVM.
+     * Without this view, a JVM that has reached its limit of threads or messages is usually replaced by a new JVM.
      */
     default Programs pinned() {
         return this;
