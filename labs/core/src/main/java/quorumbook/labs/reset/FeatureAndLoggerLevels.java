@@ -21,8 +21,7 @@ import quorumbook.labs.reset.Reset.NotEmptyException;
  */
 record FeatureAndLoggerLevels(KafkaFuture<FeatureMetadata> features, KafkaFuture<Map<ConfigResource, Config>> loggers) {
     /**
-     * This feature is at level 0 while the configuration lists the voting controllers. A new cluster has all other features at their
-     * highest level.
+     * This feature is at level 0 while the configuration lists the voters. In a new cluster, all other features have their highest level.
      */
     private static final String KRAFT_VERSION = "kraft.version";
 

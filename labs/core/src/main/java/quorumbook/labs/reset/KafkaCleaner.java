@@ -70,8 +70,8 @@ final class KafkaCleaner {
         dropGroupSettings(admin);
         dropTopics(admin, topics);
         dropQuotas(admin, quotas.get());
-        // A broker reports a metadata change before it applies that change. Once it reports this method's last change,
-        // it has applied all of the learner's changes.
+        // A broker reports a change before applying it. Once it reports this method's last change, it has applied the
+        // learner's changes.
         awaitMetadata(admin, brokers);
         DynamicBrokerSettings settings = DynamicBrokerSettings.of(admin, brokers);
         verifyNoReplicas(admin, brokers);
@@ -296,10 +296,7 @@ final class KafkaCleaner {
                 .get();
     }
 
-    /**
-     * Waits until no broker's log directories have a replica of a learner's topic. A broker removes the replicas of a deleted topic only
-     * after it has learned of the deletion.
-     */
+    /** Waits until no broker's log directories have a replica of a learner's topic, because brokers learn of a deletion with a delay. */
     static void verifyNoReplicas(Admin admin, Set<Integer> brokers) throws InterruptedException, NotEmptyException {
         Eventually.Sight<Set<String>> left = Eventually.look(TIMEOUT, () -> replicas(admin, brokers), Set::isEmpty);
         if (!left.satisfied()) {

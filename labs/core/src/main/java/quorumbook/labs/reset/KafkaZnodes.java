@@ -92,10 +92,7 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
                 .map(registration -> registration.path() + " is not as its broker wrote it");
     }
 
-    /**
-     * Describes what is wrong with the controller's znodes, if anything. A controller creates its znode and increments the epoch in one
-     * transaction (KafkaZkClient).
-     */
+    /** Checks the controller's znodes. A controller creates its znode and increments the epoch in one transaction (KafkaZkClient). */
     private Optional<String> controllerProblem() {
         Znode controller = znodes.get(CONTROLLER);
         Znode epoch = znodes.get(EPOCH);

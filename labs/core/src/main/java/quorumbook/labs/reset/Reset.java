@@ -17,9 +17,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 public final class Reset {
     private Reset() {}
 
-    /**
-     * Cleans up after the attempt that used this bench. Close the learner's sessions and clients first, because they might keep writing.
-     */
+    /** Cleans up after this bench's attempt. Close the learner's sessions and clients first, because they might keep writing. */
     public static ResetResult clean(Bench bench) throws InterruptedException {
         Optional<String> failedCleanUp = CleanUp.awaitLatest(bench);
         bench.stopBackground();
@@ -58,10 +56,7 @@ public final class Reset {
         return ReuseBlockers.first(bench);
     }
 
-    /**
-     * The reason why no cluster with this spec can be reset, as a clause without a full stop. Such a spec needs a new cluster for each
-     * attempt.
-     */
+    /** Why no cluster with this spec can be reset, as a clause without a full stop. Each attempt then needs a new cluster. */
     public static Optional<String> blocker(ClusterSpec spec) {
         return ReuseBlockers.ofSpec(spec);
     }
