@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** Reads {@code syllabus.yaml}. It works on YAML's node tree, so that each error has a line. */
+/** Reads {@code syllabus.yaml}. It works on YAML's node tree, so that each error message can give a line number. */
 final class SyllabusReader {
     private final Path file;
     private final Map<LessonId, Integer> lines = new HashMap<>();
@@ -66,7 +66,7 @@ final class SyllabusReader {
                 generations(settings.get("newer")));
     }
 
-    /** Reads the key {@code newer}. A single id is of generation 1, and a nested list is of the generation given by its position. */
+    /** Reads the key {@code newer}, which lists lessons added later. A plain id gets generation 1; the nth item, if a list, gets n. */
     private Map<LessonId, Integer> generations(@Nullable Node newer) {
         Map<LessonId, Integer> generations = new HashMap<>();
         List<Node> items = list(newer);
