@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 import quorumbook.lessons.figure.Figure.Item;
 import quorumbook.lessons.figure.Figure.Shape;
 
-/** Parses what follows the colon of a row. Each kind of figure has its own form. */
+/**
+ * Parses the text after the colon in a figure's row, such as a log's cells or a timeline's bars. Each kind of figure has its own syntax.
+ */
 final class Contents {
     static final int LAST_TIME = 30;
     static final int MAX_CELLS = 14;

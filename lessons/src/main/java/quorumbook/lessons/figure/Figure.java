@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A figure with the whole state of each step. Its parts refer to rows by index, so replacing its texts cannot change its
+ * A drawing in a lesson that the reader steps through. Its elements refer to rows by index, so replacing its texts cannot change its
  * structure.
  *
  * @param start the state before the first step, without a caption
- * @param frames one for each step
+ * @param frames the complete state after each step
  */
 public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
     /** Matches a natural-language word, but not a technical token such as zk1, 0x8, ISR, NodeDeleted, /a/b, acks=all or get(). */
@@ -45,7 +45,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
     public record Frame(String caption, List<Row> rows, List<Mark> marks, List<Group> groups, List<Event> events) {}
 
     /**
-     * One row of a figure: a lane, a log, a znode, a server, a line of bars or an owner.
+     * One row of a figure: a lane of a sequence diagram, a log, a znode, a server, a timeline's row, or an owner of assigned items.
      *
      * @param name the row's name; for a znode, its path
      * @param items cells, bars or assigned items; a server's note or a znode's value is one item
@@ -57,7 +57,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
         }
     }
 
-    /** How a row is drawn. It follows from the first word of the English status. */
+    /** How a row is drawn. Except for {@link #AXIS}, the role follows from the first word of the row's English status. */
     public enum Role {
         ORDINARY,
         LEADER,
@@ -66,7 +66,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
         ISOLATED,
         EPHEMERAL,
         WATCHED,
-        /** The offsets or zxids above logs. */
+        /** The row of offsets or zxids that is drawn above the logs. */
         AXIS;
 
         public boolean isOutOfService() {
@@ -89,7 +89,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
      * One element of a row, such as a log's cell or a timeline's bar.
      *
      * @param from the column of a cell, or the time at which a bar begins
-     * @param to equal to {@code from} for a moment and for a segment boundary
+     * @param to the end of the element; equal to {@code from} for a point in time and for a boundary between log segments
      * @param epoch the epoch of a cell; empty if it has none
      */
     public record Item(String text, Shape shape, int from, int to, String epoch, boolean isNew) {}

@@ -1,6 +1,6 @@
 package quorumbook.lessons.figure;
 
-/** A line of a figure that cannot be drawn. The parser catches it and goes on with the next line. */
+/** A line of a figure's source cannot be drawn. The parser catches this exception and continues with the next line. */
 final class FigureMistake extends Exception {
     private static final long serialVersionUID = 1;
 

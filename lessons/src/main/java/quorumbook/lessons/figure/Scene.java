@@ -27,7 +27,7 @@ final class Scene {
         this.caption = caption;
     }
 
-    /** The state carries over to the next step. */
+    /** Creates the next step's scene, which inherits the rows, marks and groups, but not the events. */
     Scene next(String nextCaption) {
         Scene next = new Scene(nextCaption);
         next.rows.putAll(rows);
