@@ -18,10 +18,10 @@ final class LegacyEncoding {
     private static final Charset GB2312 = Charset.forName("GB2312");
     private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
-    /** The library's results that are accepted. It also reports single-byte code pages, even for lists of Chinese or French names. */
+    /** The encodings accepted from the library. It also reports single-byte code pages, even for lists of Chinese or French names. */
     private static final Set<String> TRUSTED = Set.of("GB18030", "BIG5", "SHIFT_JIS", "EUC-JP", "EUC-KR");
 
-    /** Western text rarely has four such bytes in a row. It must not reach the library, which mistakes some of it for Korean. */
+    /** Western text rarely has four non-ASCII bytes in a row. It is kept from the library, which sometimes mistakes it for Korean. */
     private static final Pattern TWO_WIDE_CHARACTERS = Pattern.compile("[\\x80-\\xff&&[^\\xa0]]{4}");
 
     private static final int ENOUGH_FOR_DETECTION = 6;

@@ -23,7 +23,7 @@ public final class NotTextException extends CharacterCodingException {
         return problem(file, MessageFormat::format) + ".";
     }
 
-    /** The sentence without its full stop. The prompt passes a formatter whose result can be translated. */
+    /** Returns the message about {@code subject}, without a full stop. The prompt passes a formatter whose result can be translated. */
     public String problem(String subject, BiFunction<String, Object[], String> formatter) {
         return formatter.apply(
                 template, Stream.concat(Stream.of(subject), Stream.of(details)).toArray());
