@@ -18,9 +18,9 @@ import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Determines which assignment each download from a course site belongs to.
+ * Determines which assignment each download of submissions from a course site, such as Moodle, belongs to.
  *
- * @param scopes the scopes of the imports that the grades folder has so far
+ * @param scopes the exercises that each existing import of the grades folder counts for
  */
 record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scopes scopes) {
     /** @throws GradeRequest.UnclearException if the teacher has to name the assignment */
@@ -40,7 +40,10 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                 : all;
     }
 
-    /** Chooses among the assignments that the teacher named. One with a download of its own is assumed to be named only for export. */
+    /**
+     * Chooses among the assignments that the teacher named. An assignment that already has another download is assumed to be named only for
+     * export.
+     */
     private List<Assignment> named(SiteDownload download) {
         List<Assignment> named = request.assignments();
         Optional<Assignment> exact = download.byExactName(term());
@@ -79,7 +82,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                         Message.of("It is not clear which assignment {0} was downloaded from.", download.path())));
     }
 
-    /** Returns the first assignment that has no download yet, if it is also the last one that most uploads have work for. */
+    /** Returns the first assignment without a download, if it is also the last assignment for which most uploads contain work. */
     private Optional<Assignment> nextWeek(SiteDownload download) {
         return term().assignments().stream()
                 .filter(each -> !hasOtherDownload(each, download))

@@ -49,7 +49,7 @@ final class ClassScorer {
     private Overrides applied = Overrides.none();
     private GradebookFormat.Exercises exercises;
 
-    /** {@code noticesOfRun} are the notices about the command's options and about the receipts. */
+    /** @param noticesOfRun the notices for the teacher about the command's options and about the receipts */
     ClassScorer(GradeClass group, Verdicts verdicts, Store store, List<String> noticesOfRun, GradeListener.Step step)
             throws IOException {
         this.group = group;
@@ -156,7 +156,7 @@ final class ClassScorer {
                 PointChanges.NONE);
     }
 
-    /** {@code unreadable} has the uploads that the teacher has not marked yet. They are reported even if an earlier text still counts. */
+    /** {@code unreadable} has the unreadable uploads without a mark. They are reported even if an earlier version is graded instead. */
     private List<String> notices(GradeClass current, List<String> focus, List<HandIn> unreadable) {
         List<String> all = new ArrayList<>(current.overrides().remarks());
         all.addAll(new ImportNotices(current, focus).all());
@@ -187,7 +187,7 @@ final class ClassScorer {
                 marked.adjustment().source());
     }
 
-    /** With a term, drops results outside its named exercises, so that what a run without the term has graded changes no total. */
+    /** Drops the results outside the named exercises, so that work graded by a run without {@code --term} changes no total. */
     private static List<AttemptResult> namedOnly(List<AttemptResult> stored, List<String> named, List<String> notes) {
         List<String> others = stored.stream()
                 .filter(each ->

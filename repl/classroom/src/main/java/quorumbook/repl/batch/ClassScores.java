@@ -14,13 +14,13 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.Assignment;
 
 /**
- * The points of a class, from the results of this run and of earlier ones.
+ * The points of a class, from the results of this run and of earlier runs.
  *
- * @param shown the results of the assigned exercises, and any others whose points are open
+ * @param shown the results of the assigned exercises, and any other results whose points are open
  * @param notices what the teacher has to do about the files, the imports and the roster
  * @param findings what the teacher should read among this run's results
- * @param remarks the remarks of the class report. Marks to check again are not among them: the report lists those as work to read.
- * @param marks the flags of the submission review, by the id of the attempt
+ * @param remarks the remarks of the class report, without those about marks to check again, which the report lists separately
+ * @param marks the flags that suggest a review of a submission, by the id of the attempt
  * @param uncounted work that does not count, by the id of the result that it could replace
  * @param needsManualReview whether points are open, or a submission is unmatched, unreadable or changed since its mark
  */
@@ -51,7 +51,7 @@ public record ClassScores(
                 others);
     }
 
-    /** Returns the exercises, with the current ones narrowed to those that are exported to a course site. */
+    /** Returns {@link #exercises}, with its {@code current} list narrowed to the exercises that are exported to a course site. */
     GradebookFormat.Exercises forSites() {
         return forSites(group, exercises);
     }
@@ -64,7 +64,7 @@ public record ClassScores(
         return new GradebookFormat.Exercises(exercises.assigned(), current, exercises.assignments());
     }
 
-    /** The exercises that this run is about: those of its downloads or, if there are none, all that it exports. */
+    /** The exercises that this run is about: those of its downloads or, without such downloads, all exercises that it exports. */
     public List<String> focus() {
         return focus(group, exercises);
     }

@@ -16,8 +16,8 @@ import quorumbook.repl.proof.ProofException;
 /** The code of an exercise that comes from the course and not from a learner: starter, examples and published answers. */
 record CourseCode(CourseContent content, LessonId exercise) {
     /**
-     * Returns the starter, the model answer of the previous stage, and the lesson's examples. An example of another lesson is included if a
-     * submission contains it, since {@code /submit} includes the helpers that a program uses.
+     * Returns the starter code, the model answer of the project's previous stage, and the lesson's examples. An example of another lesson
+     * is included if a submission contains it, because {@code /submit} includes the helper methods that a program uses.
      */
     Stream<String> base(Collection<String> submissions) {
         Stream<String> start = Stream.of(
@@ -36,7 +36,7 @@ record CourseCode(CourseContent content, LessonId exercise) {
         return content.javaExamples(lesson).stream().map(run -> run.source().strip());
     }
 
-    /** The right answers that are installed, the model answer first. The built-in ones are public even if the course hides them. */
+    /** The installed right answers, the model answer first. Built-in answers are public, so they count even if the course hides them. */
     List<Answer> answers() {
         AnswerFolder folder = new AnswerFolder(content.answers(exercise), content);
         try {

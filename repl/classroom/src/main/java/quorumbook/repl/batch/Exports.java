@@ -16,7 +16,9 @@ import quorumbook.repl.grading.gradebook.MoodleWorksheet;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Roster;
 
-/** Writes the formats of {@code --format}. Formats that the grades folder already has are rewritten too, so that none has old points. */
+/**
+ * Writes the export formats of {@code --format}. Formats already in the grades folder are rewritten too, so that no file has old points.
+ */
 public record Exports(GradeRequest request, ClassScores scores, StoredAttempts attempts) {
     static final String MOODLE = "moodle";
 
@@ -36,7 +38,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
                 || Leftovers.wasWritten(request.out().resolve(name));
     }
 
-    /** Throws if a gradebook lacks the student ids that it needs. It runs before judging, so the teacher does not wait in vain. */
+    /** Throws if a gradebook lacks the student ids that it needs. Called before judging, so that the teacher does not wait in vain. */
     static void requireIds(GradeClass group) {
         for (GradebookFormat format : group.request().formats().gradebooks()) {
             List<Roster> worksheets = group.work().moodleWeeks().stream()

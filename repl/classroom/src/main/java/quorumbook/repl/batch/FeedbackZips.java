@@ -25,7 +25,7 @@ import quorumbook.repl.grading.rubric.Scored;
 record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts) {
     static final String FOLDER = "moodle-feedback";
 
-    /** Writes all zips. Returns the zip of this run's assignment, and passes the warnings about it to the consumer. */
+    /** Writes all zips. Returns the zip of this run's assignment, and passes the warnings about that zip to {@code warnings}. */
     Optional<Path> write(Path out, Consumer<String> warnings) throws IOException {
         SiteFiles files = new SiteFiles(scores);
         Map<String, Entry> rows = scores.rows();
@@ -86,7 +86,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
         return recipients;
     }
 
-    /** If the points or comments of a group's members differ, the page has only the verdicts, to hide their marks and lateness. */
+    /** If a group's members differ in points or comments, the shared page has only the verdicts, to hide their marks and lateness. */
     private Optional<MoodleFeedback.Page> page(
             String number, List<Entry> members, List<String> exercises, List<String> withoutOwnPage) {
         List<Entry> graded = members.stream()

@@ -17,7 +17,7 @@ import quorumbook.repl.grading.term.Term;
 
 /** Moodle's grading worksheets that were passed to one command. */
 record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
-    /** @throws IllegalArgumentException for a row that cannot be parsed. Without a term, a bad time is accepted: it decides no points. */
+    /** @throws IllegalArgumentException for an unparsable row. Without {@code --term}, times decide no points and are not checked. */
     static GivenWorksheets read(GradeRequest request) {
         Map<Path, Roster> byPath = new LinkedHashMap<>();
         request.worksheets().forEach(file -> byPath.put(file, Roster.read(file)));
@@ -37,7 +37,7 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
         return new GivenWorksheets(request, byPath);
     }
 
-    /** Returns the exercises of each worksheet that belongs to none of these downloads. One used only as a roster may have none. */
+    /** Maps each worksheet that belongs to none of these downloads to its exercises. A worksheet used as a roster may have none. */
     Map<Path, List<String>> without(List<SiteDownload> downloads, Scopes scopes) {
         Map<Path, Roster> others = new LinkedHashMap<>(byPath);
         downloads.forEach(each -> others.keySet().removeAll(each.worksheets().keySet()));
@@ -67,7 +67,7 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
         return found;
     }
 
-    /** The exercises of the only named assignment, else of the assignment in the file's name, else of the only one that is due. */
+    /** The exercises of the only named assignment, else of the assignment in the file's name, else of the only due assignment. */
     private Optional<List<String>> exercisesOf(Path worksheet) {
         if (request.assignments().size() <= 1) {
             return Optional.of(request.named());

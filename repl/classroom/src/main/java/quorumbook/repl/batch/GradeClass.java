@@ -165,7 +165,7 @@ public record GradeClass(
         return first.values();
     }
 
-    /** Returns hand-ins of class members that do not count, for exercises in which the member has no text that counts. */
+    /** Returns the members' hand-ins that are not graded, such as drafts, where the member has no graded text for that exercise. */
     List<HandIn> uncounted() {
         return work.uncounted().stream()
                 .filter(each -> people.owner(each.learner())
@@ -177,7 +177,7 @@ public record GradeClass(
                 .toList();
     }
 
-    /** The texts that need a verdict. */
+    /** The hand-ins whose text needs a verdict. */
     List<HandIn> toJudge() {
         Set<String> course = Set.copyOf(request.content().exerciseIds());
         return Stream.concat(handIns.candidates(), uncounted().stream())

@@ -16,8 +16,8 @@ import quorumbook.repl.grading.term.Term;
  * The input of one {@code grade} command, which is added to the imports.
  *
  * @param intakes the submissions, with the exercises that the command has named
- * @param learners the learners of this run and of earlier ones
- * @param warnings warnings about signs that the teacher meant another assignment
+ * @param learners the learners of this run and of earlier runs
+ * @param warnings warnings about signs that the teacher meant to grade another assignment
  */
 public record GradeInput(
         List<Addition> additions,

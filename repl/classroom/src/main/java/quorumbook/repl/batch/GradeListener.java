@@ -7,7 +7,7 @@ import quorumbook.repl.grading.store.Progress;
 /** Receives the progress of a {@link GradeRun}. */
 public interface GradeListener {
     interface Step extends Progress {
-        /** Begins another part of the same step, and returns the receiver of its progress. */
+        /** Begins the next named sub-step of this step, and returns the receiver of the sub-step's progress. */
         default Progress next(String part) {
             return this;
         }

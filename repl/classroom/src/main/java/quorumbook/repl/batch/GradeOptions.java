@@ -6,18 +6,18 @@ import java.util.List;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.term.Term;
 
-/** The options of {@code grade}, which {@code --web} reads again when a file that they name has changed. */
+/** The options of the {@code grade} command. With {@code --web}, they are read again when a file that they name has changed. */
 public interface GradeOptions {
     /** @throws IllegalArgumentException for a mistake in a file */
     GradeRequest request(CourseContent content);
 
-    /** The term's file, the rubric, the roster and the worksheets, where the options name them. */
+    /** The paths that the options give for the term's file of due dates, the rubric, the roster and Moodle's worksheets. */
     List<Path> files(Term term);
 
     /**
-     * Returns the remarks on the options.
+     * Checks the options against the run's submissions, and returns remarks for the teacher.
      *
-     * @throws IllegalArgumentException if they do not fit these submissions
+     * @throws IllegalArgumentException if the options do not fit the submissions
      */
     List<String> check(GradeRun run) throws IOException;
 }

@@ -33,7 +33,7 @@ import quorumbook.repl.i18n.Translator;
 
 /**
  * Keeps the pages, tables and exports of a grades folder up to date with the points. Each output has its own lock, so that a download does
- * not wait for other files. The points are fetched while that lock is held, so that older points never replace newer ones.
+ * not wait for other files. The points are fetched while that lock is held, so that older points never replace newer points.
  */
 public final class GradeOutputs {
     private final Path out;
@@ -94,7 +94,7 @@ public final class GradeOutputs {
 
     Written write(Supplier<ClassScores> currentScores, GradeListener.Step step) {
         List<Path> exported = new ArrayList<>();
-        // The exports are written first, so that the class report can warn of one that failed.
+        // The exports are written first, so that the class report can warn of a failed export.
         for (String format : exports(currentScores.get()).wanted()) {
             step.next(Message.of("writing the format {0}", format));
             export(format, currentScores)
@@ -272,12 +272,12 @@ public final class GradeOutputs {
                 .or(() -> own);
     }
 
-    /** Loads the wrong answers by which reports name a mistake. Empty if no answers are installed in that folder. */
+    /** Loads the known wrong answers, with which reports identify a learner's mistake. Empty if that folder has no usable answers. */
     static Optional<KnownMistakes> knownMistakes(Path answers) {
         try {
             return Files.isDirectory(answers) ? Optional.of(KnownMistakes.in(answers)) : Optional.empty();
         } catch (IllegalArgumentException | UncheckedIOException e) {
-            // Go on without the names of mistakes: after a night of grading, pages without them are better than no
+            // Continue without known mistakes: after hours of grading, pages that name no mistakes are better than no
             // pages.
             return Optional.empty();
         }

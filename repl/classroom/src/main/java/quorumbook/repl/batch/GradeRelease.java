@@ -42,10 +42,10 @@ import quorumbook.repl.page.Span;
 
 /** Releases grades and feedback to a classroom, where its learners can see them. */
 public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts attempts) {
-    /** Keeps a whole term's feedback within the size of one response. */
+    /** The maximum length of one text, which keeps a whole term's feedback within the size of one response. */
     private static final int LONGEST_TEXT = 500;
 
-    /** Releases these assignments, and warns of others whose released grades differ from the present ones. */
+    /** Releases these assignments, and warns of any other assignment whose released grades differ from its current grades. */
     public Page release(Term term, List<Assignment> released) throws IOException {
         if (term.equals(Term.NONE) || scores.changes().hasPendingLosses()) {
             return Page.empty();
@@ -78,7 +78,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
         return page.build();
     }
 
-    /** This only warns: a learner can forge the claim to have passed, and must not be able to delay the grades of the class. */
+    /** Warns of work that passed at the prompt but failed in grading. The release continues, because a learner can forge a pass. */
     private Optional<String> lostPasses(Assignment assignment) {
         List<String> lost = scores.grades().entries().stream()
                 .flatMap(entry -> entry.of(assignment.exercises()))
@@ -150,7 +150,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                         .collect(Collectors.toMap(ClassRow::key, ClassRow::identity)));
     }
 
-    /** Guards against a typed name that leads to another learner's work: through the roster, or as the key of an earlier download. */
+    /** Whether the entry has only this row's work. A typed name could match another learner, in the roster or in an earlier download. */
     private boolean isOwnWork(Entry entry, ClassRow row) throws IOException {
         Set<String> texts = classroom.texts(row);
         return entry.person().sources().size() <= 1
@@ -168,9 +168,10 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 own.stream().map(scored -> exercise(scored, isReleased)).toList());
     }
 
-    /** The reason for open points is left out, since it may name other learners. */
+    /** Builds the feedback for one exercise. The reason for open points is left out, because it may name other learners. */
     private Feedback.GradedExercise exercise(Scored scored, boolean isReleased) {
-        // Done only for released work, because finding the message templates reads the history and judges it again.
+        // Only released work gets translatable messages, because finding their templates reads the history and judges
+        // it again.
         List<CheckResult> checks = isReleased && scored.result().verdict() != Outcome.PASS
                 ? attempts.translatableChecks(scored.result())
                 : scored.result().checks();
@@ -202,7 +203,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 failingCase(scored.result(), receipt));
     }
 
-    /** A result without partial-credit shares gets no such notes, so that feedback which was released earlier stays the same. */
+    /** Lists each check's points. Empty for a result without partial credit, so that feedback released earlier stays the same. */
     private static List<Sentence> pointsOfChecks(Scored scored) {
         if (!scored.result().hasShares() || scored.result().verdict() != Outcome.FAIL) {
             return List.of();

@@ -23,10 +23,10 @@ import quorumbook.repl.grading.term.Term;
  *
  * @param worksheets Moodle's grading worksheets
  * @param withdrawn the numbers of the imports to withdraw
- * @param oneEach whether each path is one learner's submission, even if it looks like a class
+ * @param oneEach whether each path is one learner's submission, even if it looks like the submissions of a whole class
  * @param named the exercises to grade, in the order of the syllabus; empty for the whole course
  * @param roster the teacher's own roster, as opposed to a worksheet
- * @param asOf the time by which the exercises were chosen from the term; empty if the teacher has named them
+ * @param asOf the time that was used to choose the exercises from the term's assignments; empty if the teacher has named the exercises
  * @param acceptsChanges whether the teacher accepts that marks, extensions or options of the last run are missing
  */
 public record GradeRequest(
@@ -81,7 +81,7 @@ public record GradeRequest(
             this.runs = runs;
         }
 
-        /** The runs to suggest instead: the submissions of each, with its likely assignment. */
+        /** The {@code grade} commands to suggest instead: the submission paths of each command, with their likely assignment. */
         public Map<List<Path>, Assignment> runs() {
             return runs;
         }

@@ -32,7 +32,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
     public interface Judge {
         ReceiptResultStore ledger();
 
-        /** Returns the factory for results that are attributed to this machine. */
+        /** Returns the factory for the results that are recorded as graded on this machine. */
         Results prepare();
 
         /** Judges the grading tasks. Returns empty if judging was stopped. */
@@ -70,7 +70,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         }
     }
 
-    /** Returns a run of the same submissions, after reading the imports and the teacher's files of that request again. */
+    /** Returns a run of the same submissions, after reading the imports and the teacher's files that {@code request} names again. */
     GradeRun reread(GradeRequest request) throws IOException {
         try {
             Imports imports = Imports.in(request.out());
@@ -133,7 +133,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         }
     }
 
-    /** Stores what later runs need to know of this one. Call it before judging, which may be interrupted. */
+    /** Stores the learners, overrides and imports for later runs. Call it before judging, which may be interrupted. */
     void save(Store store) throws IOException {
         Learners learners = input.learners();
         Map<String, List<String>> before = Learners.in(request().out()).students();
@@ -149,7 +149,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         }
     }
 
-    /** Finds the texts that a new override refers to: those that the earlier pages showed, or the current ones if there were none. */
+    /** Finds the texts that a new override refers to: the previously imported texts, or this run's if the exercise had no import. */
     private BiFunction<Person, String, List<String>> textsSeenByTeacher() {
         Scopes scopes = new Scopes(
                 Imports.in(request().out()),

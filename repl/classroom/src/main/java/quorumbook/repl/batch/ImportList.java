@@ -11,7 +11,7 @@ import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
-/** Describes the imports for the terminal and the report. */
+/** Describes the imports, which are the sets of submissions stored in a grades folder, for the terminal and the report. */
 record ImportList(GradeClass group) {
     List<String> all() {
         return group.work().imports().counting().stream()
@@ -20,7 +20,7 @@ record ImportList(GradeClass group) {
                 .toList();
     }
 
-    /** Describes this command's changes. It includes the due time, so that the teacher sees how that time was parsed. */
+    /** Describes how this command changes the imports. The due time is included, so that the teacher sees how it was parsed. */
     List<String> ofThisCommand() {
         List<String> lines = new ArrayList<>();
         group.request().withdrawn().forEach(number -> lines.add(Message.of("Import {0} is withdrawn.", number)));

@@ -28,10 +28,10 @@ import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Creates the notices for the teacher about problems with the imports. Each notice names the next step.
+ * Creates the notices for the teacher about problems with the imports. Each notice says what to do next.
  *
- * @param exercises the exercises of this run. Notices that the teacher may never resolve are limited to them, so that they are not repeated
- *     every week.
+ * @param exercises the exercises of this run. Notices that the teacher may never resolve are limited to these exercises, so that the
+ *     notices are not repeated every week.
  */
 record ImportNotices(GradeClass group, List<String> exercises) {
     List<String> all() {
@@ -125,7 +125,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         names));
     }
 
-    /** Releases up to 1.11.0 may have stored another week's upload, or a wrong time. */
+    /** Warns of work stored by Quorumbook 1.11.0 or older, which may have stored another week's upload or a wrong time. */
     private Optional<String> unconfirmed(Import earlier) {
         if (earlier.kind() != Kind.EARLIER_RELEASE) {
             return Optional.empty();

@@ -22,7 +22,10 @@ import quorumbook.repl.proof.Answer;
 public final class JplagFolders {
     public static final String NAME = "jplag";
 
-    /** JPlag refuses base code that is shorter than one match, which some starters are. No program has this code. */
+    /**
+     * Added to the base code (the code given to all learners), which JPlag refuses if it is shorter than one match, as some starters are.
+     * No learner's program has this padding.
+     */
     private static final String PADDING = "enum PaddingForJPlag {}\n".repeat(10);
 
     private JplagFolders() {}
@@ -45,7 +48,7 @@ public final class JplagFolders {
         return root;
     }
 
-    /** Returns the names by the key of each result, because a person may have handed in under several keys. */
+    /** Maps each result's learner key to the person's name. A person may have handed in under several keys. */
     private static Map<String, String> names(ClassGrades grades) {
         Map<String, String> names = new TreeMap<>();
         for (Entry entry : grades.entries()) {
@@ -54,7 +57,7 @@ public final class JplagFolders {
         return names;
     }
 
-    /** Maps folder names to learners' names. Folder names are ASCII so that JPlag opens them in any locale, so a Chinese name is lost. */
+    /** Maps folder names to learners' names. Folder names are ASCII, which JPlag opens in any locale, so they lose a Chinese name. */
     static String nameTable(Map<String, String> names) {
         return names.entrySet().stream()
                 .map(each -> FileName.of(each.getKey()) + "\t" + each.getValue().replaceAll("\\R|\\t", " ") + "\n")

@@ -47,10 +47,12 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
     record Row(String key, List<String> ids, List<String> extensions, Map<String, Cell> exercises) {}
 
     /**
-     * @param versions the SHA-256 of each text, and the attempt of each file that was not judged
+     * One learner's points for one exercise, and the inputs that decided them.
+     *
+     * @param versions the SHA-256 of each submitted text, and the attempt id of each file that was not judged
      * @param counted the SHA-256 of the text that counts
-     * @param byRubric the points before the late rule and the mark
-     * @param markFile the file of overrides that has the mark
+     * @param byRubric the points before the late rule and the teacher's mark
+     * @param markFile the overrides file that contains the mark
      */
     record Cell(
             String points,
@@ -136,7 +138,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                 scored.adjustment().source().replaceFirst(":\\d+$", ""));
     }
 
-    /** Releases up to 1.10.0 stored no points, but their files show which options they had. */
+    /** Reads the last run. Quorumbook 1.10.0 and older stored no points, so the options are then inferred from other files. */
     static LastRun in(GradeRequest request, List<ClassRecords> classes) throws IOException {
         Path out = request.out();
         Optional<LastRun> stored = FILE.read(out);
@@ -151,7 +153,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                 List.of());
     }
 
-    /** Detects from released grades that a rubric was used. They may have been released from another grades folder. */
+    /** Detects from the grades released to a classroom that a rubric was used, possibly with another grades folder. */
     private static Optional<String> rubricOfRelease(GradeRequest request, List<ClassRecords> classes) {
         return classes.stream()
                 .flatMap(classroom -> request.term().assignments().stream()

@@ -12,7 +12,7 @@ import quorumbook.repl.file.StoredFile;
 
 /**
  * Deletes the files that an earlier run wrote into a folder and this run did not, such as those of a result whose receipt was deleted. Only
- * files that are named in the folder's list are deleted, because the user may have put other files there.
+ * files that are listed in the folder's {@code .written} file are deleted, because the user may have put other files there.
  */
 final class Leftovers {
     private static final String LIST = ".written";

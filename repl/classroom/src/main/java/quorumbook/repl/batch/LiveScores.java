@@ -20,7 +20,7 @@ final class LiveScores {
     private final Store store;
     private final Verdicts verdicts;
     private final PointsWatch watch;
-    // Empty at first, because the files may have been edited during the judging.
+    // Empty at first, which forces a reload, because the teacher's files may have been edited during the judging.
     private Optional<Rules> rules = Optional.empty();
     private Optional<FilesVersion> overridesVersion = Optional.empty();
     private volatile ClassScores scores;
@@ -63,7 +63,7 @@ final class LiveScores {
         return new Rules(version, again.group(), again.scorer(verdicts, ofOptions, store, (done, all) -> {}));
     }
 
-    /** Accepts the reported losses. {@code seen} is the {@link PointChanges#version} that the page has shown. */
+    /** Accepts that the reported marks or options are missing. {@code seen} is the {@link PointChanges#version} shown in the page. */
     synchronized void acceptChanges(String seen) throws IOException {
         if (!current().changes().version().equals(seen)) {
             throw new IllegalArgumentException(Message.of("The files have changed meanwhile. Reload this page."));

@@ -32,7 +32,7 @@ final class Marking {
     record Typed(String points, String comment) {}
 
     private record Edit(List<String> learnerIds, String exercise, Optional<Mark> before, Optional<Mark> after) {
-        /** Empty unless the learner is still in the class, and still has this mark. */
+        /** The change that undoes this edit. Empty if the learner has left the class, or no longer has the mark {@code after}. */
         Stream<Change> undo(LastingIds ids, Map<String, Entry> rows) {
             return ids.find(learnerIds).stream()
                     .filter(person -> markIn(rows, person.key(), exercise).equals(after))

@@ -66,7 +66,7 @@ public final class MarkingServer implements AutoCloseable {
         live = new LiveScores(run, options, finished, store);
         marking = new Marking(live);
         outputs = finished.outputs();
-        // This reads the files now, so that the first page does not wait for it.
+        // Reads the teacher's files now, so that the first request does not have to wait for that.
         report();
         server = WebServer.start(this::install);
         renewer.scheduleWithFixedDelay(this::renewFiles, 2, 2, TimeUnit.SECONDS);
@@ -198,8 +198,8 @@ public final class MarkingServer implements AutoCloseable {
                     Message.of("Nothing was taken back, because those lines of overrides.csv have been edited since."));
             return;
         }
-        // Go back to that learner: after saving, the page has moved on to another one, who must not get the mark that
-        // is typed next.
+        // Show the undone learner again. After saving, the page moved on to the next learner, who must not get the
+        // corrected mark.
         request.header(
                 "Location",
                 MarkingScreen.link(undone.get(0).person().key(), undone.get(0).exercise()));
@@ -221,7 +221,7 @@ public final class MarkingServer implements AutoCloseable {
         if (!Files.isRegularFile(file)) {
             throw new NotFoundResponse();
         }
-        // The file has a policy of its own, which allows its inline style.
+        // The file has its own content security policy, which allows its inline style.
         request.header("Content-Security-Policy", "connect-src 'none'; form-action 'none'; frame-ancestors 'none'")
                 .contentType(HTML)
                 .result(Files.newInputStream(file));
@@ -258,7 +258,7 @@ public final class MarkingServer implements AutoCloseable {
         return live.lastValid();
     }
 
-    /** Names the files for course sites that have other points than when the command began. */
+    /** Names the export files for course sites whose points have changed since the command began. */
     public List<String> changedWeeks() {
         return outputs.changedWeeks(scores());
     }

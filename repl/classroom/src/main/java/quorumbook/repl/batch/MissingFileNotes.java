@@ -7,13 +7,13 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.rubric.Scored;
 
-/** Adds notes that explain why an autograder has found no answer. The autograder's results are all that the student sees. */
+/** Adds notes that explain why an autograder found no answer in a submission. The student sees nothing but the autograder's results. */
 final class MissingFileNotes {
     private static final int MAX_NAMES = 12;
 
     private MissingFileNotes() {}
 
-    /** For a single learner's submission, adds to each result without a text which files were expected and which arrived. */
+    /** For a single learner's submission, adds notes on the expected and the received files to each result without an answer. */
     static List<Scored> addTo(List<Scored> results, GradeRequest request) throws IOException {
         boolean areAllFromThisSubmission = request.isOneSubmission() && areOfOneLearner(results);
         if (!areAllFromThisSubmission || results.stream().noneMatch(MissingFileNotes::hasNoText)) {
@@ -27,7 +27,7 @@ final class MissingFileNotes {
                 .toList();
     }
 
-    /** A teacher's grades folder also has the learners of earlier commands, whose files are not this command's. */
+    /** A teacher's grades folder also has learners from earlier commands, to whom this command's files do not belong. */
     private static boolean areOfOneLearner(List<Scored> results) {
         return results.stream().map(each -> each.result().learner()).distinct().count() == 1;
     }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/** Finds the exercises in which the same mistake could get different points, because learners were judged by different releases. */
+/** Finds the exercises in which the same mistake could get different points, because different Quorumbook releases judged the learners. */
 final class MixedPoints {
     private MixedPoints() {}
 

@@ -18,7 +18,7 @@ import quorumbook.repl.grading.term.MarkedWork;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
 import quorumbook.repl.grading.term.StateFile;
 
-/** A second copy of the marks that were saved in the page, because a spreadsheet may save an older {@code overrides.csv} over them. */
+/** A backup of the marks saved in the web page, because a spreadsheet program may overwrite {@code overrides.csv} with an older version. */
 final class PageMarks {
     private static final StateFile<Content> FILE = new StateFile<>("page-marks.json", Content.class);
 
@@ -28,9 +28,9 @@ final class PageMarks {
     record Content(List<Saved> marks) {}
 
     /**
-     * @param student see {@link LastingIds}
+     * @param student the ids that identify the student across runs; see {@link LastingIds}
      * @param mark empty if the teacher has removed the mark in the page
-     * @param replaced the earlier marks that it has replaced, in the form of {@link Mark#quoted}
+     * @param replaced the earlier marks that this mark has replaced, in the form of {@link Mark#quoted}
      */
     record Saved(List<String> student, String exercise, Optional<Mark> mark, Set<String> replaced) {
         String quoted() {
@@ -44,7 +44,7 @@ final class PageMarks {
             return !present.equals(saved.quoted());
         }
 
-        /** A mark is lost if the overrides have none, or one that it had replaced. Any other difference is a deliberate edit. */
+        /** Lost if the overrides have no mark, or a mark that the saved mark replaced. Any other difference is a deliberate edit. */
         boolean isLost() {
             return differs() && (present.isEmpty() || saved.replaced().contains(present));
         }

@@ -9,7 +9,7 @@ import quorumbook.repl.file.Sha256;
 /**
  * The differences between the points of unchanged work in this run and in the last run.
  *
- * @param differences a sentence with their number, and then a sentence for each reason; empty if there are none
+ * @param differences a sentence that counts the changed results, and then a sentence for each reason; empty if no result has changed
  * @param losses a sentence for each mark, extension or option that is missing now, which the teacher has to restore or accept
  * @param exercises the exercises in which any points have changed since the command began, including by new work or marks
  */

@@ -20,7 +20,7 @@ import quorumbook.repl.input.JavaWords;
 
 /** Finds the submissions to one exercise whose points may be far from what a human grader would give. */
 record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, SamePrograms programs) {
-    /** About two statements. */
+    /** The least code of the learner's own that counts as an attempt: about two statements. */
     private static final int MIN_OWN_TOKENS = 25;
 
     private static final double HALF = 1.0 / 2;
@@ -97,7 +97,7 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
                 .anyMatch(Checks::saysNotCallable);
     }
 
-    /** Numbers are ignored, because each case has its own paths and values. A missing answer has no events, and is skipped. */
+    /** Compares the failure messages without numbers, which vary by case. Skips checks without events, such as a missing answer. */
     private static boolean failsForOneReason(AttemptResult result) {
         List<String> reasons = result.checks().stream()
                 .filter(check ->

@@ -6,7 +6,10 @@ import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
 
-/** Compares each new state of the points with the last accepted one, so that a loss is reported until it is restored or accepted. */
+/**
+ * Compares a class's points with the last accepted points, and reports a loss (a missing mark, extension or option) until the teacher
+ * restores or accepts it.
+ */
 final class PointsWatch {
     private final PageMarks pageMarks;
     private final Store store;
@@ -52,8 +55,8 @@ final class PointsWatch {
     }
 
     synchronized void savedInPage(List<Change> changes, ClassScores before) throws IOException {
-        // While a loss was pending, the files may have had other changes too, so the next differences cannot all be
-        // attributed to the page.
+        // While a loss was pending, the teacher's files may have changed too, so the next differences may not all come
+        // from the web page.
         isChangedByPage = !before.changes().hasPendingLosses();
         pageMarks.add(changes, before);
     }
@@ -62,7 +65,7 @@ final class PointsWatch {
         return pageMarks.lost(scores);
     }
 
-    /** Call it after the report is written, so that an interrupted run hides no difference. */
+    /** Stores the accepted points. Call it after the report is written, so that an interrupted run hides no difference. */
     synchronized void save() throws IOException {
         if (isUnsaved) {
             LastRun.FILE.write(store, accepted);

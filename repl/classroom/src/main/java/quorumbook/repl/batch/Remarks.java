@@ -12,7 +12,7 @@ import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Submitted;
 
-/** Collects what was assumed or left out when the submissions were read. A remark is shown as long as part of its upload counts. */
+/** Collects what was assumed or left out when the submissions were read. An upload's remarks are shown while any of its work is current. */
 public final class Remarks {
     public static final String FILE = "remarks.txt";
     private static final int MAX_NAMES = 12;

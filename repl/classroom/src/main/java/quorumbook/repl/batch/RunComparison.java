@@ -22,7 +22,7 @@ final class RunComparison {
     private final LastRun before;
     private final LastRun now;
     private final GradeClass group;
-    /** The results whose points differ, by the message template of the reason. */
+    /** The descriptions of the results whose points differ, grouped by the message template that gives the reason. */
     private final Map<String, List<String>> differences = new LinkedHashMap<>();
 
     private final Set<String> losses = new LinkedHashSet<>();
@@ -58,8 +58,8 @@ final class RunComparison {
                         Objects.requireNonNull(rows.get(person.get().key())),
                         person.get().name());
             } else if (hasNewRow || (before.roster() && old.ids().equals(List.of(old.key())))) {
-                // The student may not have left, but be the new row under a corrected name.
-                // An unmatched row may have been a group's.
+                // Report the marks as lost: the student may be the new row under a corrected name, or the unmatched row
+                // may have been a group's.
                 old.exercises().forEach((exercise, cell) -> addLostMark(old.key(), exercise, cell));
                 addLostExtensions(old.key(), old.extensions());
             }
@@ -76,7 +76,7 @@ final class RunComparison {
         return new PointChanges(sentences, List.copyOf(losses), List.of());
     }
 
-    /** A missing option is a loss even if no points differ, because it also decides the points of new work. */
+    /** Reports a missing option as a loss even if no points differ, because the option also decides the points of new work. */
     private void compareOptions() {
         if (before.roster() && !now.roster()) {
             losses.add(Message.of(
@@ -146,7 +146,7 @@ final class RunComparison {
                 : "Another version or submission counts now, or none: {0}.";
     }
 
-    /** An extension that the teacher has taken out of the term's file is not lost. */
+    /** Reports extensions that no longer match the student. An extension that the teacher has deleted from the term's file is fine. */
     private void addLostExtensions(String name, List<String> noLongerTheirs) {
         group.request().term().assignments().stream()
                 .flatMap(each -> each.extensions().stream())

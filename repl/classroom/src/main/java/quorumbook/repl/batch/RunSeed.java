@@ -9,16 +9,16 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.store.Store;
 
-/** The seed of a whole run. It is stored in the output folder, so that a later run gives every learner the same values again. */
+/** The seed of a whole grading run. It is stored in the output folder, so that a later run gives every learner the same values again. */
 final class RunSeed {
     private static final String FILE = "seed";
-    /** Short enough to be copied by hand. */
+    /** Keeps a random seed short enough to be copied by hand. */
     private static final int BOUND = 1_000_000_000;
 
     private RunSeed() {}
 
     /**
-     * Returns the requested seed, else the stored one, else a random one, because learners could prepare for a fixed default seed.
+     * Returns the requested seed, else the stored seed, else a random seed. Learners could prepare for a fixed default seed.
      *
      * @param store the store that has locked the folder
      */
