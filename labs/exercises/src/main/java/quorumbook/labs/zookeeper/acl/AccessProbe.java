@@ -11,10 +11,7 @@ import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.workload.TreeWalk;
 
-/**
- * Finds out which ZooKeeper permissions a client has by sending requests. Each write is built to fail after the server has checked the ACL,
- * so nothing changes.
- */
+/** Finds a client's ZooKeeper permissions by sending requests. Every write is built to fail after the server has checked the ACL. */
 final class AccessProbe {
     private static final int WRONG_VERSION = Integer.MAX_VALUE;
 
@@ -39,10 +36,7 @@ final class AccessProbe {
         }
     }
 
-    /**
-     * The ids in the znode's ACL that are not in {@code known} and have permissions beyond the bit mask {@code allowed}. The trial cannot
-     * log in with these ids, because it lacks their passwords.
-     */
+    /** The ids in the ACL, except {@code known}, that have more than the {@code allowed} bits. The trial lacks passwords to test them. */
     static List<String> othersWithMore(ZooKeeper owner, String path, List<String> known, int allowed)
             throws KeeperException, InterruptedException {
         try {
@@ -53,7 +47,7 @@ final class AccessProbe {
                     .filter(id -> !known.contains(id))
                     .toList();
         } catch (KeeperException.NoAuthException | KeeperException.NoNodeException e) {
-            // The check of the owner's own rights reports this mistake.
+            // Another check reports that the znode is missing, or that the owner lacks permissions.
             return List.of();
         }
     }
