@@ -19,9 +19,9 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.search.Causes;
 
-/** Teaches compare-and-set with znode versions. The learner's {@code increment} competes with other clients, and loses its connection. */
+/** Teaches compare-and-set with versions. The learner's {@code increment} competes with other clients, and loses its connection. */
 public final class CompareAndSet extends Exercise {
-    /** The number of conflicting writes in a row that {@code increment} must survive. The lesson says "more than 100 times in a row". */
+    /** How many conflicts in a row {@code increment} must survive. The lesson says "more than 100 times in a row". */
     private static final int CONFLICTS = 130;
 
     private static final Claim DEFINED = Claim.of(
@@ -196,8 +196,8 @@ public final class CompareAndSet extends Exercise {
                 Disturbance.disconnection("this reply is lost, and another client adds 1", () -> counter.add(1))
                         .on(RequestKind.WRITE));
         callAtMostOnce(run, client, counter);
-        // A program that uses other znodes may have left a lock behind, and the task does not ask it to recover from
-        // that.
+        // Call again only if the program used no other znode: it may have left a lock, and the task does not require
+        // recovery from that.
         if (run.requests(client).stream().allMatch(request -> request.path().equals(counter.path()))) {
             callAtMostOnce(run, client, counter);
         }
@@ -216,7 +216,7 @@ public final class CompareAndSet extends Exercise {
                 counter.competingUpdate().on(RequestKind.WRITE).beforeRequest());
         boolean returned = callAtMostOnce(run, client, counter);
         if (run.hasFailed(COUNTED) && !run.wasDisconnected()) {
-            // A program that gives up after a conflict has already failed that claim, and is not penalized twice.
+            // A program that gives up after a version conflict has already failed COUNTED, and is not penalized twice.
             return;
         }
         run.expect(

@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/** The counter znode of one case. The trial reads it before each competing update, to see what the learner's program wrote in between. */
+/** The counter znode of one case. It is read before each competing update, to see what the learner's program wrote in between. */
 final class Counter {
     private final Case run;
     private final String path;
@@ -53,7 +53,7 @@ final class Counter {
         return Disturbance.change("another client adds 2", () -> add(2));
     }
 
-    /** Adds {@code step} on behalf of another client. Does nothing if the program has deleted the counter, or its value is not a number. */
+    /** Adds {@code step} as another client. Does nothing if the program has deleted the counter, or its value is not a number. */
     synchronized void add(int step) throws KeeperException, InterruptedException {
         read();
         Optional<Long> value = number(known);
