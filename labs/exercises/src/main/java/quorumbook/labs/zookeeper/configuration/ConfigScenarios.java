@@ -34,10 +34,7 @@ final class ConfigScenarios {
     private static final int LOSSES = 6;
     private static final int WALK_STEPS = 12;
 
-    /**
-     * Limits the revisions of a walk (a random sequence of actions and faults), because each new revision number needs a newly compiled
-     * call.
-     */
+    /** Limits the revisions in a walk (a random scenario), because each new revision number needs a newly compiled call. */
     private static final int WALK_REVISIONS = 6;
 
     private final Case run;
@@ -62,7 +59,7 @@ final class ConfigScenarios {
         this.firstPort = 5000 + 10 * run.random().nextInt(400);
     }
 
-    /** Runs without a subscriber if the learner's followConfig has already failed a claim, so that publish is judged independently. */
+    /** Runs without a subscriber if followConfig has already failed a claim, so that the learner's publish is judged independently. */
     ConfigScenarios forPublishers() {
         hasSubscriber = !run.hasFailed(Configuration.REACHES_ALL) && !run.hasFailed(Configuration.NO_POLLING);
         return this;
@@ -102,10 +99,7 @@ final class ConfigScenarios {
         });
     }
 
-    /**
-     * Publishes revision numbers out of order, and expects a refusal. Only the number decides, even if the settings equal the current
-     * settings.
-     */
+    /** Expects that publish refuses out-of-order revision numbers. Only the number decides, even if the settings are unchanged. */
     void wrongRevisions() throws Exception {
         Worker other = run.worker("publisher 2");
         expectRefusal(other, 2, settings(0));
@@ -129,10 +123,7 @@ final class ConfigScenarios {
         then(() -> published.add(settings(2 + results.indexOf("true")).toString()));
     }
 
-    /**
-     * Drops a write request or its reply. {@code publish} may throw; if it returns, its result must tell whether the settings were
-     * replaced.
-     */
+    /** Drops a write or its reply. {@code publish} may throw; if it returns, its result must tell whether the settings were replaced. */
     void lostWrite() throws Exception {
         publish();
         run.disturb(publisher, lostRequest().on(RequestKind.WRITE), lostReply().on(RequestKind.WRITE));
@@ -152,10 +143,7 @@ final class ConfigScenarios {
         }
     }
 
-    /**
-     * Drops a write request while a second publisher competes. The second call need not return, as it may wait for the first publisher's
-     * lock.
-     */
+    /** Drops a write while a second publisher competes. The second call need not return, as it may wait for the first call's lock. */
     void lostWriteInARace() throws Exception {
         publish();
         Worker other = run.worker("publisher 2").prepare();
@@ -309,9 +297,7 @@ final class ConfigScenarios {
         }
     }
 
-    /**
-     * Publishes the next revision. Synchronized, because an injected change may call this method while the scenario is still publishing.
-     */
+    /** Publishes the next revision. Synchronized, because an injected change may publish while the scenario is still publishing. */
     private synchronized void publish() throws Exception {
         publish(publisher, settings(published.size() + 1));
     }
@@ -360,10 +346,7 @@ final class ConfigScenarios {
         return published.get(published.size() - 1);
     }
 
-    /**
-     * The settings of a revision. Every value differs between revisions, so a mix of revisions is visible. Every third revision omits a
-     * key, unless the claim {@code REACHES_ALL} has failed.
-     */
+    /** Every value differs between revisions, so a mix is visible. Every third revision omits a key, unless REACHES_ALL has failed. */
     private Map<String, String> settings(int revision) {
         Map<String, String> settings =
                 new TreeMap<>(Map.of("host", "db" + revision, "port", Integer.toString(firstPort + revision)));

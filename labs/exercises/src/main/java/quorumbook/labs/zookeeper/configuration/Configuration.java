@@ -7,7 +7,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.search.Causes;
 
-/** The learner writes a publisher and a subscriber of configuration. A subscriber must get the current revision, and never a mix of two. */
+/** The learner writes a configuration publisher and subscriber. The subscriber must get the current revision, never a mix of two. */
 public final class Configuration extends Exercise {
     static final Claim REACHES_ALL = Claim.of(
                     "changes-reach-all-workers", "a subscriber that stays connected gets each new revision")
