@@ -86,7 +86,7 @@ public final class ContainersAndTtl extends Exercise {
         Bench bench = trial.bench();
         String root = trial.freshZnode("play");
         Znodes.create(bench, root + "/" + UNUSED.id(), "", CreateMode.CONTAINER);
-        // One transaction, or the parent could expire before it has its child.
+        // Use one transaction, or the parent could expire before its child is created.
         bench.zooKeeper()
                 .multi(List.of(
                         withTtl(root + "/" + PARENT.id(), 1),
@@ -97,7 +97,8 @@ public final class ContainersAndTtl extends Exercise {
                                 CreateMode.PERSISTENT),
                         withTtl(root + "/" + READ.id(), TRIAL_TTL_MILLIS)));
         readUntilDeleted(bench, root + "/" + READ.id());
-        // The server deletes in rounds. Once a later znode is deleted, the previous round is complete.
+        // The server deletes expired znodes in periodic passes. Once it deletes a znode created now, the previous pass
+        // is complete.
         bench.zooKeeper().multi(List.of(withTtl(root + "/later", 1)));
         readUntilDeleted(bench, root + "/later");
         Subtree left = trial.inspect(root);
