@@ -17,18 +17,13 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/**
- * The scenarios for the learner's service discovery client, called the caller. After each change, its method {@code pick} must eventually
- * return exactly the service instances that are online.
- */
+/** The scenarios for the learner's client (the caller). After a change, {@code pick} must eventually use exactly the online instances. */
 final class DiscoverScenarios {
     private static final int LOSSES = 6;
     private static final int STEPS = 30;
     private static final int CHECKS_PER_OUTAGE = 5;
 
-    /**
-     * Calls {@code pick} 200 times, and collects the addresses. A random choice misses one of five instances less than once in 10^18 runs.
-     */
+    /** Collects the results of 200 picks. A random choice then misses one of five instances less than once in 10^18 runs. */
     private static final Call PICKS = Call.of("pick").as("""
         ((java.util.concurrent.Callable<Object>) () -> {
             var picked = new java.util.TreeSet<String>();
@@ -36,10 +31,7 @@ final class DiscoverScenarios {
             return picked;
         }).call()""");
 
-    /**
-     * Also accepts an exception as the result: a caller may discard its list when an instance goes offline, and throw until it has reread
-     * the list.
-     */
+    /** Also accepts an exception: a caller may discard its list when an instance goes offline, and throw until it has reread the list. */
     private static final Call PICKS_OR_EXCEPTION = PICKS.as("""
         ((java.util.concurrent.Callable<Object>) () -> {
             try { return {0}; } catch (Exception thrown) { return thrown; }
@@ -60,19 +52,13 @@ final class DiscoverScenarios {
         instances.start(2);
     }
 
-    /**
-     * Treats any subset of the online instances as the full set. A {@code pick} that always returns the same instance has already failed
-     * the claim {@code ALL_USED}, and is not penalized again.
-     */
+    /** Accepts any subset of the online instances. A pick that always returns one instance has failed ALL_USED, and is not failed again. */
     private String excusingUnusedInstances(String picked) {
         List<String> addresses = List.of(picked.replaceAll("[\\[\\]]", "").split(", "));
         return instances.online().containsAll(addresses) ? instances.online().toString() : picked;
     }
 
-    /**
-     * Stops both initial instances if {@code ALL_USED} has failed. A {@code pick} that always returns the same instance reveals only in
-     * this way that its list has changed.
-     */
+    /** Stops both initial instances if ALL_USED has failed. Only then does a pick that always returns one instance show a changed list. */
     private void replaceFirstInstances() throws Exception {
         if (run.hasFailed(Discovery.ALL_USED)) {
             then(() -> {
@@ -128,10 +114,7 @@ final class DiscoverScenarios {
         outage(() -> worker.expect(PICKS, instances.online()));
     }
 
-    /**
-     * Starts an instance, and begins an outage while the caller reads. The caller may not know the new instance yet, so the old list is
-     * accepted too.
-     */
+    /** Begins an outage while the caller reads after a change. It may not know the new instance yet, so the old list is accepted too. */
     void outageDuringReads() throws Exception {
         discover();
         String known = instances.online().toString();
@@ -151,8 +134,8 @@ final class DiscoverScenarios {
                         })));
         int requests = run.requests(worker).size();
         start(3);
-        // Wait for a request, as a caller may batch events before it reads. Calling pick here would collide with the
-        // calls in the outage.
+        // Wait for a request, as a caller may batch events before it reads. Calling pick here would overlap the calls
+        // during the outage.
         run.bench()
                 .patience()
                 .holds(Worker.REACTION_TIMEOUT, () -> run.requests(worker).size() > requests);
@@ -169,10 +152,7 @@ final class DiscoverScenarios {
         then(() -> start(4));
     }
 
-    /**
-     * Drops read requests and replies. The faults begin after {@code discover}, because the task promises that ZooKeeper is reachable for
-     * that call.
-     */
+    /** Drops reads only after {@code discover} has returned, because the task promises that ZooKeeper is reachable for that call. */
     void lostReads() throws Exception {
         discover();
         run.disturb(
@@ -222,19 +202,13 @@ final class DiscoverScenarios {
         awaitCurrentOrException();
     }
 
-    /**
-     * Waits until {@code pick} uses the online instances, or throws. An earlier exception does not allow a later call to return old
-     * addresses.
-     */
+    /** Waits until {@code pick} uses the online instances, or throws. An earlier exception does not excuse old addresses later. */
     private void awaitCurrentOrException() throws Exception {
         run.settle();
         Recovery.attempt(run, worker, () -> worker.awaitResult(PICKS, instances.online()));
     }
 
-    /**
-     * Cuts the caller off, and runs the check several times. Each refused connection fails one read, and a caller may react only after
-     * several failures.
-     */
+    /** Runs the check repeatedly in an outage: each refused connection fails one read, and a caller may react only after several fail. */
     private void outage(Trial.Action check) throws Exception {
         worker.cutOff(() -> {
             run.pauseForProgram(Idle.MOMENT, "a whole refresh fails");

@@ -6,10 +6,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/**
- * The learner writes a client (the caller) that tracks which service instances are online, and keeps working while ZooKeeper is
- * unreachable.
- */
+/** The learner writes a client (the caller) that tracks the online service instances, and keeps working while ZooKeeper is unreachable. */
 public final class Discovery extends Exercise {
     static final Claim ALL_USED = Claim.of(
                     "all-servers-are-used", "pick() uses all instances that are online at its start")
