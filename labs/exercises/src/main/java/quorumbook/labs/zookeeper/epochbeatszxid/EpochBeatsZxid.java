@@ -40,10 +40,7 @@ import quorumbook.labs.probe.EnsembleProbe;
 import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.ZooKeeperClient;
 
-/**
- * Teaches that an election compares epochs first. zk3 has the higher zxid and the higher server id, but loses to zk1, which has the later
- * epoch. The transaction that only zk3 has is then removed.
- */
+/** Teaches that epochs decide an election first: zk3 loses to zk1 despite its higher zxid and id, and loses its extra transaction. */
 public final class EpochBeatsZxid extends Exercise {
     private static final long STAGED_EPOCH = 2;
     private static final Question<Optional<NodeId>> LEADER =
@@ -212,10 +209,7 @@ public final class EpochBeatsZxid extends Exercise {
                         "zk3 has the higher zxid and the higher sid, but zk1 won: it has epoch 2, and zk3 has epoch 1");
     }
 
-    /**
-     * Judges the prediction of whether zk3's last znode survives. A znode at that path from a later epoch is the learner's, and does not
-     * count.
-     */
+    /** Judges the prediction of whether zk3's last znode survives. A znode that the learner recreated in a later epoch does not count. */
     private static Verdict writeWasPredicted(Evidence evidence) {
         String path = evidence.given("ledger") + "/last";
         boolean survived = evidence.tree()

@@ -27,10 +27,7 @@ record Staging(Cluster cluster, String ledger) {
     static final NodeId SECOND = NodeId.zk(2);
     static final NodeId THIRD = NodeId.zk(3);
 
-    /**
-     * Long timeouts: zk3 must not drop its paused followers, and the writer's session must not expire in epoch 2, as that would add a
-     * transaction.
-     */
+    /** Long timeouts: zk3 must not drop its paused followers, and a session expiry in epoch 2 would add an unwanted transaction. */
     static final ServerSettings SETTINGS =
             ServerSettings.DEFAULT.with("syncLimit", 20).with("maxSessionTimeout", 120_000);
 
