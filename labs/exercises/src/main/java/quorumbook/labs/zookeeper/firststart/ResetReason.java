@@ -10,10 +10,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.observe.Observation;
 
-/**
- * Finds a mistake after which the learner must reset the exercise and begin again with empty servers. A wrong prediction is left to the
- * checks.
- */
+/** Finds a mistake after which the learner must reset and begin again with empty servers. Wrong predictions are left to the checks. */
 final class ResetReason {
     private ResetReason() {}
 

@@ -46,7 +46,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
                 case STARTED, RESTARTED -> running.add(Actions.node(done));
                 case STOPPED, KILLED -> running.remove(Actions.node(done));
                 default -> {
-                    // The server runs as before.
+                    // Other actions neither start nor stop a server.
                 }
             }
             actions.add(done);
@@ -102,7 +102,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         if (started.size() <= MAJORITY || leaderAfter(MAJORITY).isPresent()) {
             return pass("started: {0}", started);
         }
-        // A server that joins before the first three have elected may become the leader.
+        // If zk4 joins before the first three servers have elected a leader, zk4 may become the leader.
         return !answersAfter(MAJORITY).isEmpty() || elections.leaders().isEmpty()
                 ? unknownThen(Elections.RESET, "no server says that three of them had a leader when zk4 was started")
                 : evidence.expected("zk1, zk2 and zk3 have a leader when zk4 is started")
@@ -120,8 +120,8 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         }
         for (NodeId server : started) {
             Optional<Event.Voted> first = elections.firstVote(server);
-            // A server never votes for a server that is behind it, so any vote with epoch 0 shows that its disk was
-            // empty.
+            // A server never votes for a server that is behind it, so any vote with epoch 0 shows that the voter's disk
+            // was empty.
             if (evidence.has(EnsembleProbe.LOG_TRUNCATED.of(server))
                     && first.filter(vote -> vote.epoch() == 0).isEmpty()) {
                 return unknownThen(Elections.RESET, "the server log of {0} has lost its first votes", server);
@@ -158,10 +158,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         return unlessStartIsDue(server - 1, deadline(server).metBy(evidence, FirstStart.QUESTIONS.get(server - 1)));
     }
 
-    /**
-     * If fewer than {@code servers} servers have been started, replaces a failed verdict with a failure that asks the learner to start the
-     * next server.
-     */
+    /** If fewer than {@code servers} servers have been started, replaces a failure with a request to start the next server. */
     private Verdict unlessStartIsDue(int servers, Verdict verdict) {
         int next = starts().all().size() + 1;
         return verdict instanceof Verdict.Fail && next <= servers
