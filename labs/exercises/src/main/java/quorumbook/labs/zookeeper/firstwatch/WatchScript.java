@@ -21,9 +21,7 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.workload.WatchQueue;
 
-/**
- * Runs the experiments for the three questions of {@link FirstWatch}, and makes the three changes that should fire the learner's watches.
- */
+/** Runs the experiments for the questions of {@link FirstWatch}, and makes three changes that should fire the learner's watches. */
 final class WatchScript {
     static final Note<List<String>> TWO_SETS = Note.words("events of two sets", " ");
     static final Note<List<String>> CHILD_CREATED = Note.words("events of a created child", " ");
@@ -107,10 +105,7 @@ final class WatchScript {
         return changes;
     }
 
-    /**
-     * The sessions that may hold the learner's watches: all live sessions except the bench's. The server does not report who has a child
-     * watch.
-     */
+    /** All live sessions except the bench's. Any of them may hold the learner's watches: the server does not report child watches. */
     private List<String> sessions() {
         return SessionProbe.alive(trial.cluster(), trial.bench().clock()).alive().stream()
                 .filter(session -> session != client.getSessionId())
