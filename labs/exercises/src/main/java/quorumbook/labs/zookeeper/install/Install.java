@@ -15,10 +15,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 
-/**
- * The learner writes zoo.cfg and myid for three servers. If the files have the folders and ports that the lesson requires, servers are
- * started from them.
- */
+/** The learner writes zoo.cfg and myid for three servers. If the files have the required values, servers are started from them. */
 public final class Install extends Exercise {
 
     public Install() {

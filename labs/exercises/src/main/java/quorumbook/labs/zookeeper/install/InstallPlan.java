@@ -14,10 +14,7 @@ import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Message;
 
-/**
- * The values that the lesson's table requires: the folders and ports of the three servers, and their common tickTime, initLimit and
- * syncLimit.
- */
+/** The values that the lesson's table requires: each server's folders and ports, and the common tickTime, initLimit and syncLimit. */
 record InstallPlan(Given given) {
     static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     static final String HOST = "127.0.0.1";
@@ -42,10 +39,7 @@ record InstallPlan(Given given) {
         return drawing.done();
     }
 
-    /**
-     * The parent of this user's installation folders, with a short path. It uses forward slashes, because a backslash is an escape in
-     * zoo.cfg.
-     */
+    /** This user's parent folder for installations, with a short path. It uses forward slashes, as a backslash is an escape in zoo.cfg. */
     private static String home() {
         String user = System.getProperty("user.name", "learner").replaceAll("[^A-Za-z0-9._-]", "_");
         return Path.of(inAscii(System.getProperty("java.io.tmpdir")), "quorumbook-" + user)

@@ -186,9 +186,7 @@ final class InstallRun {
                 .orElse(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1));
     }
 
-    /**
-     * Records each server's /zookeeper/config, because they may differ. The queries run in parallel, since closing a client takes 100 ms.
-     */
+    /** Records each server's /zookeeper/config, as they may differ. The queries run in parallel, since closing a client takes 100 ms. */
     private void recordMembers() throws InterruptedException {
         ExecutorService executor = Executors.newCachedThreadPool();
         try {

@@ -27,7 +27,7 @@ final class InstalledFiles {
     static final Note<String> INSPECTED = Note.text("looked below the folder");
     static final String CONFIGURATION = "zoo.cfg";
     static final String MYID = HandInstalled.DATA + "/myid";
-    // The subject of these two notes is a path relative to the folder.
+    // These two notes exist once per file, identified by its path relative to the installation folder.
     static final Note<String> FILE = Note.text("file ");
     static final Note<String> LINK_TO_OUTSIDE = Note.text("link out ");
     private static final Set<String> REQUIRED = InstallPlan.SERVERS.stream()
@@ -56,7 +56,7 @@ final class InstalledFiles {
     }
 
     static List<Event> inspect(Map<String, byte[]> files, Path folder, Clock clock) {
-        // The required files come first, because only some files are recorded, and the folder may contain a whole
+        // The required files come first, because at most MAX_FILES are recorded, and the folder may contain a ZooKeeper
         // distribution.
         Map<String, byte[]> inOrder = new TreeMap<>(Comparator.comparing((String name) -> !REQUIRED.contains(name))
                 .thenComparing(Comparator.naturalOrder()));

@@ -97,10 +97,7 @@ record RunChecks(Evidence evidence) {
                         : failure.actual("{0}", described));
     }
 
-    /**
-     * Compares the settings that the running servers reported with the required values in {@code table}. Skips a server that was not
-     * queried.
-     */
+    /** Compares the settings that the running servers reported with the required values. Skips a server that was not queried. */
     static void requireSettings(Evidence evidence, Map<String, Integer> table) {
         for (NodeId server : InstallPlan.SERVERS) {
             Note<List<String>> note = InstallRun.SETTINGS.of(server);

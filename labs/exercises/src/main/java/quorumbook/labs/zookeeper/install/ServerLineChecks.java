@@ -12,10 +12,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
 
-/**
- * Compares the {@code server.N=host:C:D} lines of one zoo.cfg with the lines that the lesson requires. C is the quorum port, and D the
- * election port.
- */
+/** Compares the {@code server.N=host:C:D} lines of one zoo.cfg with the lesson's lines. C is the quorum port, and D the election port. */
 record ServerLineChecks(FileChecks file) {
 
     Optional<Verdict> mistake() {

@@ -90,7 +90,7 @@ record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<Stri
             case "dataLogDir" -> isExpectedFolder(value, plan.dataLogDir(server));
             case "clientPort" ->
                 !isNumber(value, port -> port != plan.ports(server).client());
-            // A very short tick or purge interval would keep a processor busy.
+            // A very short tickTime or purge interval would keep a processor busy.
             case "tickTime" -> !isNumber(value, tick -> tick < MIN_TICK_MILLIS);
             case "autopurge.purgeInterval" -> value.matches("\\d+");
             case "clientPortAddress" -> InstallPlan.isLoopback(value);
@@ -105,10 +105,7 @@ record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<Stri
         };
     }
 
-    /**
-     * No ZooKeeper setting has a space or a non-ASCII character in its name. So a server ignores such a key, unless it has a recognized
-     * prefix.
-     */
+    /** No ZooKeeper setting has a space or a non-ASCII character in its name, so such a key is ignored unless its prefix is recognized. */
     private static boolean isIgnoredByZooKeeper(String key) {
         return !key.equals(printableAscii(key)) && RECOGNIZED_PREFIXES.stream().noneMatch(key::startsWith);
     }

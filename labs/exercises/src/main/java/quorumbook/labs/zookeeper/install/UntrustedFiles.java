@@ -37,8 +37,8 @@ record UntrustedFiles(InstallPlan plan, Map<String, byte[]> files) {
         try {
             writeOrDelete(home.resolve(CONFIGURATION), configuration.map(UntrustedConfig::text));
             writeOrDelete(home.resolve(MYID), content(server, MYID));
-            // A regular file in place of the log folder keeps the server from starting. Copy it, so that a sandbox
-            // gives the same result.
+            // A regular file at the log folder's path keeps the server from starting. Copy it, to get the same result
+            // as without a sandbox.
             writeOrDelete(home.resolve(HandInstalled.LOG), content(server, HandInstalled.LOG));
         } catch (IOException e) {
             throw new ClusterException(
