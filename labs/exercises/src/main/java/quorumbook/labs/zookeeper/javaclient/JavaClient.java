@@ -79,10 +79,7 @@ public final class JavaClient extends Exercise {
                 .onFailure("after put, {0} holds {1} in UTF-8", "After put, the znode did not hold the given text.");
     }
 
-    /**
-     * Runs a fixed sequence of calls instead of a fault search, because the task mentions no faults. Each path is used again after a
-     * change, to detect a program that caches.
-     */
+    /** Needs no fault search, as the task mentions no faults. Each path is used again after a change, to detect a program that caches. */
     private static void script(Trial trial) throws Exception {
         String app = trial.freshZnode("app");
         Worker client = trial.tracedWorker("client");
@@ -120,12 +117,12 @@ public final class JavaClient extends Exercise {
         trial.phase(OVERWRITE);
         String old = Znodes.create(trial.bench(), app + "/old", "", CreateMode.PERSISTENT);
         String repeated = text(trial);
-        // If the first claim failed, lost spaces or line breaks may be the cause. Plain texts avoid counting that
-        // mistake twice.
+        // If CREATES failed, the program may lose spaces or line breaks. Texts without them avoid counting that mistake
+        // twice.
         List<String> texts =
                 trial.hasFailed(CREATES) ? List.of("tea", "tea", "") : List.of(repeated, repeated, "", twoLines(trial));
         for (String text : texts) {
-            // This also raises dataVersion, so a write that names version 0 or a remembered one is refused.
+            // This also raises dataVersion, so a write with version 0 or with a cached version is refused.
             set(trial, old, "x");
             if (!put(trial, client, old, text)) {
                 break;
@@ -170,10 +167,7 @@ public final class JavaClient extends Exercise {
         trial.bench().zooKeeper().setData(path, text.getBytes(UTF_8), -1);
     }
 
-    /**
-     * Calls the learner's put, and returns whether the znode then holds the text. If not, the phase must end, because only its last put is
-     * judged.
-     */
+    /** Calls put, and returns whether the znode holds the text. If not, end the phase, because the checks judge only its last put. */
     private static boolean put(Trial trial, Worker client, String path, String text) throws Exception {
         trial.note(TEXT, text);
         client.call(Call.of("put", path, text));
