@@ -110,10 +110,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                 : wrongLag(failure);
     }
 
-    /**
-     * The failure for the first server that has missed too many or too few transactions. Only the headline uses the last three message
-     * arguments.
-     */
+    /** The failure for the first server that missed too many or too few transactions. The last three arguments are for the headline. */
     private Verdict wrongLag(Failure failure) {
         Object[] lags = IntStream.rangeClosed(1, 5)
                 .mapToObj(server -> Math.max(0, standing(server).behind(standing(3))))
@@ -197,7 +194,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         Zxid last = standing(1).zxid();
         boolean isThere = znode.filter(each -> each.data().equals(news) && each.mzxid() == last.bits())
                 .isPresent();
-        // A learner who tests the new leader with a write overwrites the ledger's value. That must not fail the check.
+        // A learner may test the new leader by overwriting the znode's value. That must not fail the check.
         boolean overwritten = znode.filter(each -> Zxid.of(each.mzxid()).epoch() > last.epoch())
                         .isPresent()
                 && evidence.find(LaterElection.LAST_WRITE).equals(Optional.of(last + " " + news));

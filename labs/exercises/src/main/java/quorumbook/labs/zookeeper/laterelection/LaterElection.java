@@ -65,9 +65,7 @@ public final class LaterElection extends Exercise {
     static final Question<Decider> ONE_OR_TWO =
             new Question<>("between-1-and-2", "What decides between zk1 and zk2: epoch, zxid or sid?", DECIDER);
 
-    /**
-     * Stored with a prediction: the highest epoch on any server's disk when the learner answered. Absent if zk3 was the only leader then.
-     */
+    /** Stored with a prediction: the highest epoch on any disk when the learner answered. Absent if zk3 was the only leader then. */
     static final Note<Long> LATEST_EPOCH = Note.number("latest epoch");
 
     static final Note<Zxid> LAST_ZXID = Note.zxid("last zxid on the disk of ");

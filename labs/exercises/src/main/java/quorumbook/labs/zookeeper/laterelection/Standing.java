@@ -26,9 +26,7 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         return Message.of("{0} ({1}, {2}, {3})", server, epoch, zxid, server.number());
     }
 
-    /**
-     * Returns how many transactions this server has missed compared with {@code best}, or -1 if the epochs differ or this server is ahead.
-     */
+    /** How many transactions this server has missed compared with {@code best}; -1 if the epochs differ or this server is ahead. */
     long behind(Standing best) {
         if (epoch != best.epoch) {
             return -1;
@@ -37,10 +35,7 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         return zxid.epoch() < best.zxid.epoch() ? best.zxid.counter() : Math.max(-1, best.zxid.bits() - zxid.bits());
     }
 
-    /**
-     * The epoch that ended when zk3 went down. It is read from zk3's vote if zk3 is running again, and otherwise from its disk. Empty if
-     * zk3 never ran.
-     */
+    /** The epoch that ended when zk3 went down, from zk3's vote if it is running again, or else from its disk. Empty if zk3 never ran. */
     static Optional<Long> thirdEpoch(History history) {
         boolean isBack = running(history).contains(THIRD);
         return new Elections(Evidence.of(history))
@@ -105,8 +100,8 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         if (!truncated) {
             return voted.or(() -> of(history, server, observed.lastZxid()));
         }
-        // The server's log is truncated and begins during that election or later. Its next leader has logged the
-        // server's last zxid, though.
+        // The server's log is truncated, and may lack the first vote. But the next leader has logged this server's last
+        // zxid.
         Note<Zxid> found = EnsembleProbe.FOUND_BY_LEADER.of(server);
         return voted.filter(standing -> standing.epoch() == epoch)
                 .or(() -> Evidence.of(history).events(found).stream()

@@ -15,19 +15,16 @@ import quorumbook.labs.kit.Deadline;
 import quorumbook.labs.kit.Elections;
 import quorumbook.labs.kit.Evidence;
 
-/**
- * Compares the learner's actions with the steps of the lesson later-election, in which the leader zk3 fails and a new leader is elected.
- */
+/** Compares the learner's actions with the steps of the lesson later-election, in which the leader zk3 fails and is replaced. */
 record Steps(Evidence evidence) {
-    /** The lesson's steps, in groups. The steps within a group may come in any order. A number n starts server n, and -n takes it down. */
+    /** The lesson's steps, in groups within which any order is allowed. A number n starts server n, and -n takes it down. */
     private static final List<Set<Integer>> LESSON =
             List.of(Set.of(1, 2, 3), Set.of(4, 5), Set.of(-4, -5), Set.of(-3), Set.of(4));
 
     Deadline deadline() {
         Evidence early = electionStart().map(evidence::before).orElse(evidence);
-        // A learner who restarts zk3 and kills it at once has already seen its successor, which began a later epoch. An
-        // answer given after
-        // that is too late.
+        // Also compare epochs: a learner who restarts zk3 and kills it again has already seen zk3's successor, which
+        // began a later epoch. An answer given after that epoch began is too late.
         long epoch = Standing.thirdEpoch(evidence.history()).orElse(Long.MAX_VALUE);
         return new Deadline(
                 "a server is started after zk3 has failed",
