@@ -21,10 +21,7 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/**
- * The fault search for the learner's leader election, which runs after {@link LeadScript}. Each leader is blocked inside its first write
- * until a scenario releases it, which keeps failure reports short.
- */
+/** The fault search that runs after {@link LeadScript}. Each leader is held inside its first write, which keeps failure reports short. */
 final class LeadScenarios {
     private static final String WRITE = "write";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -37,10 +34,7 @@ final class LeadScenarios {
     /** The longest expected interval between two writes. The task accepts as few as two writes a second. */
     private static final Duration MAX_INTERVAL = Duration.ofMillis(600);
 
-    /**
-     * A token within this distance of the current time in epoch milliseconds is a timestamp. No ZooKeeper counter gets that high in an
-     * exercise.
-     */
+    /** A token this close to the current time in milliseconds is a timestamp. No ZooKeeper counter gets that high in an exercise. */
     private static final Duration CLOCK_RANGE = Duration.ofDays(1);
 
     private final Case run;
@@ -88,10 +82,7 @@ final class LeadScenarios {
         new LeadScenarios(run).waitsAndLeads(faults);
     }
 
-    /**
-     * Injects faults into the second of three candidates. It may keep its place, join again or give up, but must not block the third
-     * candidate.
-     */
+    /** Injects faults into the second candidate. It may keep its place, join again or give up, but must not block the third candidate. */
     private void waitsAndLeads(ZooKeeperFaults faults) throws Exception {
         Worker first = run.worker("candidate 1");
         Worker second = run.worker("candidate 2");
@@ -186,10 +177,7 @@ final class LeadScenarios {
         awaitOneLeader();
     }
 
-    /**
-     * Lets the candidate with the older session join later. This shows that a value known before joining, such as a session id, is not a
-     * valid token.
-     */
+    /** The older session joins later, which shows that a value known before joining, such as a session id, is not a valid token. */
     private void olderSessionJoinsLater() throws Exception {
         Worker slow = run.worker("candidate 1");
         Worker other = run.worker("candidate 2");
@@ -202,10 +190,7 @@ final class LeadScenarios {
         awaitOneLeader();
     }
 
-    /**
-     * Expires the leader's session, and then crashes its successor. The old leader need not join again, but if it does, it needs a higher
-     * token.
-     */
+    /** Expires the leader's session, and crashes its successor. The old leader need not rejoin, but if it does, it needs a higher token. */
     private void secondTerm() throws Exception {
         Worker first = run.worker("candidate 1");
         Worker second = run.worker("candidate 2");
@@ -224,10 +209,7 @@ final class LeadScenarios {
         }
     }
 
-    /**
-     * The leader's client sees Expired while its znode still exists. Either candidate may win the next term, as an election need not use a
-     * queue.
-     */
+    /** The leader sees Expired while its znode still exists. It may win the next term too, because an election need not use a queue. */
     private void earlyExpiry() throws Exception {
         Worker first = run.worker("candidate 1");
         Worker second = run.worker("candidate 2");
@@ -298,7 +280,7 @@ final class LeadScenarios {
                         Worker.CALL_TIMEOUT,
                         () -> !run.requests(candidate).isEmpty()
                                 || candidate.failure().isPresent());
-        // A candidate may poll, so a watch is not required.
+        // Wait only briefly for a watch, because a candidate may poll instead.
         run.bench()
                 .patience()
                 .holds(
@@ -328,7 +310,7 @@ final class LeadScenarios {
                 "nobody wrote");
         run.bench().patience().staysQuiet(Idle.MOMENT, () -> leaders().size() > 1);
         for (Worker candidate : living) {
-            // A disturbance may have killed the candidate since the loop began.
+            // An injected crash may have killed the candidate since the loop began.
             if (candidate.failure().isPresent() && living.contains(candidate)) {
                 candidate.awaitReturn();
             }

@@ -11,10 +11,7 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/**
- * A scripted trial with three leaders in turn. The first leader is paused in the middle of a write and loses its session, and the second
- * leader crashes.
- */
+/** A scripted trial with three leaders in turn. The first is paused during a write and loses its session, and the second crashes. */
 final class LeadScript {
     static final String ALONE = "one candidate runs";
     static final String JOINED = "two more candidates join";
@@ -31,10 +28,7 @@ final class LeadScript {
     private static final Duration START = Duration.ofSeconds(20);
 
     private static final Duration TAKE_OVER = Duration.ofSeconds(8);
-    /**
-     * How many times to check whether the old leader has stopped writing. It learns of the expiry only after reconnecting, which takes up
-     * to two seconds.
-     */
+    /** How often to check whether the old leader has stopped. It learns of the expiry only on reconnecting, which takes up to 2 s. */
     private static final int STEP_DOWN_WAITS = 5;
 
     private final Trial trial;
@@ -101,8 +95,8 @@ final class LeadScript {
         storage.deliver();
         awaitStepDown(first);
 
-        // Order matters: the first two candidates must not write after the phase has begun, and the third cannot lead
-        // before the second's session expires.
+        // Kill the first two candidates before the next phase begins, so that they cannot write in it. Expire the
+        // second candidate's session only afterwards, so that the third candidate cannot lead before that phase.
         first.crash();
         second.get().kill();
         storage.ignore(first, second.get());

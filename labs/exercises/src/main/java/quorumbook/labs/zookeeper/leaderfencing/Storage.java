@@ -38,7 +38,7 @@ final class Storage {
         this.trial = trial;
     }
 
-    /** Begins a phase of the trial. Within a phase, repeated writes with the same candidate, token and outcome are recorded only once. */
+    /** Begins a trial phase. Within a phase, repeated writes with the same candidate, token and outcome are recorded only once. */
     synchronized void beginPhase(String name) {
         trial.phase(name);
         recorded.clear();
