@@ -181,9 +181,7 @@ public final class LoadBalancing extends Exercise {
         return share(pool, run.worker("caller"));
     }
 
-    /**
-     * Adds an instance with the learner's addServer. The caller chooses once beforehand, so that a cached list of instances is out of date.
-     */
+    /** Tests addServer. The caller chooses once before the instance joins, so that a cached list of instances is out of date. */
     private static void join(Case run, long count) throws Exception {
         Pool pool = new Pool(run, count, count - 1, count);
         Worker caller = run.worker("caller");
@@ -285,10 +283,7 @@ public final class LoadBalancing extends Exercise {
         }
     }
 
-    /**
-     * Runs random calls and changes. Instances join only between calls, because a version does not show that a znode was deleted and
-     * created again.
-     */
+    /** Runs random actions. Instances join only between calls, because a version does not show that a znode was deleted and recreated. */
     private static void walk(Case run, Walk walk) throws Exception {
         Pool pool = new Pool(run, 9, 8, 9);
         for (Worker caller : run.workers("caller", 2)) {

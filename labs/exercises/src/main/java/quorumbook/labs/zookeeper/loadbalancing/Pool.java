@@ -99,9 +99,7 @@ final class Pool {
         }
     }
 
-    /**
-     * Whether the worker has written to a znode other than the counts. Such a znode may be a lock, which {@link #chooseAsOthers} ignores.
-     */
+    /** Whether the worker has written to a znode other than the counts. It may be a lock, which {@link #chooseAsOthers} ignores. */
     synchronized boolean mayUseLock(Worker worker) {
         List<String> instances = counts.keySet().stream().map(this::path).toList();
         return run.requests(worker).stream()
@@ -157,10 +155,7 @@ final class Pool {
         return changes.stream().mapToLong(Change::added).sum();
     }
 
-    /**
-     * Expects that the program has added 1 for each instance name in {@code results}, each time to a least used instance, and nothing else.
-     * Considers the changes since the previous call of this method.
-     */
+    /** Expects that, since this method's last call, the program counted exactly one job per result, each on a least used instance. */
     synchronized void expectChosen(String... results) throws KeeperException, InterruptedException {
         read();
         Map<String, Long> added = new TreeMap<>();
