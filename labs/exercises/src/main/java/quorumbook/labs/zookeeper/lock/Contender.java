@@ -24,10 +24,7 @@ final class Contender {
     private static final List<String> REPORTS = List.of(ACQUIRED, USE, RELEASED);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /**
-     * Far more requests than any case needs. A program with a busy loop fails as soon as it exceeds this, because it would make every case
-     * slow.
-     */
+    /** Far more requests than any case needs. A program with a busy loop is failed early, because it would make every case slow. */
     private static final int MAX_REQUESTS = 300;
 
     private final Case run;
@@ -45,7 +42,7 @@ final class Contender {
         return worker;
     }
 
-    /** A fault that drops the connection when this worker creates its znode, and runs {@code meanwhile} before the worker reconnects. */
+    /** A fault that drops the connection at this worker's create request, and runs {@code meanwhile} before the worker reconnects. */
     Disturbance lostCreate(String description, Trial.Action meanwhile) {
         return Disturbance.disconnection(description, () -> {
                     lostACreate = true;
@@ -140,10 +137,7 @@ final class Contender {
         });
     }
 
-    /**
-     * Whether the worker holds the lock or waits correctly. Once {@link Lock#ONE_WOKEN} has failed, any way of waiting is accepted, so that
-     * a wrong watch is counted only once.
-     */
+    /** Whether the worker holds the lock or waits correctly. Once ONE_WOKEN has failed, any wait passes, to count that mistake once. */
     private boolean isInPlace(Position position) {
         return position.isInPlace() || (run.hasFailed(Lock.ONE_WOKEN) && position.isWaiting());
     }
@@ -178,7 +172,8 @@ final class Contender {
                     worker.name());
             worker.awaitReturn();
             if (run.hasFailed(Lock.FOLLOWS)) {
-                // A znode that the program forgets to delete would block the rest of the scenario.
+                // The program may forget to delete its znode. Delete it here, or it would block the rest of the
+                // scenario.
                 for (LockQueue.QueueEntry left : own(queue.entries())) {
                     queue.remove(left.name());
                 }
@@ -234,10 +229,7 @@ final class Contender {
         run.expect(!has(USE), "{0} skips its work", "it reported use without holding the lock", worker.name());
     }
 
-    /**
-     * Expects the worker to wait while another worker holds the lock. Unlike {@link #awaitPlace}, allows a znode of the worker's old
-     * session.
-     */
+    /** Expects the worker to wait while the lock is held. Unlike {@link #awaitPlace}, allows a znode of the worker's old session. */
     void expectToWait() throws Exception {
         run.bench()
                 .patience()
@@ -248,10 +240,7 @@ final class Contender {
         run.expect(!has(ACQUIRED), "{0} does not acquire a lock that is held", "it reported acquired", worker.name());
     }
 
-    /**
-     * Expects that the worker acquires the free lock. If the worker has lost its session, the task also allows it to return without the
-     * lock.
-     */
+    /** Expects that the worker acquires the free lock. A worker that has lost its session may also return without the lock. */
     void expectToAcquire(ZooKeeperFaults faults) throws Exception {
         String expected = "{1} acquires the free lock, or throws an exception";
         run.await(
@@ -317,10 +306,7 @@ final class Contender {
                 .toList();
     }
 
-    /**
-     * The znodes of this worker's sessions, and all persistent znodes. A persistent znode has no owner, so the first worker that joins is
-     * blamed for it.
-     */
+    /** The znodes of this worker's sessions, and all persistent znodes. These have no owner, so the first worker to join is blamed. */
     private List<LockQueue.QueueEntry> own(List<LockQueue.QueueEntry> entries) {
         List<Long> sessions =
                 worker.link().handshakes().stream().map(Handshake::granted).toList();

@@ -7,10 +7,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.search.Causes;
 
-/**
- * Teaches a distributed lock without the herd effect, in which a release wakes only one waiter. Instances of the learner's program queue
- * for the lock while replies are lost and lock holders fail.
- */
+/** Teaches a lock that wakes one waiter at a time. Instances of the learner's program queue while replies are lost and holders fail. */
 public final class Lock extends Exercise {
     private static final Claim QUEUES = Claim.of(
                     "each-copy-queues", "each instance of work has an ephemeral sequential znode in the queue")

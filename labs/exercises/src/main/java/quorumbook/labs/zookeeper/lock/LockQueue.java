@@ -15,10 +15,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/**
- * The child znodes of the lock znode in one case. The exercise's own client adds znodes that simulate further instances of the learner's
- * program.
- */
+/** The child znodes of one case's lock. The exercise's own client adds znodes that simulate more instances of the learner's program. */
 final class LockQueue {
     private static final int DIGITS = 10;
 
@@ -56,10 +53,7 @@ final class LockQueue {
         return path;
     }
 
-    /**
-     * Adds a znode with the same prefix as {@code example}, since a program may assume that all names look like its own. Returns the new
-     * name.
-     */
+    /** Adds a znode with the prefix of {@code example}, as a program may assume that all names look like its own. Returns the name. */
     String add(String example) throws Exception {
         String prefix = example.substring(0, Math.max(0, example.length() - DIGITS));
         return Znodes.create(bench, path + "/" + prefix, "", CreateMode.EPHEMERAL_SEQUENTIAL)

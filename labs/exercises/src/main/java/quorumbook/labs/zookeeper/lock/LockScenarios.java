@@ -13,9 +13,7 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** The scenarios of the lock exercise: faults and changes that occur while workers join the queue, wait, and hold the lock. */
 final class LockScenarios {
-    /**
-     * How many times in a row a fault is repeated. The task does not ask for unlimited retries, and three retries are usual with Curator.
-     */
+    /** How often in a row a fault is repeated. The task does not ask for unlimited retries, and three retries are usual with Curator. */
     private static final int REPEATS = 3;
 
     /** The time within which a disconnected instance gets a ConnectionLossException. */
@@ -144,10 +142,7 @@ final class LockScenarios {
         lock.second.work();
     }
 
-    /**
-     * Expires the session of a holder that first had to wait for the lock. Its client learns of the expiry before
-     * {@code report("acquired")} returns.
-     */
+    /** Expires the session of a holder that had to wait for the lock. Its client learns of the expiry before it resumes its work. */
     static void secondHolderExpires(Case run) throws Exception {
         HeldLock lock = withSecondWaiting(run, 0);
         lock.first.work();

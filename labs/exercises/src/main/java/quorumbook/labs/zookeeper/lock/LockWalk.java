@@ -3,10 +3,7 @@ package quorumbook.labs.zookeeper.lock;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Walk;
 
-/**
- * A random scenario for the lock exercise. Simulated clients join and leave the queue, while instance 2 of the learner's program joins it
- * and waits.
- */
+/** A random lock scenario. Simulated clients join and leave the queue, while instance 2 of the learner's program joins it and waits. */
 final class LockWalk {
     private static final int STEPS = 14;
     private static final int MAX_WAITERS = 4;

@@ -16,9 +16,7 @@ record Position(String lock, boolean acquired, List<String> watched, List<String
     /** A mistake that no later step of the worker can correct, with the claim that it breaks. */
     record Violation(Claim claim, String expected, String actual) {}
 
-    /**
-     * Whether the worker has exactly one znode, and has acquired the lock if that znode is first, or otherwise watches the preceding znode.
-     */
+    /** Whether the worker has one znode, and holds the lock if that znode is first, or otherwise watches the preceding znode. */
     boolean isInPlace() {
         return own.size() == 1 && (place() == 0 ? acquired : watched.contains(queue.get(place() - 1)));
     }
