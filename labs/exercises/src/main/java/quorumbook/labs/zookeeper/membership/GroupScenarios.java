@@ -73,7 +73,7 @@ final class GroupScenarios {
 
     void newMemberLeaves() throws Exception {
         start(second);
-        // A late read of the monitor must not let the member leave before it has joined.
+        // Only once the member has joined: a late read by the monitor could otherwise trigger the leave too early.
         run.disturb(monitor, leaving().where(request -> expected.containsKey(first.name())));
         then(first::join);
         then(first::changeStatus);
@@ -88,7 +88,7 @@ final class GroupScenarios {
         then(second::crash);
     }
 
-    /** Expires a member's session twice in a row, since the replacement session needs the same handling as the original session. */
+    /** Expires a member's session twice in a row, since the new session needs the same handling as the original session. */
     void expiries() throws Exception {
         start(first);
         then(first::changeStatus);
@@ -99,9 +99,7 @@ final class GroupScenarios {
         run.charge(Membership.LEAVING_IS_SEEN, () -> then(first::leave));
     }
 
-    /**
-     * Pauses a rejoining member after its create, so that the monitor reads the new znode before the member can correct an outdated status.
-     */
+    /** Pauses a rejoining member, so that the monitor reads the new znode before the member can correct an outdated status. */
     void slowRejoin() throws Exception {
         start(first);
         String outdated = expected.toString();
@@ -135,10 +133,7 @@ final class GroupScenarios {
         });
     }
 
-    /**
-     * Expires a member's session between the monitor's reads. The monitor may then list the same names, but the member's znode is new and
-     * has no watch.
-     */
+    /** Expires a member between the monitor's reads. The names may stay the same, but the member's znode is new and has no watch. */
     void expiryBetweenReads() throws Exception {
         start(first, second);
         run.disturb(monitor, change("the session of {0} expires", first::expireBriefly, first.name()));
@@ -181,7 +176,8 @@ final class GroupScenarios {
         start();
         faults.expose(first.worker());
         if (!first.tryToJoin()) {
-            // A caller would try again, and must not be blocked or misled by znodes or state left by the first call.
+            // Try again, as an application would. Znodes or state left by the first call must not block or mislead the
+            // second call.
             faults.end();
             then(first::tryToJoin);
             return;
@@ -197,10 +193,7 @@ final class GroupScenarios {
         });
     }
 
-    /**
-     * Waits until the member has reconnected and is listed. The task promises that a member's methods are called only while it is
-     * connected.
-     */
+    /** Waits until the member has reconnected and is listed. The task promises that a member is called only while it is connected. */
     private void awaitListed(ZooKeeperFaults faults) throws Exception {
         faults.awaitReconnect();
         then(first::awaitNewZnode);

@@ -16,10 +16,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
-/**
- * One group member that runs the learner's program. Its calls are synchronized, because the scenario and its injected changes both make
- * them.
- */
+/** One group member that runs the learner's program. Its calls are synchronized, as both the scenario and injected changes make them. */
 final class Member {
     private static final List<String> STATUSES = List.of("warming", "ready", "busy", "draining", "paused");
 
@@ -70,7 +67,7 @@ final class Member {
             hasJoined = true;
             call(Call.of("join", group, name));
             if (run.hasFailed(Membership.LISTED)) {
-                // The claim may have failed because of a wrong first status. Setting a status avoids counting that
+                // LISTED may have failed because of a wrong initial status. Setting a status avoids counting that
                 // mistake twice.
                 changeStatus();
             }
@@ -101,10 +98,7 @@ final class Member {
         }
     }
 
-    /**
-     * Calls the learner's program. In a walk the call is only started: the walk blocks all requests during an action, so the call could not
-     * return.
-     */
+    /** Calls the program. In a walk the call is only started, because the walk blocks all requests until the action has finished. */
     private void call(Call call) throws Exception {
         if (inWalk) {
             worker.start(call);
@@ -180,10 +174,7 @@ final class Member {
         run.settle();
     }
 
-    /**
-     * Disconnects the member, and waits until its clients have reconnected. The task promises that its methods are called only while it is
-     * connected.
-     */
+    /** Disconnects the member, and waits until it has reconnected. The task promises that it is called only while it is connected. */
     void disconnectBriefly() throws Exception {
         int connections = worker.link().handshakes().size();
         worker.cutOff(() -> {});
