@@ -60,14 +60,14 @@ final class MirrorScenarios {
     }
 
     void expiryDuringReads() throws Exception {
-        // An expiry during a read begins with a lost connection, so a program that fails on lost connections would only
-        // fail again.
+        // Skip this if the program has already failed on lost connections, because an expiry during a read begins with
+        // a lost connection.
         if (!run.hasFailed(MissedEvents.CATCHES_UP)) {
             expectMirrorToFollow(expiry(worker), lostRequest().onlyInRecovery());
         }
     }
 
-    /** Expires the mirror's session twice in a row, since the replacement session needs the same handling as the original session. */
+    /** Expires the mirror's session twice in a row, since the new session needs the same handling as the original session. */
     void expiryWhileIdle() throws Exception {
         start();
         for (int session = 0; session < 2; session++) {
@@ -147,17 +147,12 @@ final class MirrorScenarios {
         run.converge(worker, "mirror", stock::contents);
     }
 
-    /**
-     * Changes a child's value. If the mirror has already failed to follow changes, adds a child instead, so that the mistake is counted
-     * only once.
-     */
+    /** Changes a child's value. If FOLLOWS has already failed, adds a child instead, so that the mistake is counted only once. */
     private void changeAValue() throws Exception {
         stock.putAll(run.hasFailed(MissedEvents.FOLLOWS) ? "kiwis" : "apples");
     }
 
-    /**
-     * Deletes the child, unless {@link MissedEvents#FOLLOWS} has failed. A mirror that keeps deleted children then fails only that claim.
-     */
+    /** Deletes the child unless FOLLOWS has failed, so that a mirror that keeps deleted children fails only that claim. */
     private void delete(String child) throws Exception {
         if (!run.hasFailed(MissedEvents.FOLLOWS)) {
             stock.remove(child);

@@ -26,10 +26,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.workload.WatchQueue;
 
-/**
- * The learner predicts the watch events for changes made during a disconnection, and writes a mirror (a local copy of a znode's children)
- * that does not rely on getting every event.
- */
+/** The learner predicts the watch events for changes during a disconnection, and writes a mirror (a cache) that tolerates lost events. */
 public final class MissedEvents extends Exercise {
     private static final Question<Long> SET_TWICE = new Question<>(
             "set-twice",
@@ -149,7 +146,8 @@ public final class MissedEvents extends Exercise {
                 tree.remove(name);
             }
         });
-        // The client sends its watches before any other request, so their events precede this reply.
+        // After reconnecting, the client sends its watches before any other request, so their events arrive before this
+        // reply.
         if (!Eventually.look(Duration.ofSeconds(10), () -> client.exists("/", false), stat -> true)
                 .satisfied()) {
             throw new ClusterException("The lab's own client did not reconnect. Is the machine busy?");
