@@ -27,12 +27,12 @@ import quorumbook.labs.observe.ElectionLog;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.workload.TreeWalk;
 
-/** Reads the state of the ensemble after the learner's repair: each server's role and list of voters, when it joined, and the jobs. */
+/** Reads the state of the ensemble after the learner's repair: which servers serve, their voters and join times, and the job znodes. */
 final class EnsembleState {
     static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     static final Note<List<String>> SERVING = Note.words("servers in service", " ");
 
-    /** Recorded only for a server in service, so that the timeline does not reveal the configuration file of the missing server. */
+    /** The voters that a server knows. Not recorded for a server that is down, as that would reveal its configuration to the learner. */
     static final Note<List<String>> VOTERS = Note.words("voters known to ", " ");
 
     static final Note<String> JOINED = Note.text("joined the quorum");
@@ -87,7 +87,7 @@ final class EnsembleState {
                                 .isPresent());
     }
 
-    /** A server answers {@code conf} with its configuration only while it serves. */
+    /** The voters that each running server reports. A server answers {@code conf} with its configuration only while it serves. */
     private static Map<NodeId, List<String>> voters(Cluster cluster) {
         Map<NodeId, Endpoint> addresses =
                 running(cluster).stream().collect(Collectors.toMap(server -> server, cluster::client));
@@ -119,7 +119,7 @@ final class EnsembleState {
         return events;
     }
 
-    /** Compares the znodes on every server, since a repair of a server's files can leave it with other data than the leader's. */
+    /** Compares each server's znodes with the original tree. A repair of a server's files can make its data differ from the leader's. */
     private static List<Event> compareZnodes(Bench bench, Set<NodeId> servers) throws Exception {
         Event.TreeSeen before = bench.history().last(Event.TreeSeen.class).orElseThrow();
         Set<String> lost = new TreeSet<>();

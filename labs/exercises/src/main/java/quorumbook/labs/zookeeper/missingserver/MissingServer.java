@@ -37,7 +37,7 @@ import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.observe.CurrentEpochs;
 import quorumbook.labs.workload.TreeWalk;
 
-/** One server of three exits at every start, and the other two must keep serving while it is repaired. */
+/** A troubleshooting exercise. One of three servers exits at every start, and the other two must keep serving while it is repaired. */
 public final class MissingServer extends Drill {
     private static final NodeId MISSING = NodeId.zk(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
@@ -172,7 +172,7 @@ public final class MissingServer extends Drill {
                 : failure.actual("you have added {0}, which the application takes for its own", added);
     }
 
-    /** Only the learner's actions count, so an election that a busy machine causes does not fail the check. */
+    /** Checks that the learner never took a second server down. An election that a busy machine causes does not fail the check. */
     private static Verdict quorumWasKept(Evidence evidence) {
         Map<NodeId, Event> downSince =
                 new TreeMap<>(Map.of(MISSING, evidence.tree().event()));

@@ -10,7 +10,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.kit.Application;
 import quorumbook.labs.kit.ApplicationLog;
 
-/** The application: it lists its jobs in each round, which works as long as the ensemble has a quorum. */
+/** The simulated application of {@link MissingServer}. It lists its job znodes repeatedly, which works while the ensemble has a quorum. */
 final class Scheduler implements Application.Client {
     private final Bench bench;
     private Optional<ZooKeeper> client = Optional.empty();
@@ -25,7 +25,7 @@ final class Scheduler implements Application.Client {
             client = Optional.of(new ZooKeeper(bench.cluster().connectString(), 10_000, event -> {}));
         }
         ZooKeeper zooKeeper = client.get();
-        // A request fails if the client happens to try the missing server first.
+        // Wait for a connection, because a request fails if the client happens to try the stopped server first.
         if (!Eventually.holds(Duration.ofSeconds(4), () -> zooKeeper.getState().isConnected())) {
             disconnect();
             throw new KeeperException.ConnectionLossException();

@@ -1,4 +1,4 @@
-/** The drill zookeeper/missing-server. */
+/** The troubleshooting exercise zookeeper/missing-server. */
 @NullMarked
 package quorumbook.labs.zookeeper.missingserver;
 
