@@ -90,7 +90,7 @@ final class Bank {
         entries++;
     }
 
-    /** Calls transfer without any disturbance, and checks the result and the state. */
+    /** Calls the learner's transfer without injected faults or changes, and checks its result and the znodes. */
     void expectTransfer(Worker teller, String from, String to, int amount, boolean succeeds) throws Exception {
         run.step(
                 "the lab asks for a transfer of {0} from {1} to {2}",

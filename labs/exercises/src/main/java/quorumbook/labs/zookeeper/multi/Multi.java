@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** A transfer between two accounts as one transaction, while another client changes what the transfer has read. */
+/** Teaches {@code multi}: the learner transfers money in one transaction, while another client changes the znodes that were read. */
 public final class Multi extends Exercise {
     private static final String FROM = "checking";
     private static final String TO = "savings";
@@ -90,7 +90,7 @@ public final class Multi extends Exercise {
                         "transfer did not make all its changes in one transaction.");
     }
 
-    /** The same transfer twice, and then a whole balance in the other direction. */
+    /** Makes the same transfer twice, moves the target's entire balance back, and then transfers 1 more. */
     private static void plain(Case run) throws Exception {
         Bank bank = new Bank(run, "rent", "travel");
         Worker teller = run.worker("teller");
@@ -155,7 +155,7 @@ public final class Multi extends Exercise {
         }
     }
 
-    /** A transfer that throws may have been applied, but only completely and once. The state after the next transfer shows that. */
+    /** Transfers under faults. A call that throws must be applied once or not at all. The state after a second transfer verifies this. */
     private static void survives(Case run, ZooKeeperFaults faults) throws Exception {
         Bank bank = new Bank(run, FROM, TO);
         Worker teller = run.worker("teller 1");
@@ -186,8 +186,8 @@ public final class Multi extends Exercise {
     }
 
     /**
-     * Makes the change during a transfer. A payment forces a retry, so that the change is also injected into that retry. If the change
-     * comes after the program's transaction, the transfer must still succeed.
+     * Makes a change during a transfer, after which the transfer must be refused. A payment by another client forces a retry, so that the
+     * change is also injected into that retry. If the change comes after the program's transaction, the transfer must succeed.
      */
     private static void refusedMeanwhile(Case run, Bank bank, String description, Trial.Action change)
             throws Exception {
