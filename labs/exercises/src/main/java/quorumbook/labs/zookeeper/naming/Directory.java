@@ -92,7 +92,8 @@ final class Directory {
                             client.getData(service + "/" + children.get(0), false, null),
                             address(instance).getBytes(UTF_8));
         } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
-            // The program has removed or protected its entry, and lookup shows whether that matters.
+            // The program has deleted its znode or restricted its ACL. The later call of lookup shows whether that is a
+            // mistake.
             return false;
         }
     }
@@ -110,7 +111,7 @@ final class Directory {
         caller.awaitResult(lookup, liveAddresses);
     }
 
-    /** An instance that crashes during the call may be listed or not. */
+    /** Expects that lookup lists every live instance. It may also list an instance that crashed during the call. */
     void expectAtLeastLiveInstances() throws Exception {
         String listed = caller.call(lookup);
         run.expect(

@@ -15,9 +15,9 @@ import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** A naming service: unique ids, and a directory that lists only live instances. */
+/** The learner writes a naming service, which gives each service instance a unique id and lists only the live instances. */
 public final class Naming extends Exercise {
-    /** The task does not ask for unlimited retries, and three are usual with Curator. */
+    /** How often in a row a request or reply is lost. The task does not ask for unlimited retries, and three are usual with Curator. */
     private static final int LOSSES = 3;
 
     private static final Claim WORKS = Claim.of(
@@ -106,7 +106,8 @@ public final class Naming extends Exercise {
         Directory directory = new Directory(run);
         Worker one = directory.register(directory.newInstance());
         Worker two = directory.register(directory.newInstance());
-        // Random names are listed in another order in each case, but a repeated case must remove the same position.
+        // Random znode names are listed in a different order in each run, but a repeated case must crash the instance
+        // at the same position.
         List<Worker> listed = directory.isListedFirst(two) ? List.of(two, one) : List.of(one, two);
         run.disturb(directory.caller(), directory.crashOf(listed.get(0)), directory.crashOf(listed.get(1)));
         directory.expectAtLeastLiveInstances();
@@ -114,7 +115,7 @@ public final class Naming extends Exercise {
         directory.expectLiveInstances();
     }
 
-    /** Exposes a program that derives its ids from the current entries or from the address: it repeats an id here. */
+    /** Restarts an instance at its old address. A program that derives ids from the current znodes or the address then repeats an id. */
     private static void restart(Case run) throws Exception {
         Directory directory = new Directory(run);
         Worker one = directory.register(directory.newInstance());
@@ -154,7 +155,7 @@ public final class Naming extends Exercise {
                 Recovery.call(run, instance, directory.registration(instance)).isPresent();
         faults.end();
         if (!registered) {
-            // A caller would try again, and the program may then find a znode that the first call has left.
+            // Try again, as an application would. The program may then find a znode that the first call has left.
             registered = Recovery.call(run, instance, directory.registration(instance))
                     .isPresent();
         }
