@@ -22,7 +22,7 @@ import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.zookeeper.nodekinds.Siblings.Child;
 import quorumbook.labs.zookeeper.nodekinds.Siblings.Kind;
 
-/** Judges the children that existed when the learner answered the question left-after-close, and whether they survived. */
+/** Judges the child znodes that existed when the learner predicted which kinds survive a closed session, and whether they survived. */
 record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
     static final Set<Kind> STAYING = Set.of(Kind.PERSISTENT, Kind.PERSISTENT_SEQUENTIAL);
 
@@ -31,7 +31,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
         return new KindChecks(evidence, siblings, siblings.at(answer(evidence, siblings)));
     }
 
-    /** Uses the children at the time of the check. This is for partial credit, which must not depend on an answer. */
+    /** Judges the children that were not deleted by hand, as of the check. For partial credit, which must not depend on a prediction. */
     static KindChecks atTheEnd(Evidence evidence) {
         Siblings siblings = Siblings.of(evidence);
         return new KindChecks(evidence, siblings, siblings.notDeletedByHand(evidence));
@@ -49,7 +49,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
                 .isPresent();
     }
 
-    /** An answer is late if the last ephemeral znode had already been created and removed. */
+    /** The deadline for the prediction. An answer is late if the last ephemeral znode had already been created and removed. */
     private static Deadline beforeClose(Evidence evidence) {
         KindChecks end = atTheEnd(evidence);
         Optional<String> last = end.children.stream()
@@ -166,7 +166,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
                         .actual("deleted since your answer: {0}", gone);
     }
 
-    /** The remaining znodes test the prediction only if the end of the session, and nothing else, has removed znodes. */
+    /** Judges the prediction of which kinds remain. Skipped unless the end of the session, and nothing else, has removed znodes. */
     Verdict prediction() {
         Prediction<Set<Kind>> prediction = NodeKinds.LEFT_AFTER_CLOSE.read(evidence, answer(evidence, siblings));
         if (Verdicts.firstFailure(this::leftWithTheirSession, this::persistentOnesStayed) instanceof Verdict.Fail) {

@@ -33,13 +33,13 @@ import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.WatchQueue;
 
 /**
- * The four kinds of znode, and how a parent numbers its children. The exercise watches the parent from the start, so it also knows znodes
- * that were deleted before the check. The parent's own counter shows whether the watch missed one.
+ * Teaches the four kinds of znode, and how a parent numbers its sequential children. The exercise watches the parent from the start, so it
+ * also sees znodes that are deleted before the check. The parent's cversion shows whether the watch missed a creation.
  */
 public final class NodeKinds extends Exercise {
     static final Note<Long> PARENT_CZXID = Note.number("parent-czxid");
 
-    /** The zxid that ended a session. The note's subject is the session id in hexadecimal. */
+    /** The zxid that ended a session. There is one note per session id, in hexadecimal. */
     static final Note<Long> SESSION_END = Note.number("end of session ");
 
     private static final AnswerType<Long> SUFFIX = AnswerType.of("a number such as 7 or 5+2", "42", NodeKinds::suffix)
@@ -128,7 +128,10 @@ public final class NodeKinds extends Exercise {
         return readable ? Optional.of(kinds) : Optional.empty();
     }
 
-    /** Every second child is plain, and the last is sequential. The deletes fail if the server numbers them differently. */
+    /**
+     * Creates and deletes children, alternately non-sequential and sequential, and then watches the parent. The last child is sequential.
+     * The deletes fail if the server assigns unexpected numbers.
+     */
     private static void createAndDeleteChildren(Bench bench) throws KeeperException, InterruptedException {
         String parent = bench.given().value("parent");
         int created = bench.given().number("created");
@@ -162,7 +165,7 @@ public final class NodeKinds extends Exercise {
                 SessionProbe.alive(bench.cluster(), bench.clock())));
         // Wait for pending watch events, so that all changes up to the read of the tree are recorded.
         WatchQueue.drain(bench.zooKeeper());
-        // Earlier sessions belong to earlier attempts on the same server.
+        // Sessions that ended before the parent was created belong to earlier attempts on the same server.
         long created = PARENT_CZXID.in(bench.history()).orElseThrow();
         Stored.on(bench.cluster(), NodeId.zk(1)).sessionEnds().stream()
                 .filter(end -> end.zxid().bits() > created)

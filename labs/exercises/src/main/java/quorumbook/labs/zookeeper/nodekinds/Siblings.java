@@ -20,7 +20,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Subtree;
 
 /**
- * All children ever created under the parent, in order. A sequential child's number is the count of creations before it.
+ * All children ever created under the exercise's parent znode, in order. A sequential child's number is the count of earlier creations.
  *
  * @param base how many children the set-up created and deleted; the last of them was sequential
  * @param names the children created since the set-up
@@ -28,7 +28,7 @@ import quorumbook.labs.kit.Subtree;
 record Siblings(String parent, int base, List<String> names) {
     private static final Note<Long> CREATIONS = Note.number("creations");
 
-    /** A child's ephemeralOwner and czxid. The note's subject is the child's name. */
+    /** A child's ephemeralOwner and czxid. There is one note per child name. */
     private static final Note<List<String>> CHILD = Note.words("child ", " ");
 
     private static final long CONTAINER = Long.MIN_VALUE;
@@ -45,7 +45,7 @@ record Siblings(String parent, int base, List<String> names) {
         }
     }
 
-    /** A child at the moment of a prediction. A container has no kind. */
+    /** A child znode. {@code owner} is its ephemeralOwner, and {@code kind} is empty for a container znode. */
     record Child(String name, long owner, long czxid, Optional<Kind> kind) {
         boolean isEphemeral() {
             return kind.isPresent() && owner != 0;
@@ -83,7 +83,7 @@ record Siblings(String parent, int base, List<String> names) {
         return situation;
     }
 
-    /** The cversion that clients see counts creations and deletions (DataNode.copyStat). */
+    /** The number of children ever created. The cversion that clients see counts both creations and deletions (DataNode.copyStat). */
     private static long creations(Subtree tree) {
         return (tree.find(tree.root()).map(Znode::childrenVersion).orElse(0)
                         + tree.children().size())
@@ -168,7 +168,7 @@ record Siblings(String parent, int base, List<String> names) {
                 : Optional.empty();
     }
 
-    /** Whether the answer came between the deletion of a sequential child and the creation of the next. */
+    /** Whether the learner answered after the newest child, a sequential znode, was deleted, and created a sequential child next. */
     boolean wasTriedAfterDelete(Event.Predicted answer) {
         int next = creationsAt(answer);
         return isSequential(next)
@@ -177,7 +177,7 @@ record Siblings(String parent, int base, List<String> names) {
                         .orElse(true);
     }
 
-    /** Whether the answer came between a plain child and a sequential one. */
+    /** Whether the learner answered after creating a non-sequential child, and created a sequential child next. */
     boolean wasTriedAfterPlain(Event.Predicted answer) {
         int next = creationsAt(answer);
         return isSequential(next) && next > base && !isSequential(next - 1);

@@ -6,7 +6,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Prediction;
 
-/** The predictions of sequence numbers. Each must be locked in at the right point, and be followed by its experiment. */
+/** Judges the learner's predictions of sequence numbers. Each must be made at the right step, and before the znode is created. */
 final class SuffixChecks {
     static final String NUMBERED_BY_HAND = "{0} was numbered by hand: the server would have given out {1}";
     static final String NOT_TRIED = "nothing has been created since";
