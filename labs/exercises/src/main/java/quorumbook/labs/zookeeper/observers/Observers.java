@@ -31,7 +31,7 @@ import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Settling;
 import quorumbook.labs.probe.MembersProbe;
 
-/** The learner turns two remote servers into observers, and predicts what their clients can do when voters fail. */
+/** The learner turns two servers of a remote branch office into observers, and predicts what their clients can do when voters fail. */
 public final class Observers extends Exercise {
     private static final List<NodeId> DATA_CENTRE = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     private static final List<NodeId> BRANCH = List.of(NodeId.zk(4), NodeId.zk(5));
