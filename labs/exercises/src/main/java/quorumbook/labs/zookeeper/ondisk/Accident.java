@@ -18,13 +18,13 @@ import quorumbook.labs.observe.Settling;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * Writes a shop's orders before and after a snapshot, deletes them all, and kills the server. One seed always gives the same zxids and
- * file names, because a submission contains them.
+ * Stages the accident that the learner must undo: writes order znodes before and after a snapshot, deletes them all, and kills the server.
+ * The same seed always gives the same zxids and file names, because a learner's submission refers to them.
  */
 final class Accident {
     static final NodeId SERVER = NodeId.zk(1);
     static final Note<Long> IN_SNAPSHOT = Note.number("orders in the snapshot");
-    /** Marks the start of the accident. The history has the intact tree directly before this note. */
+    /** Marks the start of the accidental deletes. The event directly before this note in the history is the intact tree. */
     static final Note<Boolean> BEGUN = Note.flag("the accident begins");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(45);

@@ -63,7 +63,7 @@ public final class OnDisk extends Exercise {
                 .part("earlier-writes-were-kept", OnDisk::mostOrdersAreBack));
     }
 
-    /** True if the log was truncated close to the right transaction. */
+    /** Whether more than half of the orders are restored, which means that the log was truncated close to the right transaction. */
     private static boolean mostOrdersAreBack(Evidence evidence) {
         List<Znode> orders = before(evidence).children();
         List<Znode> now = evidence.since(RUNS).tree().children();
@@ -76,7 +76,7 @@ public final class OnDisk extends Exercise {
             return List.of(RUNS.event(bench.clock().instant(), false));
         }
         // Use a new client: a server restored to an earlier zxid refuses the client of an earlier check, which has seen
-        // a later one.
+        // a later zxid.
         try (ZooKeeper client = new ZooKeeper(bench.cluster().connectString(), 10_000, event -> {})) {
             return List.of(
                     RUNS.event(bench.clock().instant(), true),
