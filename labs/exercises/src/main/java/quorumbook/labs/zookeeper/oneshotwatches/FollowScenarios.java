@@ -26,7 +26,7 @@ final class FollowScenarios {
     private static final int BURSTS = 45;
     private static final int WALK_STEPS = 15;
 
-    /** Enough writes to exceed the task's ten extra requests, if the program sends one request too many for each change. */
+    /** Enough writes to exceed the ten extra requests that the task allows, if the program sends one request too many per change. */
     private static final int SINGLE_WRITES = 16;
 
     private final Case run;
@@ -92,7 +92,7 @@ final class FollowScenarios {
         walk.alsoAtReports(VALUE).spacing(1, 2).run(WALK_STEPS, () -> then(() -> {}));
     }
 
-    /** Request and watch limits are not checked: a recovery may need more requests, and an old session may still have its watch. */
+    /** Injects faults without the request and watch limits: a recovery may need more requests, and an old session may keep its watch. */
     void survives(ZooKeeperFaults faults) throws Exception {
         faults.expose(worker);
         Recovery.attempt(run, worker, () -> {
@@ -135,7 +135,10 @@ final class FollowScenarios {
         run.converge(worker, "the last value reported", this::newest, this::newestReport);
     }
 
-    /** Returns the newest value if it was ever reported. {@link #expectOnlyValuesRead} explains a later report better than a timeout. */
+    /**
+     * Returns the newest value if it was ever reported, and otherwise the last report. If an older value follows it,
+     * {@link #expectOnlyValuesRead} then gives a clearer failure than a timeout would.
+     */
     private String newestReport() {
         String newest = newest();
         return reports().contains(newest) ? newest : worker.lastReport(VALUE).orElse("no such report");
