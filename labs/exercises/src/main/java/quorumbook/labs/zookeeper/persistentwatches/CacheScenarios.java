@@ -87,7 +87,7 @@ final class CacheScenarios {
         expectOneWatch();
     }
 
-    /** Faults begin after the start, because the task says only of the watcher's reads that they can fail, not of {@code startCache}. */
+    /** Drops reads only after {@code startCache} has returned, because the task mentions failures only for the watcher's reads. */
     void lostReads() throws Exception {
         start();
         run.disturb(
@@ -110,7 +110,7 @@ final class CacheScenarios {
         run.charge(PersistentWatches.FOLLOWS, () -> then(() -> site.putAll("eu")));
     }
 
-    /** Reconnects before and after the stop, because a program may add a watcher at each reconnection. */
+    /** Stops the cache. Reconnects before and after the stop, because a program may add a watcher at each reconnection. */
     void stop() throws Exception {
         start();
         if (run.hasFailed(PersistentWatches.RELOADS)) {
@@ -186,7 +186,7 @@ final class CacheScenarios {
                 .where(request -> !run.hasFailed(PersistentWatches.FOLLOWS));
     }
 
-    /** Does nothing once the first claim has failed, so that a cache that keeps deleted znodes fails only that claim. */
+    /** Deletes eu/rack1 unless {@code FOLLOWS} has failed, so that a cache that keeps deleted znodes fails only that claim. */
     private void deleteRack() throws Exception {
         if (!run.hasFailed(PersistentWatches.FOLLOWS)) {
             site.remove("eu/rack1");
@@ -212,7 +212,7 @@ final class CacheScenarios {
                         watched));
     }
 
-    /** The removal of the watch is an event too, and may cause a last load. So only a cache that reacts to every change fails. */
+    /** Fails only if the stopped cache reads after every change. One last read is allowed, as removing the watch also causes an event. */
     private void expectNoReaction() throws Exception {
         boolean reacted = true;
         for (int change = 0; change < CHANGES_AFTER_THE_STOP && reacted; change++) {
@@ -229,7 +229,7 @@ final class CacheScenarios {
         site.putAll("eu", "eu/rack1");
         then(() -> {
             worker.call(Call.of("startCache", site.root()));
-            // Trigger a report, so that a cache that omits its first load fails only the first claim.
+            // Trigger a report, so that a cache that omits its initial load fails only the claim FOLLOWS.
             if (run.hasFailed(PersistentWatches.FOLLOWS)
                     && run.evidence().reports(CACHE).isEmpty()) {
                 site.putAll("eu", "eu/rack1");

@@ -6,7 +6,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** A cache of a subtree with one recursive watch, which reports nothing of what happened during a disconnection. */
+/** The learner caches a subtree with one persistent recursive watch. Such a watch does not report changes made during a disconnection. */
 public final class PersistentWatches extends Exercise {
     static final Claim FOLLOWS = Claim.of("cache-follows-the-tree", "the cache follows changes at every depth")
             .calling("startCache(String root) and stopCache(String root)");
