@@ -10,7 +10,7 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.input.JavaSources;
 
-/** Gives one input to the shell, snippet by snippet, and adds the notes that belong to the results. Callers must hold the shell's lock. */
+/** Passes one input to the shell, snippet by snippet, and adds advice to the results. Callers must hold the shell's lock. */
 record InputEvaluator(Shell shell, Preloader preloader, Optional<RunningCode> running) {
     Evaluation evaluate(String source, RunningEvaluation run) {
         Optional<Result> lostValues = shell.state().flatMap(state -> state.noteOnLostValues(source));

@@ -47,7 +47,7 @@ import quorumbook.repl.input.JavaWords;
 public final class LearnerJava implements AutoCloseable {
     private static final long COMPLETION_MILLIS = 400;
 
-    /** Reading a field may run the program's initializers, and one of them may never return. */
+    /** Reading a field may run the program's initializers, and an initializer may never return. */
     private static final Duration VALUES_TIMEOUT = Duration.ofSeconds(20);
 
     private final LearnerSettings settings;
@@ -101,7 +101,7 @@ public final class LearnerJava implements AutoCloseable {
         locked(() -> preloader.prepare(""));
     }
 
-    /** From the next snippet on, {@code zk}, {@code admin} and the rest belong to this cluster. Does not wait. */
+    /** Connects the predefined clients, such as {@code zk} and {@code admin}, to this cluster from the next snippet on. Does not wait. */
     public void connect(Connections cluster) {
         preloader.setCluster(cluster);
     }
@@ -214,7 +214,7 @@ public final class LearnerJava implements AutoCloseable {
         return run.isPresent();
     }
 
-    /** Interrupts a thread that may be using this shell. See {@link ShellLock}. */
+    /** Interrupts a thread. If the thread is using the shell, the interrupt is deferred: see {@link ShellLock}. */
     public void interrupt(Thread thread) {
         lock.interrupt(thread);
     }
@@ -250,7 +250,7 @@ public final class LearnerJava implements AutoCloseable {
         return tryLocked(() -> shell.explain(source, cursor), List.of());
     }
 
-    /** The learner's own variables and the program's fields, not {@code zk} and the like. */
+    /** The learner's own variables and the program's fields, without predefined variables such as {@code zk}. */
     public List<Variable> variables() {
         return stoppable(Optional.of(VALUES_TIMEOUT), run -> shell.variables());
     }
@@ -310,7 +310,7 @@ public final class LearnerJava implements AutoCloseable {
         return jvm.cpu();
     }
 
-    /** Whether the last snippet has left a ZooKeeper client open. It is known only with {@link #stopEndsProgram}. */
+    /** Whether the last snippet has left a ZooKeeper client open. Always false unless {@link #stopEndsProgram} is set. */
     public boolean hasLeftSessionOpen() {
         return jvm.stopEndsProgram()
                 && locked(() -> Boolean.parseBoolean(jvm.query(Payload.of(CommandType.LEFT_SESSION))));

@@ -32,7 +32,7 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
         return with(megabytes, spec.archive(), spec.options());
     }
 
-    /** For a class path that has libraries of {@code --class-path}, among which there may be a logging backend. */
+    /** Settings for a class path with the user's own libraries from {@code --class-path}, which may include a logging backend. */
     public LearnerSettings withOwnLibraries() {
         List<String> options = new ArrayList<>(spec.options());
         options.add("-D" + Slf4jProvider.OWN_LIBRARIES + "=true");
@@ -56,12 +56,12 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
         return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, release);
     }
 
-    /** For a launcher whose JVMs run that release of Java. */
+    /** Uses a launcher whose JVMs run the Java release {@code java}. */
     public LearnerSettings withLauncher(JvmLauncher launcher, int java) {
         return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, OptionalInt.of(java));
     }
 
-    /** None, unless the JVM that will load the classes is older than the compiler. */
+    /** The javac options for {@link #release}. Empty unless the JVM that will load the classes is older than the compiler. */
     List<String> compilerOptions() {
         if (release.isEmpty() || release.getAsInt() >= Runtime.version().feature()) {
             return List.of();

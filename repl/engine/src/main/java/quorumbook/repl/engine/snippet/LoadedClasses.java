@@ -46,7 +46,7 @@ final class LoadedClasses {
             return !Collections.disjoint(names, outermost);
         }
 
-        /** A client's configuration may refer to a declared type by its name alone, so a worker always gets these types. */
+        /** Whether a current snippet declares types here. Workers always get these, as a client's configuration may name them as text. */
         boolean declaresTypes() {
             return !isReplaced && !outermost.containsAll(classes);
         }
@@ -54,7 +54,8 @@ final class LoadedClasses {
 
     void add(byte[] command) {
         Load load = new Load(command);
-        // Source files replace all earlier ones, and any snippet may use them.
+        // A load of source files replaces the previous such load. It comes first, because any snippet may use its
+        // classes.
         loads.removeIf(each -> load.isSources() && each.isSources());
         loads.add(load.isSources() ? 0 : loads.size(), load);
     }
@@ -72,7 +73,7 @@ final class LoadedClasses {
         return loads.stream().filter(needed::contains).map(each -> each.command).toList();
     }
 
-    /** Forgets all but these classes and those that they refer to, and returns the outermost classes that are left. */
+    /** Keeps only the {@code current} classes and the classes that they refer to. Returns the outermost classes that are left. */
     List<String> retain(Set<String> current) {
         loads.retainAll(reachedFrom(each -> each.definesAny(current)));
         loads.forEach(each -> each.isReplaced = !each.definesAny(current));

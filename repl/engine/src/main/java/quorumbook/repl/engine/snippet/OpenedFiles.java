@@ -20,7 +20,7 @@ import quorumbook.repl.input.JavaSources;
 public final class OpenedFiles {
     private static final int MAX_FILES = 20;
 
-    // Guarded by this. The latest is first.
+    // Guarded by this. The most recent file is first.
     private final Deque<File> files = new ArrayDeque<>();
 
     private record File(String name, String text, List<String> lines) {}
@@ -70,7 +70,7 @@ public final class OpenedFiles {
     public CompileProblem locate(String snippet, CompileProblem problem) {
         String source = Shell.written(snippet);
         List<String> lines = source.lines().map(String::strip).toList();
-        // A problem counts the lines of its input, which may have other snippets before this one.
+        // A problem's line number is relative to its whole input, which may have other snippets before this snippet.
         int index = problem.file().isEmpty()
                 ? lines.subList(0, Math.min(lines.size(), problem.line()))
                         .lastIndexOf(problem.lineText().strip())
@@ -80,7 +80,7 @@ public final class OpenedFiles {
                 .orElse(problem);
     }
 
-    /** Empty unless the latest file that has the whole snippet has it exactly once. */
+    /** Finds the line in the most recent file that contains the whole snippet. Empty unless that file contains it exactly once. */
     public synchronized Optional<Position> find(SnippetLine line) {
         // JShell adds a missing semicolon.
         List<String> snippet = line.source()
@@ -103,7 +103,7 @@ public final class OpenedFiles {
         return Optional.empty();
     }
 
-    /** A snippet may share its first and last line with others. */
+    /** Whether these lines contain the snippet. Its first and last line may also hold other snippets. */
     private static boolean matches(List<String> lines, List<String> snippet) {
         return IntStream.range(0, snippet.size())
                 .allMatch(index -> index == 0 || index == snippet.size() - 1

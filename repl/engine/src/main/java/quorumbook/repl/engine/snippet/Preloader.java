@@ -41,7 +41,7 @@ final class Preloader {
         this.reconnected = reconnected;
     }
 
-    /** Takes effect with the next source. Any thread may call it, and it never blocks. */
+    /** Sets the cluster for the next source that is prepared. Any thread may call this method, and it never blocks. */
     void setCluster(Connections cluster) {
         connections = cluster;
     }
@@ -51,7 +51,7 @@ final class Preloader {
         return opened.contains(variable);
     }
 
-    /** If the cluster has changed, keeps the next JVM from opening clients of the previous one. */
+    /** If the cluster has changed, prevents the next JVM from opening clients of the previous cluster. */
     void forgetPreviousCluster() {
         if (!connections.equals(connectedCluster)) {
             opened.clear();
@@ -59,7 +59,7 @@ final class Preloader {
         }
     }
 
-    /** The predefined variables that the inputs mention. A learner's variable of the same name hides one only from snippets. */
+    /** The predefined variables that the inputs mention. A learner's variable of the same name hides them in snippets, not in files. */
     List<PredefinedVariable> mentionedIn(List<String> inputs) {
         List<PredefinedVariable> mentioned = new ArrayList<>();
         for (PredefinedVariable variable : Predefined.variables(connectedCluster)) {

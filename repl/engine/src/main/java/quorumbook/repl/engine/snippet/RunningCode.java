@@ -46,7 +46,7 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
                 .split(" "));
     }
 
-    /** Stops the code of a file that was just recompiled. The files that came with it keep running, as another program may use them. */
+    /** Stops the code of a recompiled file. Files that were loaded with it keep running, as another program may use them. */
     void endEarlierVersionOf(JavaFile file) {
         // A submission that was written for an earlier Quorumbook release may rely on the clients of a replaced class.
         if (!jvm.stopEndsProgram()) {
@@ -59,7 +59,7 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
                 jvm.query(Payload.of(CommandType.END_SOURCES, out -> Wire.writeList(out, classes, Wire::writeText)));
     }
 
-    /** Reports the variables that have lost their values. It uses an event, because loading a program shows no results. */
+    /** Reports the variables that have lost their values, as an output event, because loading a program shows no results. */
     void announceResetVariables() {
         state.notesOnResetVariables().forEach(jvm.output()::event);
     }

@@ -47,7 +47,7 @@ final class RunningEvaluation {
         onFinish.run();
     }
 
-    /** Runs the action at the end of the evaluation, or now if that is past. It replaces an earlier action. */
+    /** Runs the action when the evaluation ends, or now if it has already ended. The action replaces any earlier action. */
     synchronized void whenFinished(Runnable action) {
         onFinish = action;
         if (finished) {

@@ -3,8 +3,8 @@ package quorumbook.repl.engine.snippet;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The lock of a shell. An interrupt of its owner is deferred until the owner unlocks, because an interrupt closes the jar that javac is
- * reading, and no later snippet could use that library.
+ * The lock of a shell. An interrupt of the thread that holds it is deferred until that thread unlocks, because an interrupt closes the jar
+ * that javac is reading, and no later snippet could use that library.
  */
 final class ShellLock extends ReentrantLock {
     private static final long serialVersionUID = 1;

@@ -132,7 +132,7 @@ final class SnippetJvm implements AutoCloseable {
         return loaded.retain(needed);
     }
 
-    /** Sends a command only if the JVM has been used, since a new JVM has nothing to do for it. Returns the reply's value, or "". */
+    /** Returns the value in the reply to a command, or "". An unused JVM has nothing to query or stop, so it gets no command. */
     String query(byte[] command) {
         Optional<ChildJvm> running;
         synchronized (this) {

@@ -31,10 +31,7 @@ record SnippetJvmLink(SnippetJvm jvm, Supplier<Optional<RunningEvaluation>> curr
         }
     }
 
-    /**
-     * Loading runs none of the learner's code, so an exit during it is not the learner's fault, and the load is retried
-     * once.
-     */
+    /** Loading runs none of the learner's code, so a JVM exit during a load is not the learner's fault. The load is retried once. */
     @Override
     public byte[] load(byte[] load) {
         try {

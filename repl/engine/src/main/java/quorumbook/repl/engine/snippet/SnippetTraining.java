@@ -8,7 +8,7 @@ import java.util.Optional;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.jvm.ClassDataArchive;
 
-/** Writes the CDS archive of the snippets' JVM, from the snippets that a learner typically runs first. */
+/** Writes the class data sharing (CDS) archive of the JVM that runs snippets, by running typical first snippets of a learner. */
 public final class SnippetTraining {
     private static final List<String> SNIPPETS = List.of(
             "1 + 1",
@@ -20,7 +20,7 @@ public final class SnippetTraining {
             "new Point(1, 2)",
             "for (String word : words) { System.out.println(word); }",
             "throw new IllegalStateException(\"on purpose\");",
-            // No server listens there, but these load almost all classes that a client needs.
+            // No server listens on this port, but these snippets still load almost all classes that a client needs.
             "new org.apache.zookeeper.ZooKeeper(\"127.0.0.1:1\", 1000, event -> {}).close()",
             "var config = new java.util.HashMap<String, Object>(java.util.Map.of(\"bootstrap.servers\", \"127.0.0.1:1\","
                     + " \"max.block.ms\", 200, \"default.api.timeout.ms\", 200, \"request.timeout.ms\", 200))",
