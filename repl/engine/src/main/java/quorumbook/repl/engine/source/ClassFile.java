@@ -81,7 +81,7 @@ public final class ClassFile extends SimpleJavaFileObject {
             new ClassReader(classFile).accept(new MakePublic(writer), 0);
             return writer.toByteArray();
         } catch (IllegalArgumentException e) {
-            // The JDK is newer than ASM. What is declared public still works.
+            // ASM cannot read the class files of this newer JDK. Members that are declared public still work.
             return classFile;
         }
     }

@@ -26,12 +26,12 @@ import javax.tools.ToolProvider;
 import quorumbook.repl.engine.source.ReleaseClasses.SignatureFile;
 
 /**
- * The file manager for the JDK and the jars of a class path. One shell uses it at a time, and the next one reuses it,
- * because opening and listing the jars costs as much as compiling many snippets.
+ * The file manager for the JDK and the jars of a class path. One shell uses it at a time, and the next shell reuses it, because opening and
+ * listing the jars costs as much as compiling many snippets.
  */
 public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFileManager>
         implements StandardJavaFileManager {
-    // Guarded by its own monitor.
+    // Guarded by IDLE.
     private static final Deque<LibraryFiles> IDLE = new ArrayDeque<>();
 
     private final Key key;
@@ -117,7 +117,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         return true;
     }
 
-    /** Puts the classes of the learner's source files on the class path, in place of the earlier ones. */
+    /** Puts the classes of the learner's source files on the class path, replacing the earlier classes. */
     void setLearnersClasses(List<ClassFile> classes) {
         learnersClasses = List.copyOf(classes);
     }
@@ -199,7 +199,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
             return super.handleOption(option, arguments);
         }
         String argument = arguments.next();
-        // JShell passes -classpath only when SourceClasses makes it forget the classes that it has read.
+        // JShell passes -classpath only when SourceClasses wants a new compiler, so the class path has not changed.
         if (option.equals("-classpath") || argument.equals(options.put(option, argument))) {
             return true;
         }

@@ -17,8 +17,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 
 /**
- * The class library of an older release of Java, from the JDK's {@code ct.sym}. javac's {@code --release} reads the same file, but
- * opens it again for each snippet. That takes five times as long, which would count against a submission's limit on compiling.
+ * The class library of an older Java release, from the JDK's {@code ct.sym}. javac's {@code --release} reads the same file, but opens it
+ * again for each snippet. That takes five times as long, which would count against a submission's time limit for compiling.
  */
 public final class ReleaseClasses {
     static final String EXTENSION = ".sig";
@@ -34,7 +34,7 @@ public final class ReleaseClasses {
         return hasKnownLayout ? List.of("-source", number, TARGET, number) : List.of("--release", number);
     }
 
-    /** Replaces the JDK's own modules if the options have a target, and returns whether they do. */
+    /** If the options contain {@code -target}, replaces the JDK's modules with those of that release. Returns whether it did so. */
     static boolean install(StandardJavaFileManager files, List<String> compilerOptions) {
         if (!compilerOptions.contains(TARGET)) {
             return false;
@@ -55,7 +55,7 @@ public final class ReleaseClasses {
         return MODULES.computeIfAbsent(release, ReleaseClasses::read);
     }
 
-    /** A folder such as {@code GH/java.base} names its releases in base 36, here 16 and 17. The archive stays open. */
+    /** Reads a release's folders by module. {@code GH/java.base} is for releases 16 and 17 (base 36). The archive stays open. */
     private static Map<String, List<Path>> read(int release) {
         String digit = Integer.toString(release, Character.MAX_RADIX).toUpperCase(Locale.ROOT);
         Path archive = Path.of(System.getProperty("java.home"), "lib", "ct.sym");

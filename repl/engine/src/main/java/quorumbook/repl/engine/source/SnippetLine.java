@@ -15,7 +15,7 @@ public record SnippetLine(String source, int index) {
         return source.lines().skip(index).findFirst().orElse("").strip();
     }
 
-    /** Finds the snippet line for a line of a generated class. Overloads share one class, so the result is empty if it is ambiguous. */
+    /** Finds the snippet line for a line of a generated class. Empty if several snippets match, as overloads share one class. */
     public static Optional<SnippetLine> find(Stream<SnippetWrapper> wrappers, String className, int line) {
         List<SnippetLine> found = wrappers.filter(
                         wrapper -> (className + "$").startsWith(wrapper.fullClassName() + "$"))
@@ -25,7 +25,7 @@ public record SnippetLine(String source, int index) {
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }
 
-    /** JShell maps every position to the snippet, even one of generated text or of another overload, so the text is compared. */
+    /** Maps a wrapper's line to its snippet. JShell also maps generated text and other overloads to it, so compare the text. */
     private static Optional<SnippetLine> in(SnippetWrapper wrapper, int line) {
         String wrapped = wrapper.wrapped();
         String source = wrapper.source();

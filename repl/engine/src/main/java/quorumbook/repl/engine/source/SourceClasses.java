@@ -37,12 +37,12 @@ public final class SourceClasses {
     private Set<ByteBuffer> knownToCompiler = Set.of();
 
     /**
-     * Inputs that declare a type of the same name are compiled together, with the latest version of that type.
+     * A group of inputs that declare a type of the same name. They are compiled together, with the latest version of that type.
      *
-     * @param sets oldest first
+     * @param sets the source files of each input, oldest first
      */
     private record Entry(List<SourceSet> sets, List<ClassFile> classes) {
-        /** The latest comes last, so that its import wins. */
+        /** The top-level classes. The latest class comes last, so that its import wins. */
         Stream<ClassFile> topLevel() {
             return sets.stream()
                     .flatMap(set -> set.sources().files().stream())
@@ -143,9 +143,7 @@ public final class SourceClasses {
         return others.isEmpty() ? List.of() : compiler.checking(release).javac(others, new ArrayList<>());
     }
 
-    /**
-     * Compiles and loads source files. Returns empty if JShell must evaluate them instead, as for a script's classes that use its snippets.
-     */
+    /** Compiles and loads source files. Empty if JShell must evaluate them instead, e.g. a script's class that uses its snippets. */
     public Optional<Result> define(String input, JavaSources sources) {
         SourceSet added = new SourceSet(input, sources);
         List<String> names = added.names();
@@ -157,8 +155,8 @@ public final class SourceClasses {
             return Optional.empty();
         }
         if (!outcome.errors().isEmpty()) {
-            // JShell skips an import that fails, so a submission for an earlier release may have an unused import that
-            // does not compile.
+            // JShell skips a failing import, so a submission for an earlier Quorumbook release may have an unused,
+            // broken import.
             boolean onlyImportsFail = sources.files().size() == 1
                     && !first.usesWorkbookClass()
                     && outcome.errors().stream().allMatch(CompileProblem::isInAnImport);
@@ -193,7 +191,7 @@ public final class SourceClasses {
                 .toList();
     }
 
-    /** Adds to the entry each earlier input that still compiles with it, and tells the learner that the others were removed. */
+    /** Adds to {@code latest} each earlier input that still compiles with it, and reports the remaining inputs as removed. */
     private Entry join(List<SourceSet> earlier, Entry latest, List<Entry> replaced) {
         Entry joined = latest;
         for (int index = earlier.size() - 1; index >= 0; index--) {
@@ -214,7 +212,7 @@ public final class SourceClasses {
         return joined;
     }
 
-    /** Whether the input uses a predefined name, such as {@code zk}, that the script has redeclared. javac would use the predefined one. */
+    /** Whether the input uses a predefined name, such as {@code zk}, that the script has redeclared. javac would not see that. */
     private boolean usesRedefinedName(String input) {
         return Stream.concat(shell.variables(), shell.methods())
                 .filter(each ->
@@ -283,7 +281,7 @@ public final class SourceClasses {
                 .toList();
     }
 
-    /** An import of a removed class would break every snippet. Importing it again also recompiles the snippets that use it. */
+    /** Replaces entries and renews their imports: a stale import would break every snippet, and a new one recompiles its users. */
     private void replace(List<Entry> old, List<Entry> added) {
         List<ImportSnippet> imports = shell.imports()
                 .filter(each -> old.stream().anyMatch(entry -> entry.isImportedBy(each)))

@@ -27,10 +27,10 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
     /** The package of JShell's snippets. Files without a package are compiled into it, since a snippet cannot use the unnamed package. */
     public static final String SNIPPET_PACKAGE = "REPL";
 
-    /** @param mayNeedSnippets whether a name is missing or declared twice, which the script's other snippets may correct */
+    /** @param mayNeedSnippets whether a name is missing or declared twice, so that the code may still compile as JShell snippets */
     record Outcome(List<ClassFile> classes, List<CompileProblem> errors, boolean mayNeedSnippets) {}
 
-    /** The files get the predefined imports and names. */
+    /** Compiles the files with the predefined imports and names. */
     Outcome compile(List<JavaFile> files) {
         List<String> imports = new ArrayList<>(Predefined.allImports());
         imports.add("import static " + JavaFile.WORKBOOK + ".*;");
@@ -56,8 +56,8 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
     }
 
     /**
-     * A compiler that only finds the errors for that release of Java, including those after a syntax error. It skips flow analysis, which
-     * would report errors in other lines for the exceptions of a missing method.
+     * A compiler that only finds the errors for that Java release, including those after a syntax error. It skips flow analysis, in which a
+     * missing method would cause further errors about exceptions in other lines.
      */
     public SourceCompiler checking(int release) {
         return new SourceCompiler(
@@ -137,7 +137,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
             this.imports = new LinkedHashSet<>(imports);
         }
 
-        /** Returns whether it added an import. */
+        /** Adds the imports that resolve ambiguous class names in these errors, and returns whether it added any. */
         boolean resolveAmbiguities(List<CompileProblem> errors) {
             return imports.addAll(errors.stream()
                     .filter(error -> error.file().equals(file.name()))
@@ -154,7 +154,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
             return new StringBuilder(file.text()).insert(packageEnd, inserted());
         }
 
-        /** Course sites rename files, so a public class may be in a file of any name. */
+        /** Course websites rename uploaded files, so a public class may be in a file of any name. */
         @Override
         public boolean isNameCompatible(String name, Kind wanted) {
             return wanted == Kind.SOURCE && !name.endsWith("-info");

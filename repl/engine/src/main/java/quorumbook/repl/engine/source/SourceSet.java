@@ -8,7 +8,7 @@ import java.util.Set;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.JavaSources;
 
-/** The source files of one input: a file that the learner opened, and those of the classes that it uses. */
+/** The source files of one input: a file that the learner opened, and the files of the classes that it uses. */
 record SourceSet(String input, JavaSources sources) {
 
     /** The simple names of its top-level types. */
@@ -20,7 +20,7 @@ record SourceSet(String input, JavaSources sources) {
         return sources.files().get(0);
     }
 
-    /** Whether this is another version of the same program, and not a program that has a helper in common with it. */
+    /** Whether this set is a new version of the program in {@code earlier}, and not another program that shares a class with it. */
     boolean replaces(SourceSet earlier) {
         List<String> own = first().typeNames();
         List<String> others = earlier.first().typeNames();
@@ -29,7 +29,7 @@ record SourceSet(String input, JavaSources sources) {
         return own.containsAll(others) || (isSameFile && !Collections.disjoint(own, others));
     }
 
-    /** Whether both declare a type of one name, with different code. */
+    /** Whether this set and {@code other} declare a type with the same name but different code. */
     boolean differsFrom(SourceSet other) {
         return !Collections.disjoint(qualifiedNames(), other.qualifiedNames())
                 && !code(other.qualifiedNames()).equals(other.code(qualifiedNames()));
