@@ -19,7 +19,7 @@ public final class BackgroundJobs implements AutoCloseable {
 
     private final Output screen;
 
-    /** Changed under this object's lock, and read without it. A job that has ended stays here while it has hidden lines. */
+    /** Changed under this object's lock, and read without it. An ended job stays here while it has output that was not shown. */
     private final Map<Integer, BackgroundJob> jobs = new ConcurrentSkipListMap<>();
 
     private int lastNumber;
@@ -45,7 +45,7 @@ public final class BackgroundJobs implements AutoCloseable {
         return lastNumber;
     }
 
-    /** If no job runs, the next gets the number 1, so that a lesson's {@code kill %1} works each time. */
+    /** If no job runs, gives the next job the number 1, so that a lesson's {@code kill %1} works each time. */
     public synchronized void reuseNumbers() {
         if (running().isEmpty()) {
             lastNumber = 0;
@@ -80,7 +80,7 @@ public final class BackgroundJobs implements AutoCloseable {
         jobs.clear();
     }
 
-    /** After a piped script, the jobs first get time to print what its last lines have produced. */
+    /** Stops all jobs. If the input was a piped script, the jobs first get time to print the output that its last lines caused. */
     @Override
     public void close() {
         try {

@@ -19,7 +19,7 @@ import quorumbook.repl.input.Pipeline;
 
 /** The filter {@code grep [-c] [-i] [-v] [-w] [-A|-B|-C N] [-E|-F] [-e] PATTERN}. It translates the pattern to a Java regex. */
 final class Grep implements LineFilter {
-    /** In grep's basic syntax these are operators only after a backslash, which is the reverse of Java's rule. */
+    /** In grep's basic syntax, |+?(){} are operators only after a backslash, which is the reverse of Java's rule. */
     private static final Pattern BASIC_SYNTAX_OPERATOR = Pattern.compile("\\\\([|+?(){}])|\\\\.|([|+?(){}])");
 
     private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\w)(\\w+):]");

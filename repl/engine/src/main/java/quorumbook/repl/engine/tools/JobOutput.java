@@ -15,8 +15,9 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 
 /**
- * Shows a job's output in whole lines, each prefixed with the job's number. Repeated lines are suppressed, and the job may print only a few
- * rows after each input, so that the input's result stays on the screen. A script gets every printed line.
+ * Shows a background job's output in whole lines, each prefixed with the job's number. Repeated lines are suppressed, and the job may print
+ * only a few screen rows after each input, so that the input's result stays visible. If a script supplies the input, every printed line is
+ * shown.
  */
 final class JobOutput implements Output {
     private static final int LONGEST_LINE = 1 << 16;
@@ -49,7 +50,7 @@ final class JobOutput implements Output {
     private boolean hasOverflowed;
     private boolean hasHiddenLines;
 
-    /** @param times how often the line has appeared since the job last printed a new line */
+    /** @param times how often this line has appeared since the job last printed a line that was not a repeat */
     private record Seen(long times, long nanos) {}
 
     JobOutput(int number, Output screen, LongSupplier nanoTime) {
@@ -84,7 +85,7 @@ final class JobOutput implements Output {
         }
     }
 
-    /** A new report is always shown, because the lessons tell the learner to wait for it. */
+    /** Shows an event, such as a program's {@code report}, regardless of the row limit, as lessons tell the learner to wait for it. */
     @Override
     public synchronized void event(String sentence) {
         followInputs();
@@ -163,7 +164,8 @@ final class JobOutput implements Output {
     }
 
     /**
-     * Whether the line is a repeat to suppress. A leader reports the same token ten times a second, and a lock's user the same three steps.
+     * Whether to suppress the line as a repeat. For example, a leader reports the same token ten times a second, and a program that uses a
+     * lock repeats the same three lines.
      */
     private boolean suppressesAsRepeat(String line) {
         long now = nanoTime.getAsLong();
@@ -185,7 +187,7 @@ final class JobOutput implements Output {
         return isSuppressingRepeats;
     }
 
-    /** Blocks until the job is stopped, because many programs read a line only to keep running. */
+    /** Blocks until the job is stopped, because many programs read a line only so that they do not exit. */
     @Override
     public Optional<String> line(String prompt) {
         try {
@@ -196,7 +198,7 @@ final class JobOutput implements Output {
         return Optional.empty();
     }
 
-    /** A job can always be stopped, so it needs no timeout. */
+    /** Returns true, so that the job gets no timeout. The learner can always stop a job. */
     @Override
     public boolean isAttended() {
         return true;

@@ -8,7 +8,7 @@ public interface JobProcess extends AutoCloseable {
     /** Asks the process to stop, as Ctrl-C does. Another thread calls this repeatedly. */
     void interrupt();
 
-    /** Whether the learner has edited the program that it runs. */
+    /** Whether the learner has edited the program that this process runs. */
     default boolean isOutdated() {
         return false;
     }

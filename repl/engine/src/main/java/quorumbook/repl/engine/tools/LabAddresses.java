@@ -33,8 +33,8 @@ public final class LabAddresses {
     }
 
     /**
-     * Replaces the addresses in a Kafka tool's arguments. A controller's usual address becomes the brokers', which forward its requests,
-     * because its listener cannot be reached from outside a container or from the sandbox.
+     * Replaces the addresses in a Kafka tool's arguments. A controller's tutorial address is replaced with the brokers' addresses: the
+     * controller cannot be reached from outside a container or from the sandbox, and the brokers forward requests to it.
      *
      * @param notes receives a sentence for each change that the learner could notice
      */
@@ -89,7 +89,7 @@ public final class LabAddresses {
                 .collect(Collectors.joining(","));
     }
 
-    /** Resolves one address. A server's real port or a numbered host name means that server. Any other usual address means all servers. */
+    /** Resolves one address. A server's real port or a numbered host name means that server. Other tutorial addresses mean all servers. */
     private static Stream<String> resolve(String address, List<String> servers) {
         Optional<TutorialAddress> found = TutorialAddress.of(address);
         if (found.isEmpty()) {
@@ -97,8 +97,8 @@ public final class LabAddresses {
         }
         TutorialAddress usual = found.get();
         String local = "127.0.0.1:" + usual.port();
-        // The playground's first server listens on the usual port. That port means the whole cluster, unless the
-        // server's address is typed exactly.
+        // The playground's first server listens on the default port. That port means all servers, unless the server's
+        // exact address is typed.
         boolean isRandomPort = usual.isLocal() && usual.port() >= PortRange.ANY.first();
         if (servers.contains(address) || (isRandomPort && servers.contains(local))) {
             return Stream.of(local);

@@ -13,7 +13,7 @@ import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.input.Pipeline;
 
-/** The {@link Output} of the command-line tools. During a pipeline, it sends standard output through the filters and into the file. */
+/** The {@link Output} of the command-line tools. It sends standard output through a pipeline's filters and into its output file. */
 public final class Pipes implements Output {
     private final Output screen;
     private final ToolFiles files;
@@ -52,7 +52,7 @@ public final class Pipes implements Output {
     /**
      * Runs the tool with the pipeline's filters and output file, and returns its exit status.
      *
-     * @param whenSatisfied is run once if {@code head} has all its lines
+     * @param whenSatisfied is run once when no more output is needed: {@code head} has all its lines, or a filter or write has failed
      * @throws IllegalArgumentException if a filter is unknown or fails, or the file cannot be written
      */
     public int run(Pipeline pipeline, Tool tool, Runnable whenSatisfied) throws InterruptedException {

@@ -26,7 +26,7 @@ public interface ToolFiles {
     final class OnDisk implements ToolFiles {
         private static final int MAX_MEGABYTES = 16;
 
-        /** Use it only for trusted code. */
+        /** Use this class only for trusted code. */
         public OnDisk() {}
 
         @Override
