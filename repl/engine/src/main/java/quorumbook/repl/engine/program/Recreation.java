@@ -10,7 +10,7 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * Recognizes a variable that a script declares again with a new object, such as a second {@code PropertiesText props = new PropertiesText();} after
+ * Recognizes a variable that a script declares again with a new object, such as a second {@code Properties props = new Properties();} after
  * a client was created from the first. A class cannot have both declarations, so the second becomes an assignment.
  */
 public final class Recreation {

@@ -178,7 +178,7 @@ final class ResolvedCode {
         return effects.computeIfAbsent(line, any -> new LineEffects());
     }
 
-    /** Whether that variable is a {@code PropertiesText}, or another map from which a client is created. */
+    /** Whether that variable is a {@code Properties} object, or another map from which a client is created. */
     boolean holdsSettings(Part variable) {
         return variable.input().names().stream().anyMatch(settings::contains);
     }
