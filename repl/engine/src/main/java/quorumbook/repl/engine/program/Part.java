@@ -16,8 +16,8 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * One snippet of a learner's program, parsed as members of a class. A helper is a snippet that the program uses, but that is not among the
- * program's own lines. Two parts with the same text are not equal.
+ * One snippet of a learner's program, parsed as members of a class. A helper is a snippet that the program may use, but that is not among
+ * the program's own lines. Two parts with the same text are not equal.
  */
 public final class Part {
     private final ParsedInput input;

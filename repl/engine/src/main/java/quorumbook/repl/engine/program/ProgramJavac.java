@@ -22,11 +22,12 @@ import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * Compiles a program as the body of one class. It first compiles the members as they are written. If javac rejects them, it changes the
- * generated class according to the errors and tries again; see {@link #adapt}. An instance compiles one program, once.
+ * Compiles a learner's program as the body of one class. It first compiles the members as they are written. If javac rejects them, it
+ * changes the generated class according to the errors and tries again; see {@link #adapt}. If that fails too, the program may have to run
+ * as separate JShell snippets. An instance compiles one program, once.
  */
 public final class ProgramJavac {
-    /** Each round repairs or removes something, so the loop ends, but a submission must not be able to cause any number of rounds. */
+    /** Limits the compilations that a submission can cause. The loop would end anyway, as each round repairs or removes something. */
     private static final int MAX_ROUNDS = 12;
 
     private final ProgramParts parts;
@@ -79,7 +80,7 @@ public final class ProgramJavac {
         return parts.describe(decision);
     }
 
-    /** The set-up lines, including the initializer blocks. The list is complete only after {@link #compile}. */
+    /** The statements and initializer blocks that prepare the program in every worker. Complete only after {@link #compile}. */
     public List<SetUpLine> setUpLines() {
         return parts.members(decision).stream()
                 .filter(each ->
@@ -121,7 +122,7 @@ public final class ProgramJavac {
         }
     }
 
-    /** Whether the line sets up static state. It must then run between the static fields, even if the program is never instantiated. */
+    /** Whether the line prepares static state. Such a line must be a static initializer, to run even if no instance is created. */
     private boolean setsUpStaticState(Part line) {
         Set<String> names = decision.setUp().getOrDefault(line, Set.of());
         return members.stream()
@@ -148,7 +149,7 @@ public final class ProgramJavac {
                 .toList());
     }
 
-    /** Runs one round. Returns empty if it changed something, so that another round is needed. */
+    /** Compiles the class once. Returns empty if the class was changed because of errors, so that another round is needed. */
     private Optional<Outcome> tryOnce() {
         ClassSource.Layout layout = layout(members);
         InferredTypes types = InferredTypes.of(layout, compiler);
@@ -175,8 +176,8 @@ public final class ProgramJavac {
     }
 
     /**
-     * Recompiles a class that has no errors, with try statements around the initializers of unused fields. They are added last, so that
-     * every reported error is about the learner's own text.
+     * Recompiles a class that has no errors, with try statements around the initializers of unused fields. The try statements are added
+     * last, so that every reported error is about the learner's own text.
      */
     private Optional<Outcome> withGuardedInitializers(ClassSource.Layout layout, InferredTypes types) {
         if (Collections.disjoint(members, decision.unusedFields())) {
@@ -194,7 +195,7 @@ public final class ProgramJavac {
         if (addImports(found) || qualifyEarlyReferences(found)) {
             return true;
         }
-        // A record or a static method may use the other members only if they are static too.
+        // A record or a static method may use the other members only if those members are static too.
         if (!isAllStatic && found.stream().anyMatch(PartError::needsAnInstance) && canAllBeStatic()) {
             isAllStatic = true;
             return true;
@@ -208,7 +209,10 @@ public final class ProgramJavac {
         return mayThrowNow;
     }
 
-    /** A lambda may use its own field, as a watcher that renews itself does, or a later one. Java allows that with a qualified name. */
+    /**
+     * Qualifies the field names in lambdas that refer to the field being initialized (as a watcher that renews itself does) or to a later
+     * field. Java allows that only with a qualified name. Returns whether another name was qualified.
+     */
     private boolean qualifyEarlyReferences(List<PartError> found) {
         int before = earlyReferences.size();
         found.stream()
@@ -224,8 +228,8 @@ public final class ProgramJavac {
     }
 
     /**
-     * Decides whether this error makes the program run as snippets. Any other error would be an error in JShell too, and only removes its
-     * member from the class.
+     * Whether JShell may accept the code despite this error, so that the program has to run as snippets. Any other error would be an error
+     * in JShell too, and only removes its member from the class.
      */
     private boolean snippetsMayAccept(PartError error, InferredTypes types) {
         if (error.part().input().isImport()) {
@@ -244,7 +248,7 @@ public final class ProgramJavac {
                 || parts.usesRedeclaredVariable(error.part());
     }
 
-    /** A {@code var} field whose initializer has an error is compiled as an Object, which causes errors wherever it is used. */
+    /** Drops follow-up errors: a {@code var} field whose initializer has an error becomes an Object, so its uses fail too. */
     private List<PartError> withoutUsesOfUntypedFields(List<PartError> found, InferredTypes types) {
         List<PartError> inUntyped = found.stream()
                 .filter(error -> error.part()
@@ -293,8 +297,8 @@ public final class ProgramJavac {
     }
 
     /**
-     * Whether the part is a private field or sets up {@code zk}. Such a part must run even if the task's methods are static, and so never
-     * create the instance.
+     * Whether the part is a private field or prepares the predefined client {@code zk}. Such a part must run even if the methods that the
+     * check calls are static, and so never create the instance.
      */
     private boolean runsInEveryWorker(Part part) {
         boolean isOwnField = part.input().isVariable() && !part.isHelper() && TrialLines.isAlwaysAMember(part.input());
@@ -303,7 +307,10 @@ public final class ProgramJavac {
                         || !Collections.disjoint(decision.setUp().getOrDefault(part, Set.of()), Predefined.NAMES));
     }
 
-    /** Whether to make the part static. Static code may call a helper, and a serialized object should hold nothing but its own fields. */
+    /**
+     * Whether to make the part static. Static code must be able to call a helper (a declaration from outside the program's own lines), and
+     * a serializable class must not refer to the program's instance.
+     */
     private boolean needsNoInstance(Part part, List<Part> included) {
         return isBetterStatic(part)
                 && Dependencies.reachedFrom(List.of(part), included, Part::needs).stream()
@@ -328,7 +335,7 @@ public final class ProgramJavac {
     }
 
     private Outcome withClass(Optional<ClassSource> source, List<ClassFile> classes) {
-        // JShell reports a failed import itself, and goes on.
+        // Omit the errors in imports, because JShell reports a failed import itself, and continues.
         Map<Part, Result.Rejected> rejections = PartError.rejections(
                 errors.stream().filter(each -> !each.part().input().isImport()).toList());
         return new Outcome(

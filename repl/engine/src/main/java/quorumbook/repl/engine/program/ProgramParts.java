@@ -21,7 +21,11 @@ import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.ShellAssignment;
 import quorumbook.repl.input.SubmittedProgram;
 
-/** Sorts the inputs of a program into imports, declarations, statements and source files. It parses them, but does not compile them. */
+/**
+ * Sorts the snippets ({@link Part}s) of a learner's program into imports, declarations, statements and source files. It parses them, but
+ * does not compile them. A helper is a snippet from outside the program's own lines. A set-up statement prepares a variable, and so belongs
+ * to the generated class. A {@link TrialLine} is a line that is left out of that class.
+ */
 public final class ProgramParts {
     private final ProgramDraft draft;
     private final Function<String, List<String>> snippets;
@@ -34,13 +38,12 @@ public final class ProgramParts {
     /** The declarations that a statement has used so far. */
     private final List<Part> usedByStatements = new ArrayList<>();
 
-    /** The text outside the class that may declare a variable. */
+    /** The texts that are not part of the generated class, but may declare a variable. */
     private final List<String> outside = new ArrayList<>();
 
     /** The statements, including the earlier versions of redeclared variables, whose initializers run too. */
     private final List<Part> statements = new ArrayList<>();
 
-    /** The statements that are legal inside a block. A bare expression such as {@code n + 1} is not. */
     private final Set<Part> inBlocks = new HashSet<>();
 
     /** All Java parts of the program, the helpers first. */
@@ -80,7 +83,7 @@ public final class ProgramParts {
         }
     }
 
-    /** A line may mix declarations with imports or statements, and only some of its variables may be trial lines. */
+    /** Splits a line into snippets. It may mix declarations with imports or statements, and each variable is classified separately. */
     private List<Part> split(Part whole) {
         boolean hasSeveralVariables = whole.input().isVariable()
                 && whole.variables().map(whole.parsed()::start).distinct().count() > 1;
@@ -150,7 +153,10 @@ public final class ProgramParts {
         return part.input().isVariable() && part.line().orElse(0) > firstStatementLine;
     }
 
-    /** In a class, a method hides all imported methods of its name. The predefined ones are added, so that they stay overloads. */
+    /**
+     * Adds the predefined methods whose names the program declares too. A method of a class hides all imported methods of its name, so the
+     * predefined methods remain overloads only as members.
+     */
     private void addHiddenOverloads() {
         List<ParsedInput> own = declarations.stream()
                 .map(Part::input)
@@ -189,16 +195,14 @@ public final class ProgramParts {
         return List.copyOf(inOrder);
     }
 
-    /** The declarations, and between them the statements that could be set-up. */
+    /** The declarations, and between them the statements that are legal in a block. A bare expression such as {@code n + 1} is not. */
     List<Part> withStatements() {
         return inOrder.stream()
                 .filter(each -> declarations.contains(each) || inBlocks.contains(each))
                 .toList();
     }
 
-    /**
-     * The declarations and their set-up statements, without any {@link TrialLine} and without the helpers that only other statements use.
-     */
+    /** The declarations and their set-up statements, without trial lines, and without helpers that only excluded lines use. */
     List<Part> members(TrialLines.Decision decision) {
         List<Part> rest = withStatements().stream()
                 .filter(each -> each.isStatement()
@@ -232,7 +236,7 @@ public final class ProgramParts {
         return List.copyOf(unparsable);
     }
 
-    /** The earlier versions of methods and types that nothing has run. */
+    /** The replaced versions of methods and types that no statement has used. */
     List<Part> replaced() {
         return List.copyOf(replaced);
     }
@@ -256,7 +260,7 @@ public final class ProgramParts {
                 .toList();
     }
 
-    /** The methods of the file that a check may call, or the classes that have them. */
+    /** The methods of the file that a check may call, or the classes that contain those methods. */
     Stream<Part> taskParts() {
         return declarations.stream().filter(this::declaresTask);
     }
@@ -268,7 +272,7 @@ public final class ProgramParts {
                 && part.input().methods().stream().anyMatch(draft::mayBeChecked);
     }
 
-    /** The class has only the last variable of each name, so javac cannot see what a line does to an earlier variable of that name. */
+    /** Why the line is not run. The class has only the last variable of each name, so javac cannot see effects on an earlier one. */
     private SkipReason whySkipped(Part line, TrialLines.Decision decision) {
         SkipReason inClass = decision.whySkipped().apply(line);
         return replacedVariableOf(line)
@@ -299,7 +303,7 @@ public final class ProgramParts {
         return part.isInitializer() && statements.stream().anyMatch(part::needs);
     }
 
-    /** Whether text outside the class could declare that name, as {@code TOPIC=pears} does. JShell itself declares {@code $1}. */
+    /** Whether text outside the class could declare that name, as the shell line {@code TOPIC=pears} does. JShell declares {@code $1}. */
     boolean mayBeDeclaredOutside(String name) {
         return name.matches("\\$\\d+")
                 || Stream.concat(outside.stream(), sourceFiles.stream())

@@ -43,7 +43,7 @@ public final class PromptFacade {
     private final ClassWriter facade = new ClassWriter(ClassWriter.COMPUTE_MAXS);
 
     /**
-     * @param lines gives the number that stack traces show for a line of the class's source
+     * @param lines maps a line of the generated source to the line number that stack traces show
      * @param clients see {@link ProgramClass#classFiles}
      */
     PromptFacade(String className, String fileName, IntFunction<OptionalInt> lines, Map<String, String> clients) {
@@ -251,7 +251,7 @@ public final class PromptFacade {
             lines.apply(line).ifPresent(reported -> super.visitLineNumber(reported, start));
         }
 
-        /** Both the program and a typed line may assign a new client to {@code zk}, so they must share the variable. */
+        /** Redirects {@code zk} and {@code admin} to the prompt's variables, as both the program and a typed line may assign them. */
         @Override
         public void visitFieldInsn(int opcode, String owner, String field, String type) {
             String atPrompt = owner.equals(internal(JavaFile.WORKBOOK)) ? clients.get(field) : null;

@@ -17,9 +17,9 @@ public final class Recreation {
     private Recreation() {}
 
     /**
-     * Whether this declaration of a variable is such a second declaration.
+     * Whether {@code variable} repeats an earlier declaration in this way.
      *
-     * @param earlier the inputs before it, in their order
+     * @param earlier the inputs before {@code variable}, in their order
      */
     public static boolean isRecreation(ParsedInput variable, List<ParsedInput> earlier) {
         Optional<ParsedInput> previous =

@@ -43,7 +43,10 @@ import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.JavaParsing;
 
-/** Records what each part of a program uses and does, from the names and types that javac has resolved. The program may have errors. */
+/**
+ * Records what each snippet ({@link Part}) of a learner's program uses and does, from the names and types that javac has resolved. The
+ * program may have errors.
+ */
 final class ResolvedCode {
     private static final Set<String> EXECUTORS = Set.of("java.util.concurrent.Executor", "java.util.Timer");
 
@@ -52,7 +55,7 @@ final class ResolvedCode {
         /** Uses a value of a client type. Standard input counts too, because a worker has no standard input. */
         USES_CLIENT("in"),
         REPORTS("report"),
-        /** A watcher that is registered with a client counts too, because the client's thread runs it. */
+        /** Starts background work. Registering a watcher with a client counts too, because the client's thread runs the watcher. */
         STARTS_THREAD(
                 "start",
                 "startVirtualThread",
@@ -113,7 +116,7 @@ final class ResolvedCode {
                             || namesClass(each));
         }
 
-        /** A setting of a client may name a class, such as a partitioner. */
+        /** Whether a string literal names the class, as a client's setting does for a partitioner. */
         private boolean namesClass(Declaration type) {
             return type.kind() == Declaration.Kind.TYPE
                     && strings.stream().anyMatch(each -> each.endsWith(type.name()));
@@ -167,9 +170,7 @@ final class ResolvedCode {
         return whole.computeIfAbsent(part, any -> new Facts());
     }
 
-    /**
-     * The facts of the part without its lambdas, method references and methods of anonymous classes, which run only when they are called.
-     */
+    /** The part's facts without its lambdas, method references and methods of anonymous classes, which run only when called. */
     Facts immediate(Part part) {
         return immediate.computeIfAbsent(part, any -> new Facts());
     }
@@ -187,7 +188,7 @@ final class ResolvedCode {
         return errors;
     }
 
-    /** The member of the program that is this element, or the type that declares it. Empty for local variables and libraries. */
+    /** The name of the program's member that is this element or contains it. Empty for local variables and library elements. */
     static Optional<String> enclosingMember(Element element) {
         if (!(element.getEnclosingElement() instanceof TypeElement owner)) {
             return Optional.empty();

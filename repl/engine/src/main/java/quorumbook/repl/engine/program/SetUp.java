@@ -18,9 +18,12 @@ import quorumbook.repl.engine.program.SkipReason.Kind;
 import quorumbook.repl.input.Dependencies;
 
 /**
- * Finds the set-up lines, which prepare a variable of the program and so run in every worker. It also finds the lines that change a
- * variable but are left out. A set-up line is above one of the task's methods, or below its variable with no such method in between. An
- * experiment, which is a line that tries out the program or the cluster, is never set-up.
+ * Finds the set-up lines of a learner's program: the top-level lines that prepare one of its variables, and so run in every worker. It also
+ * finds the lines that change a variable but are left out.
+ *
+ * <p>The task methods are the methods that the exercise asks the learner to write. A set-up line is above a task method, or below its
+ * variable with no task method in between. An experiment, which is a line that tries out the program or the cluster, is never set-up. Nor
+ * is test data, which is a line that only prepares for an experiment.
  */
 final class SetUp {
     private final ProgramParts parts;
@@ -31,8 +34,8 @@ final class SetUp {
     private final List<Part> candidates;
 
     /**
-     * @param ofTask the members that the task relies on
-     * @param sharedWithBackground for a line that starts background work, the task's fields that this work uses
+     * @param ofTask the members that the task methods rely on
+     * @param sharedWithBackground for a line that starts background work, the fields that both this work and the task methods use
      */
     SetUp(ProgramParts parts, ResolvedCode code, Set<Part> ofTask, Function<Part, List<Part>> sharedWithBackground) {
         this.parts = parts;
@@ -60,7 +63,7 @@ final class SetUp {
         return found;
     }
 
-    /** The members of the task, and the members that their set-up lines use. */
+    /** The members that the task methods rely on, and the members that their set-up lines use. */
     Set<Part> neededByTask() {
         Set<Part> needed = new HashSet<>(ofTask);
         needed.addAll(reachedFrom(of(ofTask).keySet()));
@@ -77,7 +80,7 @@ final class SetUp {
                 .toList();
     }
 
-    /** Whether the line changes something that these members use, or starts work that shares a variable with them. */
+    /** Whether the line changes something that the {@code needed} members use, or starts work that shares a variable with the task. */
     private boolean prepares(Part line, Set<Part> needed) {
         return !changedBy(line, needed).isEmpty()
                 || changesPredefined(line, needed)
@@ -88,7 +91,10 @@ final class SetUp {
         return isInPlace(line, needed) && disqualification(line, needed).isEmpty();
     }
 
-    /** Explains why a line is not set-up. Its position is given as the reason only if there is no other, so that moving the line helps. */
+    /**
+     * Explains why a line is not set-up. The line's position is the last reason that is considered, because the advice to move the line
+     * would not help while another reason applies.
+     */
     SkipReason whySkipped(Part line, Set<Part> needed) {
         boolean prepares = prepares(line, needed);
         if (!prepares && line.input().isVariable()) {
@@ -154,7 +160,10 @@ final class SetUp {
                 .anyMatch(each -> !Collections.disjoint(each.input().uses(), code.effects(line).changedPredefined));
     }
 
-    /** Below the task's methods, a thread without a loop is not set-up: it only supplies data to a test call, or stops that call. */
+    /**
+     * Whether the line starts background work at a position where it counts as set-up. Below the task methods, a thread without a loop is
+     * not set-up: it only supplies data to the learner's own call of a task method, or stops that call.
+     */
     private boolean startsWorkInPlace(Part line) {
         if (sharedBy(line).isEmpty()) {
             return false;
@@ -196,8 +205,8 @@ final class SetUp {
     }
 
     /**
-     * Whether a task method is declared below the line, before any call of one. A line that precedes such a call is test data for the call,
-     * even between two task methods.
+     * Whether a task method is declared below the line, before any call of a task method. A line that precedes such a call is test data for
+     * the call, even between two task methods.
      */
     private boolean isAboveTask(Part line) {
         return inOrder.stream()
@@ -212,14 +221,14 @@ final class SetUp {
         Part latest = between(variable, line)
                 .filter(each -> (each.isRecreation() && each.needs(variable)) || givesFirstObject(each, variable))
                 .reduce(variable, (upper, lower) -> lower);
-        // Client settings are never test data, so their set-up ends only at a call of a task method, and not at its
-        // declaration.
+        // Client settings are never test data, so their set-up may continue past a task method's declaration, up to a
+        // call.
         return between(latest, line)
                 .noneMatch(each ->
                         code.holdsSettings(variable) ? code.effects(each).callsTask : declaresOrCallsTask(each));
     }
 
-    /** Whether the line gives a null variable its first object. The task's methods cannot work without that, so it is not test data. */
+    /** Whether the line gives a null variable its first object. The task methods need that object, so the line is not test data. */
     private boolean givesFirstObject(Part line, Part variable) {
         return variable.variables()
                 .filter(field -> isLeftUnassigned(field) && !(field.getType() instanceof PrimitiveTypeTree))
@@ -245,7 +254,7 @@ final class SetUp {
                         || error.breaksOnlyARuleOfClasses());
     }
 
-    /** Whether a line above the task undoes this one. An element that is added and then taken must not stay in the workers' queues. */
+    /** Whether a line above the task methods undoes {@code line}. An element that was added and taken must not stay in a queue. */
     private boolean isUndoneAboveTask(Part line) {
         Set<String> names = namesSetUpBy(line);
         return candidates.stream()
@@ -266,7 +275,7 @@ final class SetUp {
                         .map(name -> new SkipReason(Kind.REQUEST, name)));
     }
 
-    /** Whether a field of the task would have no value at all without this line. */
+    /** Whether a field that the task methods rely on would have no value at all without this line. */
     private boolean isOnlyAssignment(Part line) {
         return ofTask.stream()
                 .flatMap(Part::variables)
@@ -287,9 +296,7 @@ final class SetUp {
         return users.stream().anyMatch(each -> code.whole(each).assigned().contains(field));
     }
 
-    /**
-     * Whether the line sends a request through a helper that the task's methods call too. The workers then make the same change themselves.
-     */
+    /** Whether the line sends a request through a method that the task methods call too, so that workers make the change anyway. */
     private boolean triesHelper(Part line) {
         return !code.effects(line).requests.isEmpty()
                 && ofTask.stream()

@@ -5,12 +5,13 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 
 /**
- * Why no worker runs a line of a program, and what the learner can do about that.
+ * Why no worker runs a line of a learner's program, and what the learner can do about that. Workers run only set-up lines, which prepare a
+ * variable. They skip experiments, which are lines with which the learner tries out the program or the cluster.
  *
- * @param name of the method or the variable that the reason is about, or empty
+ * @param name the method or the variable that the reason is about, or empty
  */
 public record SkipReason(Kind kind, String name) {
-    /** For a statement that was typed at the prompt, or that a hand-in has as a comment. */
+    /** The reason for a statement that was typed at the prompt, or that is commented out in a submitted file. */
     static final SkipReason NOT_IN_PLACE = new SkipReason(Kind.NOT_IN_PLACE, "");
 
     public enum Kind {

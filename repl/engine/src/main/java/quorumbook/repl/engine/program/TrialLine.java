@@ -8,13 +8,14 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * Java in a program's file that is not part of its class, so that no worker runs it. Usually the learner wrote it to try out the program.
+ * Code in a program's file that is left out of the class generated from it, so that no worker runs the code. Usually the learner wrote it
+ * to try out the program.
  *
- * @param line its first line, counted from 1
+ * @param line the number of its first line, counted from 1
  * @param variables the names of the variables that it declares
- * @param runsWithStatements whether it runs in its place among the file's statements, and not when the program is loaded
- * @param changesProgram whether it changes a variable that the task's methods use
- * @param isAboveTask whether one of those methods is declared below it, so that the learner may mistake it for set-up
+ * @param runsWithStatements whether it runs in order with the file's statements, and not when the program is loaded
+ * @param changesProgram whether it changes a variable that is used by the methods that the task requires
+ * @param isAboveTask whether one of those methods is declared below it, so that the learner may expect workers to run it
  */
 public record TrialLine(
         int line,
@@ -47,9 +48,7 @@ public record TrialLine(
         return reason.kind() == SkipReason.Kind.NO_FIELD && !changesProgram;
     }
 
-    /**
-     * The notes at the end of a failed check, about the first few variables that are not fields and that {@link LeftOutCode} does not name.
-     */
+    /** The notes that end a failed check. They name the first few variables that are not fields and that {@link LeftOutCode} omits. */
     public static List<String> notes(List<TrialLine> lines) {
         return lines.stream()
                 .filter(each -> each.isPlainVariable() && !each.isAboveTask)
@@ -58,7 +57,7 @@ public record TrialLine(
                 .toList();
     }
 
-    /** Every note that a grader could have stored for this text, in translatable form. It only parses. */
+    /** Every note that a grader could have stored for this submission, in translatable form. The submission is only parsed. */
     public static Stream<String> possibleNotes(String submission) {
         return new ProgramSource(submission, InputReader.WITHOUT_JSHELL)
                 .placed().stream()

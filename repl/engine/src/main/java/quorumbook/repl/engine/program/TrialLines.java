@@ -18,13 +18,12 @@ import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * Decides whether a variable is a field, which is initialized in every worker, or a {@link TrialLine}, which stays outside the class and
- * runs once.
- * <ol>
- * <li>A variable is a field if the task's methods use it, if it starts background work or sets up a field for them, or if it is private.
- * <li>Otherwise it is a trial line if it calls those methods, only sends a request, or is declared below a statement.
- * <li>Any other variable is a field, unless it stores a call's result, has no modifier, and is used by no method.
- * </ol>
+ * Decides whether a top-level variable of a learner's program is a field, which is initialized in every worker, or a {@link TrialLine},
+ * which stays outside the generated class and runs once. The task methods are those that the exercise asks the learner to write.
+ *
+ * <p>A variable is a field if the task methods use it, if it starts background work or sets up a field for them, or if it is private.
+ * Otherwise it is a trial line if it calls a task method, only sends a request to a server, or is declared below a statement. Any other
+ * variable is a field, unless it stores a call's result, has no modifier, and is used by no method.
  *
  * <p>{@link SetUp} decides the same for statements. Code that uses the variable of a trial line stays outside the class too.
  */
@@ -33,7 +32,7 @@ public final class TrialLines {
     private static final Set<Modifier> FIELD_MODIFIERS =
             EnumSet.of(Modifier.PRIVATE, Modifier.PROTECTED, Modifier.PUBLIC, Modifier.VOLATILE, Modifier.TRANSIENT);
 
-    /** The JDK calls these, although no code names them. */
+    /** The JDK calls these methods, although the program never mentions them. */
     private static final List<String> CALLED_IMPLICITLY = List.of("toString", "hashCode", "equals");
 
     private final ProgramParts parts;
@@ -72,7 +71,7 @@ public final class TrialLines {
                 new Decision(Set.of(), Set.of(), Map.of(), List.of(), any -> SkipReason.NOT_IN_PLACE);
     }
 
-    /** @param code runs javac, so it is called only if there is something to decide */
+    /** Classifies the lines. {@code code} runs javac, so it is called only if the program has an initializer or a statement. */
     static Decision decide(ProgramParts parts, Supplier<ResolvedCode> code) {
         return parts.withStatements().stream().anyMatch(each -> each.isInitializer() || each.isStatement())
                 ? new TrialLines(parts, code.get()).find()
@@ -93,8 +92,8 @@ public final class TrialLines {
     private Decision find() {
         Set<Part> members =
                 reachedFrom(select(each -> usedByTask.contains(each) || servesTask(each) || isAlwaysAMember(each)));
-        // An initializer that seems to set up a field may only read it, so it may fail. One that sends a request is
-        // known to assign the field.
+        // An initializer that seems to set up a field may only read the field, so that initializer is allowed to fail.
+        // If it sends a request, it is known to assign the field, and must succeed.
         Set<Part> mustSucceed = reachedFrom(select(each -> usedByTask.contains(each)
                 || (servesTask(each)
                         && (each.isBlock() || startsBackgroundWork(each) || sendsRequest(each, codeRunBy(each))))));
@@ -134,7 +133,8 @@ public final class TrialLines {
     }
 
     /**
-     * The work must share data with the task's methods, or call {@code report}. A thread that calls those methods is only a test of them.
+     * Whether the line starts background work that serves the task methods: the work must share data with them, or call {@code report}. A
+     * thread that only calls a task method is the learner's test of that method.
      */
     private boolean startsBackgroundWork(Part line) {
         List<Facts> starting =
@@ -152,7 +152,7 @@ public final class TrialLines {
         return facts(line, code::whole, each -> !task.contains(each) && (repeats || !needsArguments(each)));
     }
 
-    /** The task's mutable fields that the line's thread uses. Empty if the thread calls the task's methods only once, which is a test. */
+    /** The mutable fields that the line's thread shares with the task methods. Empty if the thread only tests those methods once. */
     private List<Part> sharedWithBackground(Part line) {
         boolean repeats = code.whole(line).effects().contains(Effect.REPEATS);
         List<Facts> work = backgroundWork(line, repeats);
@@ -162,7 +162,7 @@ public final class TrialLines {
                 : fieldsOfTask(work).filter(this::canChange).toList();
     }
 
-    /** Whether the part is a helper of the task that has parameters. A line that calls it with its own arguments is only a test of it. */
+    /** Whether the task methods use the part, and it has parameters. A line that calls it with its own arguments only tests it. */
     private boolean needsArguments(Part part) {
         return usedByTask.contains(part)
                 && part.input().declarations().stream()
@@ -176,7 +176,7 @@ public final class TrialLines {
                                 code.whole(each).assigned(), field.input().names()));
     }
 
-    /** A line that sends a request counts only if it gives a field its first value. */
+    /** Whether the line prepares a field of the task. A line that sends a request counts only if it gives a field its first value. */
     private boolean setsUpAField(Part line) {
         List<Facts> run = codeRunBy(line);
         if (callsTask(run) || parts.isBelowAStatement(line)) {
@@ -202,7 +202,8 @@ public final class TrialLines {
     }
 
     /**
-     * A block that javac accepts in a class is a valid initializer, so a block counts as a request only if it throws a checked exception.
+     * Whether the line sends a request or a report. A block counts only if it throws a checked exception, because a block that javac
+     * accepts in a class is a valid initializer.
      */
     private boolean sendsRequest(Part line, List<Facts> run) {
         return line.isBlock()

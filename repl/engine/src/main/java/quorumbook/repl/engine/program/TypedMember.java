@@ -23,7 +23,7 @@ public final class TypedMember {
     private TypedMember() {}
 
     /**
-     * The member is rejected, unless later declarations could correct all of its errors.
+     * The feedback for a typed member. The member is rejected, unless later declarations could correct all of its errors.
      *
      * @param change "created" or "modified"
      * @param errors the errors that javac has found in the member, with their positions in its text
@@ -40,7 +40,7 @@ public final class TypedMember {
         return new Evaluation(results);
     }
 
-    /** A name after a dot belongs to another class, which no later declaration of the program changes. */
+    /** Whether a later declaration could correct the error. An unknown name after a dot belongs to another class, so it stays wrong. */
     private static boolean mayBeDeclaredLater(CompileProblem error) {
         String name = error.marked().replaceFirst("^this(?:\\.|::)", "");
         boolean isUnknown =
