@@ -92,7 +92,7 @@ public final class Acks extends Exercise {
                 .findFirst();
     }
 
-    /** Without a majority of the controllers, no election can complete, so there is nothing to wait for. */
+    /** Also true without a majority of the controllers: then no election can complete, so there is nothing to wait for. */
     @Override
     public boolean hasSettled(Bench bench, Members members, Observation seen) {
         return lacksQuorum(bench) || super.hasSettled(bench, members, seen);
@@ -129,7 +129,7 @@ public final class Acks extends Exercise {
         return new ReplicaProbe(bench).brokersDown().size() > 1;
     }
 
-    /** The rounds need a program that works. Without one, the answers are compared with what the rounds always show. */
+    /** Compares the predictions with the usual losses. Used when the learner's program does not work, so no leader was killed. */
     private static Verdict usualLosses(Evidence evidence) {
         return Verdicts.firstFailureOf(
                 SETTINGS,

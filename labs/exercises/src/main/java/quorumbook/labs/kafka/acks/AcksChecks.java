@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
 
-/** Judges the topic, the program's records and the predictions, each on the last trial. */
+/** The checks of the exercise kafka/acks. They judge the last trial's topic, the program's records and the predictions. */
 final class AcksChecks {
     private AcksChecks() {}
 

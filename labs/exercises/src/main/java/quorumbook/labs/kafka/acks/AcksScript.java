@@ -42,10 +42,10 @@ final class AcksScript {
     private static final Duration PROPAGATION = Duration.ofSeconds(2);
     private static final int RECORDS_PER_ROUND = 300;
 
-    /** Twice the producers' delivery timeout, since the records of a small buffer expire in two waves. */
+    /** Twice the producers' delivery timeout: with a small buffer, some records are only queued after earlier records have expired. */
     private static final Duration FOLLOWER_PAUSE = Sender.DELIVERY_TIMEOUT.multipliedBy(2);
 
-    /** Time for a program that waits for the new leader. If it takes longer, the round does not count. */
+    /** How long the program may take to finish after the leader was killed. If it takes longer, the round does not count. */
     private static final Duration LAST_REPORTS_TIMEOUT = Duration.ofSeconds(30);
 
     private final Trial trial;
@@ -104,7 +104,7 @@ final class AcksScript {
             bench.phase(Message.of("round {0} begins", number));
             trial.note(Round.NUMBER, (long) number);
             killLeader(number, effective == 0);
-            // Keys are of no interest here, and would only make the history larger.
+            // Drop the records' keys, which no check needs, to keep the history small.
             List<Event.LogEntry> entries =
                     TopicProbe.logFrom(begins, trial.cluster().bootstrapServers(), TopicProbe.ends(bench.admin(), seen))
                             .stream()
@@ -120,7 +120,10 @@ final class AcksScript {
         }
     }
 
-    /** A machine that freezes for three seconds makes a correct program lose records, so a program that ended gets a second try. */
+    /**
+     * Returns whether the program reported all records as acknowledged. If it ended with fewer, it gets a second try, because a machine
+     * that freezes for three seconds makes a correct program lose records.
+     */
     private boolean sendsWithoutFaults() throws NotRunnableException, InterruptedException {
         trial.phase("your program sends without faults");
         for (String letter : List.of("a", "d")) {
@@ -144,7 +147,10 @@ final class AcksScript {
         return false;
     }
 
-    /** Two workers and the reference producers send while both followers are paused. One worker is killed with the leader. */
+    /**
+     * Runs one round. Two workers and the reference producers send while both followers are paused. Then one worker and the leader are
+     * killed.
+     */
     private void killLeader(int round, boolean smallBuffer) throws Exception {
         Event.PartitionSeen partition = awaitInSync(List.of(topic)).get(0);
         int leader = partition.leader().orElseThrow();
@@ -201,7 +207,7 @@ final class AcksScript {
         }
     }
 
-    /** The values are random. Otherwise a program could write them before the fault, and only report them during it. */
+    /** Creates a sender with random values. Otherwise a program could write them before the fault, and report them during it. */
     private Sender sender(String name, String letter, int round) {
         return new Sender(
                 trial,
@@ -211,7 +217,7 @@ final class AcksScript {
                 RECORDS_PER_ROUND);
     }
 
-    /** The leader is restarted at once, but the controller does not accept it before its old registration has expired. */
+    /** Pauses the followers, sends, and kills the leader. It restarts at once, but is accepted only after its registration expires. */
     private void crashWhileFollowersArePaused(List<Integer> brokers, Trial.Action sending) throws Exception {
         Fault crash = new Fault.Crash(NodeId.kafka(brokers.get(0)));
         try {

@@ -76,7 +76,7 @@ final class ReferenceProducers implements AutoCloseable {
     }
 
     /**
-     * Opens the producers, and gets one record of each acknowledged before the fault. Without one, its losses could not be judged.
+     * Opens the producers, and waits until each has one record acknowledged. Otherwise that producer's losses could not be judged.
      *
      * @throws ClusterException if the brokers do not acknowledge a record
      */

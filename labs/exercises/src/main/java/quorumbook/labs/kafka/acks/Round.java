@@ -19,15 +19,18 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Trial;
 
 /**
- * The evidence of one round, in which the leader is killed once.
+ * The recorded events of one round, in which the leader is killed once.
  *
- * @param until the trial up to the end of this round, since a record may be lost in a later round than it was acknowledged in
+ * @param until the events from the trial's start to this round's end, since a record from an earlier round may be lost in this round
+ * @param within the events of this round only
  */
 record Round(int number, Evidence until, Evidence within) {
-    /** Two effective rounds are needed: one with a small producer buffer, and one that kills the leader elected in the first. */
+    /**
+     * Two {@linkplain #wasEffective effective} rounds: the first uses a small producer buffer, the second kills the newly elected leader.
+     */
     static final int NEEDED = 2;
 
-    /** How many rounds may be without effect before the trial gives up. */
+    /** How many {@linkplain #wasEffective ineffective} rounds are tolerated before the trial gives up. */
     static final int MAX_INEFFECTIVE = 2;
 
     static final String LOSS =
@@ -36,7 +39,7 @@ record Round(int number, Evidence until, Evidence within) {
     static final Note<Long> NUMBER = Note.number("round");
     static final Note<String> SILENT = Note.text("silent after the leader's death");
 
-    /** Carries the processor time that was available while the followers were paused. */
+    /** Records how much CPU time was available to the program while the followers were paused. */
     static final Note<String> SENDING = Note.text("sending under the fault");
 
     static final Note<SendOutcomes> SEND_OUTCOMES = new Note<>("fates", SendOutcomes::parse, SendOutcomes::toString);
@@ -71,7 +74,7 @@ record Round(int number, Evidence until, Evidence within) {
         return rounds;
     }
 
-    /** Passes if the program reported exactly what was acknowledged, and all of it survived. */
+    /** Passes if the program reported exactly the acknowledged records, and none of them was lost. */
     Verdict verdict() {
         String topic = until.given("topic");
         Verdict kept = SentRecords.of(within.history(), topic).isEmpty()
@@ -153,7 +156,7 @@ record Round(int number, Evidence until, Evidence within) {
 
     /** Whether the round lost records with acks=1, and the program ended. A program that is still running may yet report a lost record. */
     boolean wasEffective() {
-        // A starved program may have sent nothing before the fault was over.
+        // A program that was starved of CPU may have sent nothing before the fault was over.
         boolean starved = within.events(SENDING).stream()
                 .anyMatch(noted -> noted.inVain().flatMap(Waited::doubt).isPresent());
         return lost("1") > 0 && !within.has(SILENT) && !starved;

@@ -20,7 +20,7 @@ import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
 
-/** A worker that calls the learner's {@code send}. Whatever it reports as acknowledged is recorded as such, even if that is false. */
+/** A worker that calls the learner's {@code send}. Each record that it reports as acknowledged is recorded so, even if it was not. */
 final class Sender {
     /** Imposed on the program's producers, so that records also fail in a program that configures long timeouts. */
     static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(3);
@@ -28,10 +28,10 @@ final class Sender {
     /** Records a report that does not name one of this sender's records. */
     static final Note<String> OTHER_REPORT = Note.text("strange report");
 
-    /** A program that sends one record at a time may take minutes, but not hours. */
+    /** Limits the waits in {@link #awaitEnd}: a program that sends one record at a time may take minutes, but not hours. */
     private static final int MAX_WAITS = 5;
 
-    /** With room for some twenty records, the first ones fail and the last do not, which exposes a program that checks only the last. */
+    /** A buffer for about 20 records. The first records then fail and the last succeed, which exposes checking only the last send. */
     private static final String SMALL_BUFFER = ", \"buffer.memory\", 500, \"batch.size\", 500";
 
     private static final String UNDER_FAULT = """
@@ -65,7 +65,7 @@ final class Sender {
         return acknowledged.size();
     }
 
-    /** Sends a single record first, so that a method that works only on its first call is detected before any fault. */
+    /** Starts the program. It first sends one record, so that a method that works only on its first call is detected before any fault. */
     void send() throws NotRunnableException, InterruptedException {
         worker.connectTo(new Reach("", trial.cluster().bootstrapServers()))
                 .start(new Call("send", Message.of("{ {0}; {1}; }", call(warmUpPrefix, 1), call(prefix, count))));
@@ -120,7 +120,7 @@ final class Sender {
         }
     }
 
-    /** Waits again after a timeout if the program has reported something meanwhile. Returns whether it ended. */
+    /** Returns whether the program ended. After a timeout, it waits again if the program has reported more records meanwhile. */
     boolean awaitEnd(Patience patience, Duration silence) throws InterruptedException {
         int before = -1;
         for (int waits = 0; waits < MAX_WAITS && acknowledged() > before; waits++) {
