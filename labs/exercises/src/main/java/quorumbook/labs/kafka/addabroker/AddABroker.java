@@ -203,7 +203,7 @@ public final class AddABroker extends Exercise {
                         .after(replicas));
     }
 
-    /** {@code --verify} clears the topic's throttle, so it is the remedy only while that is set. */
+    /** Checks that no throttle is left. It advises {@code kafka-reassign-partitions --verify} only if the topic is still throttled. */
     private static Verdict unthrottled(Evidence evidence) {
         List<String> throttled = evidence.get(Placement.THROTTLED);
         if (throttled.isEmpty()) {

@@ -42,7 +42,7 @@ final class Placement {
         return entry.name().contains(".replication.throttled.") && !entry.isDefault();
     }
 
-    /** How many replicas each broker has, from kafka1 on. */
+    /** The number of replicas on each broker, in the order kafka1 to kafka4. */
     static List<Long> replicas(List<Event.PartitionSeen> partitions) {
         return count(partitions.stream()
                 .flatMap(partition -> partition.replicas().stream())
