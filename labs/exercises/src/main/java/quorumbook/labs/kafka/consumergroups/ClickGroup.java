@@ -10,7 +10,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.ReportingGroup;
 import quorumbook.labs.kit.Worker;
 
-/** The learner's consumers in the scenarios that the kit provides. */
+/** A group of the learner's consumers of click records, for the shared scenarios in {@link BusyMember} and {@code KafkaFaults}. */
 final class ClickGroup extends ReportingGroup {
     /** The longest processing time of a record. It is short, because a rebalance waits for a whole batch. */
     private static final Duration LONGEST_RECORD = Duration.ofMillis(200);
@@ -34,7 +34,10 @@ final class ClickGroup extends ReportingGroup {
         }
     }
 
-    /** A member that ignores {@code onPartitionsLost} goes on reporting the other one's partitions as its own. */
+    /**
+     * Expects each member to report its assigned partitions. A member that ignores {@code onPartitionsLost} keeps reporting partitions that
+     * have moved to the other member.
+     */
     @Override
     public void expectOfBoth(Worker evicted, Worker other) throws Exception {
         run.await(

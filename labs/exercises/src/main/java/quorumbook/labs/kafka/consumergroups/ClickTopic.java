@@ -21,7 +21,7 @@ import quorumbook.labs.kit.WorkerGroup;
 final class ClickTopic {
     static final int PARTITIONS = 6;
 
-    /** Far shorter than the interval of a timer that a program might commit on. */
+    /** The delay between writes. It is far shorter than the interval at which a program might commit on a timer. */
     private static final Duration INTERVAL = Duration.ofMillis(25);
 
     /** Stays below the limit on recorded reports, because the trial must record a report for each record. */
@@ -42,7 +42,10 @@ final class ClickTopic {
         run.closeAtEnd(() -> producer.close(Duration.ZERO));
     }
 
-    /** Alternates between the halves that two members usually own, so that one of any two records is in a partition that moves. */
+    /**
+     * The partition of the record with this index. Records alternate between the halves of the partitions that two members usually own, so
+     * one of two consecutive records is in a partition that moves in a rebalance.
+     */
     static int partitionOf(int index) {
         return index % 2 * (PARTITIONS / 2) + index % PARTITIONS / 2;
     }
@@ -55,7 +58,7 @@ final class ClickTopic {
         return List.copyOf(values);
     }
 
-    /** Writes to the partitions in turn, and returns these values when the broker has them and all earlier ones. */
+    /** Writes {@code count} records to the partitions in turn, and returns their values once all records so far are acknowledged. */
     synchronized List<String> append(int count) throws Exception {
         send(count);
         for (Future<RecordMetadata> send : sends) {

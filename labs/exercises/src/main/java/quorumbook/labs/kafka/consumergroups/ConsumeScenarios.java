@@ -27,16 +27,16 @@ final class ConsumeScenarios {
     /** Matches the 3 in "[3]" and in "[orders-12-3]", so that a program may report numbers or TopicPartitions. */
     private static final Pattern PARTITION = Pattern.compile("(\\d{1,9})(?=[\\s,\\]}]|$)");
 
-    /** Differs from the round numbers after which a program might commit, and gives one partition two records. */
+    /** Not a round number, after which a program might commit, and large enough to give one partition two records. */
     private static final int FIRST_RECORDS = 7;
 
-    /** A program may report its partitions after each poll, and poll for ten seconds. */
+    /** Allows for a program that reports its partitions only after each poll, with a poll timeout of ten seconds. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(12);
 
     /** A classic member learns of a rebalance within heartbeat.interval.ms, by default 3 s. */
     private static final Duration UNTIL_NEXT_HEARTBEAT = Duration.ofSeconds(4);
 
-    /** Includes the start of the new member, during which the members of all other cases start too. */
+    /** Includes the start of the new member, which is slow because the members of all parallel cases start at the same time. */
     private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(40);
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);
@@ -85,7 +85,7 @@ final class ConsumeScenarios {
         expectEachProcessedOnce();
     }
 
-    /** The first member gives up its partitions last, so any outdated offset that it commits then takes effect. */
+    /** Two members join. Member 1 is delayed so that it gives up its partitions last, and an outdated commit by it takes effect. */
     void joinTwice() throws Exception {
         joinWhileIdle();
         if (usesCooperativeAssignor(run, group)) {
@@ -105,7 +105,7 @@ final class ConsumeScenarios {
         expectEachProcessedOnce();
     }
 
-    /** A partition that a member keeps in the first rebalance moves in the second, without a new record between them. */
+    /** Two members join. A partition that stays in the first rebalance moves in the second, with no new record in between. */
     void joinTwiceWhileIdle() throws Exception {
         forbidsRepeats = true;
         readAlone();
@@ -126,7 +126,7 @@ final class ConsumeScenarios {
         expectEachProcessedOnce();
     }
 
-    /** No record arrives before the reports are compared, since partitions also move while a topic is idle. */
+    /** A member joins, and another crashes. Reports are compared before new records arrive, as partitions also move while idle. */
     void joinAndCrash() throws Exception {
         readAlone();
         awaitReportedPartitions();
@@ -147,7 +147,7 @@ final class ConsumeScenarios {
     private void start(Worker member) throws Exception {
         members.add(member);
         if (forbidsRepeats) {
-            // Failing inside the report makes the example end with the rebalance and its commits.
+            // Fail during the report, so that the displayed timeline ends with the rebalance and its commits.
             run.disturbAlways(
                     member,
                     Disturbance.changeAt(
@@ -165,7 +165,7 @@ final class ConsumeScenarios {
         awaitStable();
     }
 
-    /** Such a consumer gets records during a rebalance, when it cannot commit. The lesson does not teach how to handle that. */
+    /** A consumer with this assignor gets records during a rebalance, when it cannot commit. The lesson does not cover that. */
     static boolean usesCooperativeAssignor(Case run, WorkerGroup group) throws Exception {
         return run.bench().admin().describeConsumerGroups(List.of(group.id())).all().get().values().stream()
                 .anyMatch(described -> described
@@ -173,7 +173,10 @@ final class ConsumeScenarios {
                         .equals(CooperativeStickyAssignor.COOPERATIVE_STICKY_ASSIGNOR_NAME));
     }
 
-    /** Once a member has processed a partition's new record, it has already repeated every earlier record that it is going to repeat. */
+    /**
+     * Appends a record to each partition, and expects that no record was skipped. By the time a member has processed a partition's new
+     * record, any repetition of an earlier record has already happened.
+     */
     private void expectEachProcessedOnce() throws Exception {
         group.awaitProcessed(clicks.append(ClickTopic.PARTITIONS));
         run.await(
@@ -214,7 +217,7 @@ final class ConsumeScenarios {
         return group.state();
     }
 
-    /** With a cooperative assignor a group is also stable between two rounds, while some partitions have no owner. */
+    /** Waits until the group is stable and all partitions are assigned. A cooperative rebalance is also stable between its rounds. */
     private void awaitStable() throws Exception {
         String template = "{0}, with members: {1}, assigned partitions: {2}";
         String expected = Message.of(template, "Stable", members.size(), ClickTopic.PARTITIONS);
@@ -240,7 +243,7 @@ final class ConsumeScenarios {
         });
     }
 
-    /** The workers join one at a time, so a new member id belongs to the latest worker. Only messages rely on this assumption. */
+    /** The member's worker name, only for messages. Workers join one at a time, so a new member id belongs to the latest worker. */
     private String nameOf(GroupStatus.Member member) {
         return names.computeIfAbsent(
                 member.id(), id -> members.get(members.size() - 1).name());

@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.search.Causes;
 
-/** The members of a group share a topic's partitions, which move in a rebalance under either protocol. */
+/** The exercise in which the learner's consumers share a topic's partitions, and rebalance with both group protocols. */
 public final class ConsumerGroups extends Exercise {
     private static final Claim PROCESSED = Claim.of(
                     "records-are-processed", "consume processes the records of all partitions")
