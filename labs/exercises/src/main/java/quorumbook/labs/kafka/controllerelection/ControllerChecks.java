@@ -23,7 +23,7 @@ final class ControllerChecks {
 
     private ControllerChecks() {}
 
-    /** Turns a failure into unknown if a broker's session ended without a fault, or if the exercise's watches missed the end of a term. */
+    /** Turns a failed verdict into unknown if a broker's session ended without a fault, or the end of a controller's term was missed. */
     static Verdict unlessDisturbed(Evidence evidence, Verdict verdict) {
         if (!(verdict instanceof Verdict.Fail)) {
             return verdict;

@@ -26,13 +26,13 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.observe.Observation;
 
 /**
- * In ZooKeeper mode, the broker that first creates the ephemeral znode {@code /controller} is the controller. The exercise watches that
- * znode from the start, so it knows the transactions that began and ended each controller's term.
+ * The exercise on controller election in ZooKeeper mode, where the broker that first creates the ephemeral znode {@code /controller} wins.
+ * The exercise watches that znode from the start, so it knows the transactions that began and ended each controller's term.
  */
 public final class ControllerElection extends Exercise {
     static final int BROKERS = 3;
 
-    /** A submission names the broker to kill, so the first controller must not be left to chance. */
+    /** A submission is a fixed script that names the broker to kill, so the first controller must always be the same. */
     private static final int FIRST_CONTROLLER = 2;
 
     enum Wait {
@@ -123,7 +123,7 @@ public final class ControllerElection extends Exercise {
                 .toList();
     }
 
-    /** If the znode is deleted before the brokers watch it again, no controller may ever be elected. */
+    /** Whether all running brokers watch {@code /controller}. If it is deleted before that, no controller may ever be elected. */
     @Override
     public boolean isAtRest(Bench bench) throws KeeperException, InterruptedException {
         return new ControllerZnodes(bench).isReadyForAnElection();
@@ -132,7 +132,7 @@ public final class ControllerElection extends Exercise {
     @Override
     public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
         Evidence evidence = Evidence.of(history);
-        // A learner who repeats the experiment may still pass.
+        // Advise a reset only if there was a single kill, because a learner who repeats the experiment may still pass.
         boolean isFirstKill = evidence.actions().of(Verb.KILLED).all().size() == 1;
         Verdict inTime =
                 PredictionChecks.deadline(evidence).metBy(evidence, RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER);

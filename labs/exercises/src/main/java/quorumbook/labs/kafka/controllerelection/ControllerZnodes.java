@@ -30,7 +30,7 @@ import quorumbook.labs.observe.Watches;
 import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.WatchQueue;
 
-/** Reads and watches the znodes of Kafka's controller with the bench's client. Each observation is an event for a single znode. */
+/** Reads and watches the znodes of Kafka's controller. Each observation is recorded as an event for a single znode. */
 final class ControllerZnodes {
     static final String CONTROLLER = "/controller";
     static final String EPOCH = "/controller_epoch";
@@ -42,7 +42,7 @@ final class ControllerZnodes {
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
-    /** Much shorter than the session timeout of the paused brokers. */
+    /** The longest time for which the other brokers are paused in an election. It is much shorter than their session timeout. */
     private static final Duration HEAD_START = Duration.ofMillis(500);
 
     private static final int MAX_DELETIONS = 50;
@@ -116,8 +116,8 @@ final class ControllerZnodes {
         try {
             toPause.forEach(other -> paused.add(cluster.pause(other).node()));
             bench.zooKeeper().delete(CONTROLLER, -1);
-            // If the broker has not won by then, it must race the resumed brokers, and the caller may force another
-            // election.
+            // If the wanted broker has not won within this time, it competes with the resumed brokers, and the caller
+            // may retry.
             boolean unused = Eventually.holds(HEAD_START, () -> read(CONTROLLER).isPresent());
         } finally {
             paused.forEach(cluster::resume);
@@ -208,7 +208,7 @@ final class ControllerZnodes {
         }
     }
 
-    /** Runs on the client's event thread. The asynchronous reads are answered in order, and after the change. */
+    /** Records a change, and rereads znodes. It runs on the event thread, so it reads asynchronously; replies arrive in order. */
     private void changed(ZooKeeper client, WatchedEvent event) {
         if (event.getPath() == null) {
             return;
@@ -228,7 +228,10 @@ final class ControllerZnodes {
         // Any other code means that the connection is lost. The next observation reads the znode again.
     }
 
-    /** Observes the znodes once they match which brokers are running. A note says whether that happened before the timeout. */
+    /**
+     * Waits until exactly the running brokers are registered, each partition has a live leader, and {@code /controller} exists. Returns the
+     * observed znodes, and an event that says whether this state was reached before the timeout.
+     */
     List<Event> settled() throws KeeperException, InterruptedException {
         Eventually.Sight<List<Event>> result = Eventually.look(SETTLE_TIMEOUT, this::observe, this::isSettled);
         List<Event> seen = new ArrayList<>(result.satisfied() ? result.value() : observe());
@@ -253,8 +256,8 @@ final class ControllerZnodes {
                         .flatMap(PartitionState::parse)
                         .filter(state -> registered.contains(state.leader()))
                         .isPresent());
-        // Any owner will do: no election happens while the znode exists, and a dead broker's znode is deleted with its
-        // registration.
+        // The owner of /controller is not checked: no election happens while it exists, and it is deleted with its
+        // broker's registration.
         return agreed && led && observations.last(CONTROLLER).isPresent();
     }
 

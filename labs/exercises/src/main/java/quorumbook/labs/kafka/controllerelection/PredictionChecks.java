@@ -20,7 +20,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 
-/** Compares the predictions with the change of controllers that followed. */
+/** Compares the learner's predictions with what happened after the controller was killed and {@code /controller} was deleted. */
 final class PredictionChecks {
     private PredictionChecks() {}
 

@@ -12,12 +12,13 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Actions;
 
 /**
- * One kill of a controller, and the terms that followed. Predictions apply to the next kill. After several kills, the last one counts that
- * was predicted and whose experiment was completed. So a learner can keep experimenting without new answers, and lose nothing.
+ * One kill of a controller, and the controller terms that followed. If there were several kills, {@link #of} prefers the last kill that the
+ * learner made predictions for and completed by deleting {@code /controller}. So further experiments without new predictions do not harm
+ * the learner's result.
  *
  * @param killed the index of the kill in the history
  * @param broker the killed broker
- * @param termIndex the position of the ended term among all terms
+ * @param termIndex the position of the killed controller's term among all terms
  */
 record Succession(ControllerTerms terms, int killed, int broker, int termIndex) {
     static Optional<Succession> of(History history) {
@@ -46,7 +47,7 @@ record Succession(ControllerTerms terms, int killed, int broker, int termIndex) 
         return some.stream().reduce((earlier, later) -> later);
     }
 
-    /** Whether the learner deleted the znode and a new controller was elected, before the next controller was killed. */
+    /** Whether the learner deleted {@code /controller} and a new controller was elected, before the next controller was killed. */
     private boolean wasCompleted(List<Succession> all) {
         return afterDeletion().isPresent()
                 && all.stream()
@@ -81,7 +82,7 @@ record Succession(ControllerTerms terms, int killed, int broker, int termIndex) 
         return which < terms.all().size() ? Optional.of(terms.all().get(which)) : Optional.empty();
     }
 
-    /** The first term after the kill that the learner ended by deleting the znode. */
+    /** The first term after the kill that the learner ended by deleting {@code /controller}. */
     Optional<ControllerTerm> deleted() {
         return deletedTermIndex().stream().mapToObj(terms.all()::get).findFirst();
     }
