@@ -27,7 +27,10 @@ import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Topics;
 
-/** Kafka acknowledges from the page cache: a killed process loses nothing, but a power loss destroys records that no other replica has. */
+/**
+ * The exercise on crash recovery. Kafka acknowledges records that are only in the page cache. So a killed process loses nothing, but a
+ * power loss destroys the records that no other replica has.
+ */
 public final class CrashRecovery extends Exercise {
     private static final List<Case> CASES = List.of(
             question(

@@ -5,7 +5,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.PowerLoss;
 
-/** The three rounds of the trial. Their record counts add up to primes, so that flushing every n-th record leaves some unflushed. */
+/** The outage in each of the trial's three rounds. The record counts add up to a prime, so flushing every n records misses some. */
 enum Outage {
     KILL("kafka1 is killed", 20, List.of(1)),
     POWER_OF_ONE("kafka1 loses power", 20, List.of(1)),

@@ -39,7 +39,7 @@ final class OutageScript {
     enum Topic {
         SINGLE,
         REPLICATED,
-        /** The trial's topic with flush.messages=1. It shows the cost of flushing, and how recent a checkpoint is. */
+        /** The trial's topic with flush.messages=1. It shows the cost of flushing, and reveals when a broker has written a checkpoint. */
         FLUSHED,
         LEARNERS
     }
@@ -91,7 +91,7 @@ final class OutageScript {
                     long begun = System.nanoTime();
                     producer.send(new ProducerRecord<>(topic.getValue(), "key", value))
                             .get();
-                    // A topic's first record also waits for metadata.
+                    // Do not measure the latency of a topic's first record, which also waits for metadata.
                     if (!value.equals(values.get(0))) {
                         latencies
                                 .computeIfAbsent(topic.getKey(), any -> new ArrayList<>())
@@ -113,8 +113,8 @@ final class OutageScript {
     }
 
     /**
-     * The flush settings are explicit, because the learner may have changed the brokers' defaults. With all replicas as the minimum, an
-     * acknowledgement proves that each has the record, however busy the brokers are.
+     * Defines a topic with explicit flush settings, because the learner may have changed the brokers' defaults. min.insync.replicas covers
+     * all replicas, so an acknowledgement proves that each replica has the record, even on busy brokers.
      */
     private static NewTopic labTopic(String name, List<Integer> brokers, String flushMessages) {
         return new NewTopic(name, Map.of(0, brokers))
@@ -128,8 +128,8 @@ final class OutageScript {
     }
 
     /**
-     * Waits for two consecutive checkpoints, each detected through a marker record. The first may have started before the last flush, but
-     * the second cannot have.
+     * Waits until each broker has written two recovery point checkpoints, each detected through a marker record. The first checkpoint may
+     * have started before the last flush, but the second cannot have.
      */
     private void awaitCheckpoints(KafkaProducer<String, String> producer, String flushed) throws Exception {
         for (int marker = 0; marker < 2; marker++) {
@@ -155,7 +155,7 @@ final class OutageScript {
         new ReplicaProbe(trial.bench()).await(topics, TIMEOUT, "get all replicas in sync", ReplicaProbe::isFullyInSync);
     }
 
-    /** A marker that is acknowledged now proves that the high watermark has passed every record that survived. */
+    /** Reads the topic's values. It first writes a marker, whose acknowledgement proves that all surviving records are readable. */
     private Set<String> read(String topic) throws Exception {
         try (KafkaProducer<String, String> producer = Topics.producer(trial.bench(), PRODUCER_SETTINGS)) {
             producer.send(new ProducerRecord<>(topic, "key", "marker")).get();
