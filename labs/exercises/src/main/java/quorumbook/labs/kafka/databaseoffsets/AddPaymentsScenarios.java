@@ -18,7 +18,10 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.GroupStatus;
 
-/** The scenarios for the learner's consumers, with a topic, a group and a database of their own. */
+/**
+ * The scenarios that test the learner's {@code addPayments} consumers, each with its own topic, group and database. A zombie is a consumer
+ * that was paused, lost its partitions to a successor, and then continues.
+ */
 final class AddPaymentsScenarios implements KafkaFaults.Service {
     private static final String EXPECTED = "the totals are {1}";
     private static final String ACTUAL = "they are {0}";
@@ -73,9 +76,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         }
     }
 
-    /**
-     * Resumes the zombie (the paused consumer) at each statement of its successor. Their batches overlap, and the zombie may write first.
-     */
+    /** Resumes the zombie at each SQL statement of its successor. Their batches overlap, and the zombie may write first. */
     void continueAnywhere() throws Exception {
         addTwoBatches();
         run.disturbAlways(first, pauseBeforeAStatement());
@@ -100,7 +101,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         restart();
     }
 
-    /** The paused consumer fetches nothing until it rejoins, so its in-memory state is outdated when its rebalance listener runs. */
+    /** Pauses an idle consumer. It fetches nothing until it rejoins, so its state is outdated when its rebalance listener runs. */
     AddPaymentsScenarios pauseWhileIdle() throws Exception {
         addTwoBatches();
         run.step("consumer 1 is paused, and loses its partitions", this::pause);
@@ -119,7 +120,8 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         try {
             link.pass();
         } catch (ClusterException nothingWasHeld) {
-            // The link is open again. A consumer that sleeps between polls need not have sent anything.
+            // Harmless: the proxy forwards again anyway. A consumer that sleeps between polls may have sent no request
+            // to hold back.
         }
         awaitMembers(member -> true);
         link.lag().end();
@@ -142,7 +144,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
                                         == alive.size());
     }
 
-    /** A program may insert a row for a partition's first batch, and update it for the second. Two payments are equal. */
+    /** Uses two batches, since a program may insert a row for the first and update it for the second. Two payments are equal. */
     private void addTwoBatches() throws Exception {
         payments.append(0, 0, 1);
         start(first);
@@ -160,7 +162,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
                 .where(request -> Database.isStatement(request) && !interrupted);
     }
 
-    /** A worker in a shared JVM cannot be paused. Holding all its requests looks the same to the database and the broker. */
+    /** Simulates a pause by holding back all requests of the first consumer, because a worker in a shared JVM cannot be paused. */
     private void pause() throws Exception {
         interrupted = true;
         database.pause(first);
@@ -168,7 +170,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         group.evict(first, member -> true);
     }
 
-    /** The zombie's traffic to the broker is still held afterwards. */
+    /** Starts the successor and resumes the zombie's database access. The zombie's traffic to the broker is still held back. */
     private void replaceAndResume(Worker second) throws Exception {
         startSuccessor(second);
         // The successor may be unable to finish while the paused consumer holds a lock, so a timeout is not a failure.
@@ -194,7 +196,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         run.pauseForProgram(REST_OF_A_BATCH, "the zombie writes what it has polled");
     }
 
-    /** Only a new consumer shows whether the stored progress agrees with the totals. */
+    /** Replaces all consumers with a new one, because only that shows whether the stored offsets agree with the totals. */
     private void restart() throws Exception {
         killAll();
         startSuccessor(nextConsumer());
@@ -205,12 +207,12 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         interrupted = true;
         for (Worker consumer : List.copyOf(alive)) {
             alive.remove(consumer);
-            // Remove the members only after the last kill, because a consumer that is still running would join again.
+            // Remove the members from the group only after the last kill, because a running consumer would join again.
             group.crash(consumer, member -> alive.isEmpty());
         }
     }
 
-    /** Writes new payments first. When they are added, the successor has already repeated every record that it is going to repeat. */
+    /** Writes new payments, and starts the successor. Once it has added them, any repetition of older records has happened. */
     private void startSuccessor(Worker next) throws Exception {
         payments.append(0, 1);
         run.step("{0} starts; the totals are {1}", () -> start(next), next.name(), database.query(Payments.TOTALS));
@@ -226,7 +228,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         consumer.start(call(consumer, consumer.name()));
     }
 
-    /** Once {@code excused} holds, the totals may still be too low, but never too high. */
+    /** Waits for the expected totals. Once {@code excused} is true, totals that are too low are accepted, but never too high. */
     private void awaitTotals(BooleanSupplier excused) throws Exception {
         String expected = payments.expectedTotals();
         String actual = run.await(
@@ -270,7 +272,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
 
     @Override
     public void awaitDone(BooleanSupplier excused) throws Exception {
-        // The extended check allows the first consumer to end with an exception.
+        // In the extended scenarios of KafkaFaults, the first consumer may end with an exception.
         alive.remove(first);
         awaitTotals(excused);
     }

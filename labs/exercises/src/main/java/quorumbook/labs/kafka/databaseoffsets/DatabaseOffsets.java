@@ -9,7 +9,10 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** A consumer adds each record to a total in an SQL database exactly once, across crashes and despite a zombie. */
+/**
+ * The exercise in which a consumer adds each record to a total in an SQL database exactly once. It must survive crashes, and a zombie: a
+ * paused consumer that continues after it has lost its partitions.
+ */
 public final class DatabaseOffsets extends Exercise {
     private static final Claim ADDED = Claim.of(
                     "payments-are-added", "while nothing fails, addPayments adds each payment to its account")

@@ -36,8 +36,8 @@ final class Payments {
     }
 
     /**
-     * Writes a payment to each of these partitions. Each call pays ten times as much as the last, so repeated payments cannot
-     * make up for a lost one, and the digits of a total show which is wrong.
+     * Writes a payment to each of these partitions. Each call pays ten times as much as the previous call. So repeated payments cannot make
+     * up for a lost payment, and the digits of a total show which payment is wrong.
      */
     void append(int... partitions) throws Exception {
         var sends = IntStream.of(partitions)
@@ -51,14 +51,14 @@ final class Payments {
         amount *= 10;
     }
 
-    /** In the form of {@link #TOTALS}. */
+    /** The correct totals, formatted like the result of the query {@link #TOTALS}. */
     String expectedTotals() {
         return IntStream.range(0, totals.length)
                 .mapToObj(each -> ACCOUNTS.get(each) + "=" + totals[each])
                 .collect(Collectors.joining(", "));
     }
 
-    /** Whether a total in that result of {@link #TOTALS} is too high, which no further payment can repair. */
+    /** Whether a total in {@code actual}, a result of the query {@link #TOTALS}, is too high. No further payment can repair that. */
     boolean isExceededBy(String actual) {
         return TOTAL.matcher(actual)
                 .results()
