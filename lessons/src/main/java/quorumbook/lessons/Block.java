@@ -21,7 +21,7 @@ public sealed interface Block {
         return this instanceof Prose || this instanceof Figure;
     }
 
-    /** Markdown text that is shown but not run. {@code headingNumbers} has the index of the heading of each section that begins here. */
+    /** Markdown text, including code that is not run. {@code headingNumbers} has the heading index of each section that begins here. */
     record Prose(String markdown, int line, Map<Section, Integer> headingNumbers) implements Block {
         public Prose {
             headingNumbers = Map.copyOf(headingNumbers);
