@@ -187,7 +187,7 @@ final class ClassScorer {
                 marked.adjustment().source());
     }
 
-    /** Drops the results outside the named exercises, so that work graded by a run without {@code --term} changes no total. */
+    /** Used with {@code --term}: drops results outside the named exercises, so that an earlier run without it changes no total. */
     private static List<AttemptResult> namedOnly(List<AttemptResult> stored, List<String> named, List<String> notes) {
         List<String> others = stored.stream()
                 .filter(each ->

@@ -165,7 +165,7 @@ public record GradeClass(
         return first.values();
     }
 
-    /** Returns the members' hand-ins that are not graded, such as drafts, where the member has no graded text for that exercise. */
+    /** The members' hand-ins that earn no points, such as drafts, where the member has no text that counts for that exercise. */
     List<HandIn> uncounted() {
         return work.uncounted().stream()
                 .filter(each -> people.owner(each.learner())

@@ -149,7 +149,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         }
     }
 
-    /** Finds the texts that a new override refers to: the previously imported texts, or this run's if the exercise had no import. */
+    /** Finds the texts that a new override refers to: those that earlier pages showed, or this run's texts if the exercise is new. */
     private BiFunction<Person, String, List<String>> textsSeenByTeacher() {
         Scopes scopes = new Scopes(
                 Imports.in(request().out()),

@@ -198,8 +198,8 @@ public final class MarkingServer implements AutoCloseable {
                     Message.of("Nothing was taken back, because those lines of overrides.csv have been edited since."));
             return;
         }
-        // Show the undone learner again. After saving, the page moved on to the next learner, who must not get the
-        // corrected mark.
+        // Return to this learner. After saving, the page moved on to the next learner, who must not get the mark that
+        // is typed next.
         request.header(
                 "Location",
                 MarkingScreen.link(undone.get(0).person().key(), undone.get(0).exercise()));

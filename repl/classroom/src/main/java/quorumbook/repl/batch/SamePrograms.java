@@ -24,10 +24,10 @@ import quorumbook.repl.input.JavaScanner;
 
 /** Finds submissions to one exercise that are the same as each other, or as a published answer. It works on tokens, so they need not compile. */
 final class SamePrograms {
-    /** About five lines. Shorter programs are often the same by chance. */
+    /** The least code of the learner's own for a match: about five lines. Shorter programs are often the same by chance. */
     private static final int MIN_OWN_TOKENS = 60;
 
-    /** A shorter program is compared only if it has at least this many names that are not from the lesson, and they must match too. */
+    /** A shorter program is compared only if it has this many identifiers that are not from the lesson. These must then match too. */
     private static final int MIN_OWN_NAMES = 3;
 
     /** This many consecutive words of a published comment do not appear in a submission by chance. */
@@ -104,7 +104,7 @@ final class SamePrograms {
                 .findFirst();
     }
 
-    /** The tokens to compare: a long program without its names, and a short one with them. Empty if a match could be by chance. */
+    /** The tokens to compare: with identifiers masked for a long program, unchanged for a short one. Empty if a match could be chance. */
     private Optional<List<String>> distinctive(List<String> tokens) {
         List<String> nameless = withoutNames(tokens);
         if (ownTokens(nameless) >= MIN_OWN_TOKENS) {
@@ -124,8 +124,8 @@ final class SamePrograms {
     }
 
     /**
-     * A submission without its comments and layout. Unlike the search for copies, it keeps commands, predictions and names, since
-     * each of them can change the points.
+     * Returns a submission without its comments and layout. Unlike the search for copies, this method keeps commands, predictions and
+     * identifiers, because each of them can change the points.
      */
     static List<String> content(String submission) {
         List<String> content = new ArrayList<>();
@@ -140,7 +140,7 @@ final class SamePrograms {
         return content;
     }
 
-    /** The size of the code that is neither the starter's nor the lesson's. */
+    /** Counts the tokens that do not come from the starter code or the lesson. */
     int ownTokens(String submission) {
         return ownTokens(tokens(submission));
     }
@@ -155,7 +155,7 @@ final class SamePrograms {
         return tokens.size() - quoted.cardinality();
     }
 
-    /** Splits the code into top-level declarations. Their order is meaningless, since the workbook mixes pasted ones into the starter. */
+    /** Splits the code into top-level declarations. Their order is meaningless, because pasted code is merged into the starter code. */
     private static List<List<String>> declarations(List<String> tokens) {
         List<List<String>> declarations = new ArrayList<>();
         int start = 0;

@@ -12,9 +12,9 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.batch.SiteFiles.SiteFile;
 
 /**
- * Tells the teacher which of a course site's files to import, and what to know first.
+ * Tells the teacher which exported files to import into a course site such as Moodle, and which warnings to read first.
  *
- * @param files all that were written for that site
+ * @param files all files that were written for that site
  */
 record SiteAdvice(ClassScores scores, List<SiteFile> files) {
     private static final int MAX_LISTED_FILES = 2;
@@ -33,7 +33,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
                 .toList();
     }
 
-    /** The worksheet must be uploaded first: the zip marks each student as changed, and Moodle would then skip their grades. */
+    /** The worksheet must be uploaded before the feedback zip, which marks each student as changed, so that Moodle skips their grades. */
     private String step(SiteFile file) {
 
         if (file.kind() != SiteFile.Kind.WORKSHEET) {
@@ -46,7 +46,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
                 : Message.of("Upload {0}.", file.path());
     }
 
-    /** The warnings about the files to import, and about the files of other weeks whose points have changed. */
+    /** The warnings about the files to import, and about the files of other assignments whose points have changed. */
     List<String> warnings() {
         List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
         Set<String> covered =

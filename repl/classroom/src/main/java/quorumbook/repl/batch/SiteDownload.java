@@ -46,8 +46,8 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
     }
 
     /**
-     * Compares the ids in the file names. For groups nothing else works: they are the same in each assignment, and their ids look like
-     * participants' numbers.
+     * Compares the assignment ids in the file names. For group work nothing else can distinguish two assignments, because the groups are
+     * the same in each assignment, and group ids look like participant numbers.
      */
     private static boolean areOfTwoAssignments(Path download, Path worksheet) {
         Matcher zip = MOODLE_NAME.matcher(String.valueOf(download.getFileName()));
@@ -84,8 +84,8 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
     }
 
     /**
-     * Returns the only candidate that the download has work for. Otherwise returns the one that most uploads have work for, counting only
-     * uploads that were made while it was the next one due.
+     * Returns the only candidate that the download has work for. Otherwise returns the only candidate that most uploads have work for,
+     * counting only the uploads that were made while that candidate was the next assignment due.
      */
     Optional<Assignment> byContent(List<Assignment> candidates, Term term) {
         List<Function<Identity, List<Student>>> authors =

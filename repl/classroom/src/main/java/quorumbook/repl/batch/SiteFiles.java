@@ -24,8 +24,8 @@ import quorumbook.repl.grading.rubric.Total;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Writes a course site's files: one for each assignment, and {@code gradebook.csv} or {@code worksheet.csv} for the assignments that this
- * run exports. Every run rewrites all of them, so none depends on which command came last.
+ * Writes a course site's files: one file for each assignment, and {@code gradebook.csv} or {@code worksheet.csv} for the assignments that
+ * this run exports. Every run rewrites all files, so their content does not depend on which command came last.
  */
 record SiteFiles(ClassScores scores) {
     static final String WORKSHEET_ENDING = "-worksheet.csv";
@@ -135,7 +135,7 @@ record SiteFiles(ClassScores scores) {
                 FileName.readable(List.of(name), each -> each).get(name));
     }
 
-    /** Chooses the files to import for these exercises, so that no student's points are in two of them. */
+    /** Chooses the files to import for these exercises, so that no student's points are in two chosen files. */
     static List<SiteFile> covering(List<String> exercises, List<SiteFile> files) {
         Set<String> left = new HashSet<>(exercises);
         List<SiteFile> chosen = new ArrayList<>();

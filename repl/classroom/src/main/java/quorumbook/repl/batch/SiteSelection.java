@@ -38,7 +38,7 @@ record SiteSelection(GradeRequest request, List<String> downloaded, Deadlines de
                 .toList();
     }
 
-    /** Whether Moodle had no upload of this student when these exercises were due. Without a term, only Moodle knows the due time. */
+    /** Whether Moodle had no upload of this student when these exercises were due. Without {@code --term}, Moodle's due time applies. */
     boolean isOverdue(MoodleRow row, Entry entry, List<String> exercises) {
         Optional<Instant> due = request.term().with(exercises).stream()
                 .map(each -> deadlines.due(entry.key(), each).toInstant())

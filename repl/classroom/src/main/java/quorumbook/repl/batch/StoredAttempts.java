@@ -113,7 +113,7 @@ public record StoredAttempts(Store store, CourseContent content, Map<String, Str
                 .orElseGet(() -> LimitNotes.translatable(note, submission, Limits.of(receipt)));
     }
 
-    /** The result's checks, made translatable where judging the stored history again still gives the same texts. */
+    /** Returns the result's checks. A check becomes translatable if judging the stored history again gives the same texts. */
     List<CheckResult> translatableChecks(AttemptResult result) {
         Map<CheckResult, CheckResult> translatable = history(result)
                 .map(history -> Results.translatable(content, LessonId.of(result.exercise()), history))

@@ -97,7 +97,8 @@ final class SubmissionReader {
     }
 
     private List<SiteDownload> readDownloads(List<Path> paths, Map<Path, Roster> worksheets) throws IOException {
-        // Without the term, the work of earlier weeks that each upload contains would count as new hand-ins.
+        // Without --term, the work for earlier assignments, which each upload also contains, would count as new
+        // hand-ins.
         if (!paths.isEmpty()
                 && term.equals(Term.NONE)
                 && !request.acceptsChanges()
@@ -131,7 +132,7 @@ final class SubmissionReader {
         return choice.downloads();
     }
 
-    /** A classroom keeps receiving work, so a run without submissions reads it again, with the assignments that have become due. */
+    /** A classroom keeps receiving work, so a run without submissions reads it again, and adds the assignments that have become due. */
     private void readClassroomsAgain() throws IOException {
         Map<List<String>, List<String>> classrooms = new LinkedHashMap<>();
         scopes.imports().counting().stream()
@@ -193,7 +194,7 @@ final class SubmissionReader {
         add(Reading.of(kind, paths, new Intakes(own, folderRemarks, found.keys()), whole), own, exercises, Set.of());
     }
 
-    /** A classroom's hand-ins have their own times, and belong to no week. So they count for every exercise ever named for its folder. */
+    /** A classroom's hand-ins have their own times and no assignment, so they count for every exercise ever named for its folder. */
     private List<String> withEarlierExercises(List<Path> paths, List<String> named) {
         return Stream.concat(
                         scopes.imports().counting().stream()
@@ -204,7 +205,7 @@ final class SubmissionReader {
                 .toList();
     }
 
-    /** A folder that is not part of this run has the key that an earlier run gave it. */
+    /** Returns the learner key for a folder. A folder that is not part of this run has the key that an earlier run gave it. */
     private static Optional<String> key(Path folder, Intakes found, KnownLearners knownLearners) {
         return Optional.ofNullable(found.keys().get(folder))
                 .or(() -> Optional.of(String.valueOf(folder.getFileName()))

@@ -31,8 +31,9 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.BareProgram;
 
 /**
- * Reviews the submitted texts for copies, opened answers, incomplete files, questionable points and verdicts that differ from the prompt's.
- * It looks only at the versions that count, so one learner's work from two laptops is not reported as a copy.
+ * Reviews the submitted texts for copies, use of the model answer, incomplete files, questionable points, and verdicts that differ from
+ * those at the learner's prompt. Only the versions that count are reviewed, so one learner's work from two laptops is not reported as a
+ * copy.
  */
 final class SubmissionReview {
     private final HandIns handIns;
@@ -48,7 +49,8 @@ final class SubmissionReview {
         for (LessonId exercise : attempts.content().exercises()) {
             Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
             if (!texts.isEmpty()) {
-                // The members of a group in Moodle share one attempt, and with it its notes.
+                // The members of a Moodle group share one attempt, so keep one result per attempt, or the attempt would
+                // get each note repeatedly.
                 Map<AttemptResult, String> ofAttempts = new LinkedHashMap<>(texts);
                 Set<String> seen = new HashSet<>();
                 ofAttempts.keySet().removeIf(each -> !seen.add(each.attempt()));
@@ -169,7 +171,7 @@ final class SubmissionReview {
                 .add(mark);
     }
 
-    /** A questionable verdict needs no remark once the teacher has marked the work. */
+    /** Returns the remarks for the teacher. A questionable verdict gets no remark once the teacher has marked the work. */
     List<String> remarks(List<Scored> marked, List<String> exercises) {
         Map<String, List<VerdictReview>> unread = new LinkedHashMap<>(verdictReviews);
         marked.forEach(each -> unread.remove(each.result().attempt()));

@@ -14,10 +14,10 @@ import quorumbook.repl.grading.run.BareProgram;
 import quorumbook.repl.grading.run.Disagreement;
 
 /**
- * A reason to believe that a result is not what its learner saw at the prompt.
+ * A reason to believe that the grader's result differs from the result that the learner saw at the prompt.
  *
- * @param remark for the teacher
- * @param note for the learner
+ * @param remark the explanation for the teacher
+ * @param note the explanation for the learner
  */
 record VerdictReview(String exercise, SubmissionMark mark, String remark, Sentence note) {
     static Optional<VerdictReview> ofDisagreement(AttemptResult result, String text) {
@@ -38,7 +38,7 @@ record VerdictReview(String exercise, SubmissionMark mark, String remark, Senten
         });
     }
 
-    /** Reports a file that lacks its seed. Skips work that passes with other values, and a bare program, which has a note of its own. */
+    /** Reports a failed submission that lacks the line with its seed. Skips a program not written by /submit, which has its own note. */
     static Optional<VerdictReview> ofMissingDraw(AttemptResult result, String text, CourseContent content) {
         LessonId exercise = LessonId.of(result.exercise());
         Lab lab = content.lab(exercise).orElseThrow();

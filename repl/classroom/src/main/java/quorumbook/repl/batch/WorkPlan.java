@@ -22,12 +22,11 @@ import quorumbook.repl.grading.store.Store;
 /** Lists the grading tasks of a run. */
 record WorkPlan(GradeClass group, Store store) {
     /**
-     * Returns a task for each submission that the command was given, and for any other submission that has no verdict. The judge skips a
-     * task whose verdict is still valid. Earlier weeks are not listed, so a change of options, such as a missing {@code --trust}, does not
-     * cause them to be judged again.
+     * Returns a task for each submission that the command was given, and for any other submission that has no verdict. A task whose verdict
+     * is still valid is skipped later. Judged submissions of earlier commands are normally not listed, so a change of options, such as a
+     * missing {@code --trust}, does not cause them to be judged again.
      *
-     * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission names the seed that it answers
-     *     for.
+     * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission states its own seed.
      */
     List<GradingTask> tasks(long seed, boolean rejudges) throws IOException {
         GradeRequest request = group.request();
