@@ -63,10 +63,7 @@ record ContainerSharedFolder(Engine engine, String id, String folder) implements
         }
     }
 
-    /**
-     * The path at which a sandboxed program finds the folder. In the Linux container, a Windows path is a relative path, so it is resolved
-     * against the working directory.
-     */
+    /** The folder's path inside a sandbox. There, a Windows path is relative, so it is resolved against the working directory. */
     private static String inSandbox(Path folder) {
         String path = folder.toString().replace('\\', '/');
         return path.startsWith("/") ? path : SandboxImage.HOME + "/" + path;

@@ -45,10 +45,7 @@ record SandboxContainer(Engine engine, String id) {
         }
     }
 
-    /**
-     * Throws the engine's reason for refusing to attach. It repeats the request without standard input, because docker-java drops the
-     * engine's error message from a request with standard input.
-     */
+    /** Throws Docker's reason for refusing to attach. It retries without standard input, as docker-java otherwise drops the reason. */
     private void throwRefusalToAttach() {
         SandboxStreams.Attached unused = new SandboxStreams().new Attached();
         try {
