@@ -51,10 +51,7 @@ final class ClientCalls {
         return sender.map(Event.ClientCalled::call);
     }
 
-    /**
-     * A consumer sends its commits in order. So this returns the first commit call that follows the poll of the request's offsets, and has
-     * no reply yet.
-     */
+    /** Commits are sent in order. So this returns the first commit call without a reply that follows the poll of these offsets. */
     private Optional<Event.ClientCalled> firstCommit(Event.Requested request, List<Event.ClientCalled> candidates) {
         List<String> offsets = List.of(request.details().split(" ", -1));
         Optional<Instant> polled = calls.stream()

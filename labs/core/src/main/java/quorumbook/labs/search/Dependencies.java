@@ -12,10 +12,7 @@ import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
 
-/**
- * Finds the earlier or later steps that explain a step in the timeline of a failing case. The program's variables are unknown, so the
- * analysis follows znodes, records and calls.
- */
+/** Finds the steps that explain a step of a failing case. It follows znodes, records and calls, as the program's variables are unknown. */
 final class Dependencies {
     private static final Set<String> READS = Set.of("exists", "getData", "getChildren", "getACL", "sync", "SELECT");
 

@@ -23,10 +23,7 @@ final class Suspects {
         this.values = values;
     }
 
-    /**
-     * Returns the indices of the related steps: the writes, reports and calls that the failure message mentions, the last error, and the
-     * last event that only a default watcher got.
-     */
+    /** The indices of the writes, reports and calls that the failure mentions, the last error, and a default watcher's last event. */
     static Set<Integer> among(List<Step> steps, FailureValues values) {
         Suspects all = new Suspects(steps, values);
         return Stream.of(

@@ -11,9 +11,7 @@ import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/**
- * Adds thread names to the steps of a worker whose threads race. Having two threads is not a race: most programs with a watcher have two.
- */
+/** Adds thread names to the steps of a worker whose threads race. Two threads need not race: most programs with a watcher have two. */
 public final class ThreadRaces {
     /** The expected text of the failure that occurs when two calls of {@code report} overlap. */
     public static final String ORDERED_REPORTS = "an older report cannot come after a newer one";

@@ -8,10 +8,7 @@ public record Trace(Plan plan, List<Visit> visits) {
         visits = List.copyOf(visits);
     }
 
-    /**
-     * The points that the program passed while it recovered from the first fault: all points after that fault, except the common suffix
-     * with the run without faults.
-     */
+    /** The points passed while recovering from the first fault: all later points, except the suffix shared with the fault-free run. */
     List<Visit> recovery(Trace undisturbed) {
         Point disturbed = firstPoint();
         List<Visit> now = after(disturbed);
