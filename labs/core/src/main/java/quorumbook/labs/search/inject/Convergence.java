@@ -45,11 +45,7 @@ public record Convergence(CaseRuntime run) {
         fail(expected.call(), Optional.of(patience.waited()));
     }
 
-    /**
-     * Fails the case because the result was correct and then changed.
-     *
-     * @param waited the CPU usage during the wait. If the program was starved of CPU, it may only be late, so the verdict is unknown.
-     */
+    /** @param waited makes the verdict unknown if the program was starved of CPU, because its result may only have been late */
     public void fail(Object expected, Optional<Waited> waited) {
         run.context()
                 .violated(

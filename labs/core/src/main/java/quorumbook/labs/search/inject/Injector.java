@@ -152,10 +152,7 @@ public final class Injector {
                 && !(lostProtectedCreate && losesProtectedCreate(disturbance, request));
     }
 
-    /**
-     * Whether this would lose a create with Curator's {@code withProtection()}. Only one may be lost: after a second loss, Curator 5.9
-     * returns null, which is not the learner's mistake.
-     */
+    /** Curator 5.9's {@code withProtection()} create returns null if it is lost twice. That is not the learner's mistake. */
     private static boolean losesProtectedCreate(DisturbanceRule disturbance, ClientRequest request) {
         return disturbance.effect.disconnects()
                 && request.is(RequestKind.CREATE)

@@ -15,10 +15,7 @@ import quorumbook.labs.search.WalkPlan;
 import quorumbook.labs.search.WalkStep;
 import quorumbook.labs.worker.LabAction;
 
-/**
- * Runs a random walk (a random sequence of actions). Each step lets some of the workers' requests through the {@link WalkGate}, and then
- * runs one action. Not thread-safe.
- */
+/** Runs a random walk: each step lets some of the workers' requests through the gate, and then runs a random action. Not thread-safe. */
 public final class Walker {
     private static final int DEFAULT_SPACING = 8;
 

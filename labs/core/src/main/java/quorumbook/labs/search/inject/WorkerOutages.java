@@ -64,10 +64,7 @@ public final class WorkerOutages implements AutoCloseable {
         }
     }
 
-    /**
-     * Runs the action and waits for it. On the scenario's thread, its waits would never time out, because timeouts on that thread count
-     * from the outage's end.
-     */
+    /** Runs the action and waits. On the scenario's thread, timeouts count from the outage's end, so they would never expire. */
     private void runOnAnotherThread(LabAction action) throws InterruptedException {
         DaemonThreads.start("quorumbook-during-outage", () -> {
                     try {
