@@ -57,11 +57,7 @@ final class CasePool implements AutoCloseable {
         return planned.get(search).tasks();
     }
 
-    /**
-     * Waits for the task's result. All earlier cases must have passed, or their failures must have been {@linkplain #dismiss dismissed}.
-     *
-     * @param progress receives the number of finished cases
-     */
+    /** Waits for the task's result. Earlier cases must be passed or dismissed. {@code progress} gets the number of finished cases. */
     CaseResult await(Task task, IntConsumer progress) throws ExecutionException, InterruptedException {
         queue.reach(task.search());
         advance();

@@ -107,10 +107,7 @@ final class CaseQueue {
         return searches.get(task.search()).startsEarly() && task.plan().isUndisturbed();
     }
 
-    /**
-     * Whether the parallelism limit lets the task start. Cases that mostly wait are counted per search, and all other cases together. The
-     * lowest limit among the counted cases applies.
-     */
+    /** Applies the lowest limit among competing cases. Cases that mostly wait compete only within their own search. */
     private boolean hasRoomFor(Task task, Set<Task> running) {
         List<Task> competing = running.stream()
                 .filter(other -> mostlyWaits(task) ? other.search() == task.search() : !mostlyWaits(other))

@@ -35,10 +35,7 @@ public record CaseResult(
         return failure.isEmpty() && error.isEmpty();
     }
 
-    /**
-     * A copy of this result without the failure, for a mistake that is already known. The search continues, but plans no further cases from
-     * this result.
-     */
+    /** A copy without the failure, for an already known mistake. The search continues, but plans no further cases from this case. */
     public CaseResult excused(String claim) {
         Trace withoutVisits = new Trace(trace.plan(), List.of());
         return new CaseResult(

@@ -139,10 +139,7 @@ public final class SearchRunner {
         return Optional.empty();
     }
 
-    /**
-     * Reruns a failed case alone, in a shrunk form if possible. If the shrunk case does not fail, which may depend on timing, the whole
-     * case is rerun.
-     */
+    /** Reruns a failed case alone, shrunk if possible. If that does not fail, perhaps due to timing, the whole case is rerun. */
     private CaseResult confirm(Task task, CaseResult first, RunMode shrinking) throws Exception {
         Duration deadline = executor.now().plus(SHRINKING_LIMIT);
         WalkShrinker.Runner runner = candidates -> failingLike(first, task.search(), candidates, shrinking, deadline);
