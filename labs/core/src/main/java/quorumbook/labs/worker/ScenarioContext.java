@@ -44,10 +44,7 @@ public class ScenarioContext {
     /** Adds a step of the scenario to the timeline of a fault search's case. Outside a fault search, it does nothing. */
     public void describe(String template, Object... arguments) {}
 
-    /**
-     * Polls until the condition holds or the timeout passes. Use it whenever a timeout fails the program, because a fault search overrides
-     * this method to adjust such timeouts.
-     */
+    /** Polls until the condition holds. Every wait whose timeout fails the program must use it, so that a case can adjust timeouts. */
     public <T> Eventually.Sight<T> poll(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {

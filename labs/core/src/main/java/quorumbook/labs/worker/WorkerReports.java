@@ -12,10 +12,7 @@ import quorumbook.labs.program.Halt;
 import quorumbook.labs.program.Report;
 import quorumbook.labs.text.Texts;
 
-/**
- * Receives the values that one worker sends to the trial by calling {@code report(what, value)}. The worker blocks in that call until
- * {@link #receive} returns.
- */
+/** Receives the values that a worker passes to {@code report(what, value)}. That call blocks until {@link #receive} returns. */
 public final class WorkerReports {
     public static final int MAX_RECORDED = 2_000;
 
