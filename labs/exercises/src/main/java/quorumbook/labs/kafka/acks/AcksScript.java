@@ -120,10 +120,7 @@ final class AcksScript {
         }
     }
 
-    /**
-     * Returns whether the program reported all records as acknowledged. If it ended with fewer, it gets a second try, because a machine
-     * that freezes for three seconds makes a correct program lose records.
-     */
+    /** A program that ends with records unreported is run again, because a 3-second machine freeze makes correct programs lose some. */
     private boolean sendsWithoutFaults() throws NotRunnableException, InterruptedException {
         trial.phase("your program sends without faults");
         for (String letter : List.of("a", "d")) {
@@ -147,10 +144,7 @@ final class AcksScript {
         return false;
     }
 
-    /**
-     * Runs one round. Two workers and the reference producers send while both followers are paused. Then one worker and the leader are
-     * killed.
-     */
+    /** Two workers and the reference producers send while both followers are paused. Then one worker and the leader are killed. */
     private void killLeader(int round, boolean smallBuffer) throws Exception {
         Event.PartitionSeen partition = awaitInSync(List.of(topic)).get(0);
         int leader = partition.leader().orElseThrow();

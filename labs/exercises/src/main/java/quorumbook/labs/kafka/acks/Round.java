@@ -25,9 +25,7 @@ import quorumbook.labs.kit.Trial;
  * @param within the events of this round only
  */
 record Round(int number, Evidence until, Evidence within) {
-    /**
-     * Two {@linkplain #wasEffective effective} rounds: the first uses a small producer buffer, the second kills the newly elected leader.
-     */
+    /** Two {@linkplain #wasEffective effective} rounds: one with a small producer buffer, and one that kills the new leader. */
     static final int NEEDED = 2;
 
     /** How many {@linkplain #wasEffective ineffective} rounds are tolerated before the trial gives up. */
