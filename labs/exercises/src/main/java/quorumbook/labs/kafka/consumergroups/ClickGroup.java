@@ -34,10 +34,7 @@ final class ClickGroup extends ReportingGroup {
         }
     }
 
-    /**
-     * Expects each member to report its assigned partitions. A member that ignores {@code onPartitionsLost} keeps reporting partitions that
-     * have moved to the other member.
-     */
+    /** A member that ignores {@code onPartitionsLost} fails here: it keeps reporting partitions that moved to the other member. */
     @Override
     public void expectOfBoth(Worker evicted, Worker other) throws Exception {
         run.await(
