@@ -9,10 +9,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/**
- * The exercise in which a consumer adds each record to a total in an SQL database exactly once. It must survive crashes, and a zombie: a
- * paused consumer that continues after it has lost its partitions.
- */
+/** The exercise in which a consumer adds each record to an SQL total exactly once, even if it crashes, or continues after a long pause. */
 public final class DatabaseOffsets extends Exercise {
     private static final Claim ADDED = Claim.of(
                     "payments-are-added", "while nothing fails, addPayments adds each payment to its account")
