@@ -54,11 +54,7 @@ public record CompileProblem(
                 message, isError, start, end, line, start - lineStart + 1, text.replace('\r', ' '), "", "", "");
     }
 
-    /**
-     * Creates a warning that marks a whole line of {@code text}.
-     *
-     * @param index the index of the line, counted from 0
-     */
+    /** Creates a warning that marks the line of {@code text} at {@code index}, counted from 0. */
     public static CompileProblem warningAtLine(String text, int index, String message) {
         int start = Stream.of(text.split("\n", -1))
                 .limit(index)

@@ -12,10 +12,7 @@ public record Evaluation(List<Result> results) {
         return results.stream().allMatch(Result::succeeded);
     }
 
-    /**
-     * Whether every snippet succeeded and no declaration uses an unknown name, which JShell accepts. JShell does not compile the snippets
-     * after a failure.
-     */
+    /** Whether all snippets succeeded and no declaration uses an unknown name. JShell accepts such names, and stops at a failure. */
     public boolean isFullyCompiled() {
         return succeeded()
                 && results.stream()
