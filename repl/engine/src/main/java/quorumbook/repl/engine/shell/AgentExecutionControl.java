@@ -84,10 +84,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
         return classes.stream().map(retired::inJvm).collect(Collectors.toSet());
     }
 
-    /**
-     * Loads the retired classes that are in use again. They belong to the learner's snippets, so they are sent even during a
-     * {@link #capture}.
-     */
+    /** Loads the retired classes that are in use again. The learner's snippets need them, so {@link #capture} does not apply. */
     private void loadReused() {
         Optional<CapturedCommands> capturing = loader.capturing;
         loader.capturing = Optional.empty();

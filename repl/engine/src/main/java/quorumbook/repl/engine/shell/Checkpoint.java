@@ -7,11 +7,7 @@ import java.util.List;
 import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
 
-/**
- * The declarations that a shell had at one point in time. Restoring them is much faster than declaring them again in a new shell.
- *
- * @param hadWaiting whether a declaration was waiting for a name that was not declared yet
- */
+/** The declarations that a shell had at one point in time. Restoring them is much faster than declaring them again in a new shell. */
 record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting) {
     static Checkpoint of(LearnerCode code) {
         return new Checkpoint(

@@ -73,10 +73,7 @@ final class DryShell implements AutoCloseable {
         return new InputReader(java -> shell.completeness(java) == Completeness.INCOMPLETE);
     }
 
-    /**
-     * Makes the shell hold this program and nothing else. The inputs are the earlier definitions that the program uses, and the program's
-     * Java.
-     */
+    /** Makes the shell hold only this program. The inputs are the earlier definitions that it uses, and its own Java. */
     void load(ProgramDraft draft, List<String> inputs) {
         declare(draft, inputs);
         List<Step> imports = List.copyOf(steps.subList(0, preliminarySteps));
@@ -218,9 +215,7 @@ final class DryShell implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Returns a function from a Java release to the errors that the loaded inputs have in that release. Valid until the next {@link #load}.
-     */
+    /** A function from a Java release to the loaded inputs' errors in that release. Valid until the next {@link #load}. */
     IntFunction<List<InputError>> errorsByRelease() {
         ReleaseCompiler compiler = new ReleaseCompiler(shell.learnerCode());
         return release -> compiler.errors(release).stream()

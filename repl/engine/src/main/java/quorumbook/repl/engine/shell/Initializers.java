@@ -78,10 +78,7 @@ final class Initializers {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * Whether the source mentions a client, {@code report} or standard input. Reading standard input counts as an effect, because it would
-     * block.
-     */
+    /** Whether the source mentions a client, {@code report} or standard input. Reading standard input would block. */
     private static boolean hasEffects(String source) {
         JavaWords words = new JavaWords(source);
         return Predefined.namesAClient(source)

@@ -79,11 +79,7 @@ public final class JavaLevel {
                 error.line(), error.lineText().strip(), needs, CompileProblem.firstErrorOnOneLine(List.of(error)));
     }
 
-    /**
-     * Finds the lines that compile in this JDK's release but not in {@code level}, each with the first release that compiles it.
-     *
-     * @param errorsIn takes a release, and returns the first error of each line
-     */
+    /** Finds the lines that need a release after {@code level}. {@code errorsIn} gives each line's first error in a release. */
     private static List<Refusal> refusals(int level, IntFunction<Map<Integer, CompileProblem>> errorsIn) {
         int newest = Runtime.version().feature();
         Map<Integer, CompileProblem> refused = errorsIn.apply(level);

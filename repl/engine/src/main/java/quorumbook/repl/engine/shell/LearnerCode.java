@@ -125,10 +125,7 @@ record LearnerCode(
                 .or(() -> lineOfCallback(className, line));
     }
 
-    /**
-     * Finds the line in a {@link CallbackVariable}. A worker runs that variable's assignment, which is a generated snippet with the same
-     * lines as the declaration.
-     */
+    /** Finds a line of a {@link CallbackVariable}. Workers run its generated assignment, which has the declaration's lines. */
     private Optional<SnippetLine> lineOfCallback(String className, int line) {
         return active().filter(VarSnippet.class::isInstance)
                 .map(Snippet::source)
@@ -154,9 +151,7 @@ record LearnerCode(
         return SnippetEdits.written(snippet).strip();
     }
 
-    /**
-     * The learner's methods that may act on the cluster. All other methods are safe to call again when another JVM initializes a variable.
-     */
+    /** The learner's methods that may act on the cluster. All other methods are safe to call again to initialize a variable. */
     List<String> methodsThatUseCluster() {
         Set<String> clusterMethods = Initializers.namesThatUseAClient(Stream.concat(
                         active().filter(DeclarationSnippet.class::isInstance).map(LearnerCode::definition),
@@ -169,10 +164,7 @@ record LearnerCode(
                 .toList();
     }
 
-    /**
-     * The definitions that can be evaluated again without side effects. Variables come last, because something that they use may have been
-     * redeclared after them.
-     */
+    /** The definitions that are safe to evaluate again. Variables come last, as what they use may have been redeclared later. */
     List<Definition> definitions() {
         List<String> methods = methodsThatUseCluster();
         List<Definition> all = new ArrayList<>();

@@ -36,10 +36,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.JavaWords;
 
-/**
- * The shell that runs JShell in this JVM. It passes each input to {@link SourceClasses} (source files), to {@link ShellProgram} (members of
- * the program's class) or to JShell.
- */
+/** The shell that runs JShell in this JVM. It passes each input to {@link SourceClasses}, to {@link ShellProgram} or to JShell. */
 final class LocalShell implements Shell {
     private final LibraryFiles libraries;
     private final JShell shell;

@@ -35,9 +35,7 @@ import quorumbook.repl.input.ParsedMembers;
 final class Overloads {
     private final JShell shell;
 
-    /**
-     * For each linked method name, the names that the dead code mentions: the method name, and every name that any of its overloads uses.
-     */
+    /** For each linked method name, the names in its dead code: the method name, and every name that any overload uses. */
     private final Map<String, Set<String>> mentions = new HashMap<>();
 
     Overloads(JShell shell) {

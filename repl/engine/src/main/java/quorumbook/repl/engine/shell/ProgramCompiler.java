@@ -99,10 +99,7 @@ public final class ProgramCompiler {
         });
     }
 
-    /**
-     * An error for each method of the exercise's starter code that the check needs but could not call in {@code text}. Empty while there
-     * are other {@link #errors}.
-     */
+    /** An error for each required method of the starter code that a check could not call. Empty if there are other {@link #errors}. */
     public List<CompileProblem> signatureErrors(String fileName, String text, String starter, List<String> helpers) {
         return problemsIn(fileName, shell -> {
             ProgramText program = ProgramText.of(text, shell.reader());
@@ -193,11 +190,7 @@ public final class ProgramCompiler {
                 .orElseGet(() -> errors.isEmpty() ? errors : Advice.causes(errors, program.names()));
     }
 
-    /**
-     * Runs a query, such as completion, at the cursor.
-     *
-     * @param query receives the source of an unfinished class: all other members, and then the edited member up to the cursor
-     */
+    /** Runs the query on an unfinished class that has all other members, and then the edited member up to the cursor. */
     private <T> List<T> atCursor(
             String text, int cursor, List<String> helpers, BiFunction<Shell, String, List<T>> query) {
         String before = text.substring(0, cursor);
@@ -259,10 +252,7 @@ public final class ProgramCompiler {
                     : CompletableFuture.supplyAsync(() -> run(cluster, work), thread);
         }
 
-        /**
-         * Runs the work on the cluster's shell. A compiler crash is not the learner's fault and must not prevent the check, so it gives an
-         * empty result.
-         */
+        /** Returns an empty result if the compiler crashes, because that is not the learner's fault and must not prevent the check. */
         private <T> List<T> run(Connections cluster, Function<DryShell, List<T>> work) {
             try {
                 return work.apply(

@@ -34,24 +34,16 @@ import quorumbook.repl.input.ParsedInput;
  * first mentions the name.
  */
 final class ProgramMembers {
-    /**
-     * The prefix of a type's key in the maps of imports. A type and a method or field may have the same name, and have separate imports.
-     */
+    /** Marks a type's key in the maps of imports. A type and a method or field may share a name, but have separate imports. */
     private static final String TYPE = "type:";
 
     private final JShell shell;
     private final Consumer<String> preload;
 
-    /**
-     * Oldest first. The members of other exercises' programs stay here, and serve as helpers: definitions from outside its file that a
-     * program may use.
-     */
+    /** Oldest first. The members of other exercises' programs stay here as helpers, which later programs may use. */
     private final Map<ParsedInput, Origin> members = new LinkedHashMap<>();
 
-    /**
-     * The class that contains a member. Holds only the class name and not the {@link Part}, because a {@code Part} retains the javac
-     * instance that parsed it.
-     */
+    /** A member's class. It does not hold the {@link Part}, because a {@code Part} retains the javac instance that parsed it. */
     private record Origin(String className, boolean isHelper) {}
 
     /** Whether the learner's snippets may use a name that is not imported from its latest class. */
@@ -90,10 +82,7 @@ final class ProgramMembers {
         hasChanged = true;
     }
 
-    /**
-     * Whether the member replaces the snippet. A method also replaces its predefined overloads, because the program's class has its own
-     * copies of them.
-     */
+    /** A method also replaces the predefined overloads of its name, because the program's class has its own copies of them. */
     private static boolean replaces(Declaration member, Snippet snippet) {
         if (!(snippet instanceof PersistentSnippet named) || !named.name().equals(member.name())) {
             return false;
@@ -109,10 +98,7 @@ final class ProgramMembers {
         };
     }
 
-    /**
-     * Removes the members that an accepted snippet redeclares. One import covers all members with the same name, so all members with that
-     * name are removed.
-     */
+    /** Removes all members with a name that an accepted snippet redeclares, because one import covers all members of a name. */
     void removeReplacedBy(String snippet) {
         if (!members.isEmpty()) {
             Declaration.in(snippet).stream()
@@ -187,10 +173,7 @@ final class ProgramMembers {
         }
     }
 
-    /**
-     * Imports the mentioned members and all types. Types are always imported, because JShell writes their simple names when it declares a
-     * variable for a value.
-     */
+    /** Imports the mentioned members and all types, as JShell writes a type's simple name when it declares a variable for a value. */
     private void importAll(Predicate<String> isMentioned) {
         Map<String, String> byKey = new LinkedHashMap<>();
         members.forEach((member, owner) -> {

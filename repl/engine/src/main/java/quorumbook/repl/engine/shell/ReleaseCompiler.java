@@ -65,10 +65,7 @@ final class ReleaseCompiler {
         private final String text;
         private final boolean isExamined;
 
-        /**
-         * @param suffix makes the class name unique, because JShell gives all examined snippets the same class name; empty for a class that
-         *     is only imported
-         */
+        /** @param suffix makes the name unique, as JShell gives all examined snippets one class name; empty for an imported class */
         WrapperFile(SnippetWrapper wrapper, String suffix) {
             super(URI.create("snippet:/" + wrapper.fullClassName() + suffix), Kind.SOURCE);
             String header = "class " + wrapper.fullClassName().replaceFirst(".*\\.", "");

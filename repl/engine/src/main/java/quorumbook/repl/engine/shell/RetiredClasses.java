@@ -23,10 +23,7 @@ import quorumbook.agent.protocol.GeneratedNames;
  * name. If the bytes equal those of an earlier version, JShell loads nothing, and relies on a class whose code has already been stopped.
  */
 final class RetiredClasses {
-    /**
-     * The latest bytes of each class, by outermost class and then by class name. No entry is removed, because JShell keeps the same arrays
-     * and may reuse any name.
-     */
+    /** The latest bytes by outermost class and name. No entry is removed, as JShell keeps the same arrays and may reuse any name. */
     private final Map<String, Map<String, byte[]>> classes = new HashMap<>();
 
     private final Map<String, Integer> generations = new HashMap<>();

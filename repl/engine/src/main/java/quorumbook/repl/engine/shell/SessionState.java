@@ -40,9 +40,7 @@ public final class SessionState {
     private final Consumer<String> evaluate;
     private final Deque<Snippet> resultsOfCalls = new ArrayDeque<>();
 
-    /**
-     * The variables of earlier attempts. Their definitions stay, because a program may use definitions from outside its file (its helpers).
-     */
+    /** The variables of earlier attempts. Their definitions stay, because a program may use them as helpers (outside definitions). */
     private final Set<VarSnippet> ofEarlierAttempts = new HashSet<>();
 
     /** The variables that JShell has reset, each with the template of the message that reports the reset. */
@@ -77,9 +75,7 @@ public final class SessionState {
         }
     }
 
-    /**
-     * Returns messages that name the variables that JShell has reset since the last call, except those that were dropped or declared again.
-     */
+    /** Messages that name the variables that JShell has reset since the last call, except dropped or redeclared variables. */
     public List<String> notesOnResetVariables() {
         Map<String, String> namesByTemplate = new LinkedHashMap<>();
         reset.forEach((variable, template) -> {
@@ -165,10 +161,7 @@ public final class SessionState {
                 .toList();
     }
 
-    /**
-     * Retires the classes that no active snippet or program uses, and returns the names of the remaining classes. No later snippet will use
-     * a retired class.
-     */
+    /** Retires the classes that no active snippet or program uses, so that no later snippet uses them. Returns all other classes. */
     public Set<String> retireClasses() {
         Set<String> classes = new HashSet<>(control.retireAllBut(() -> classesOf(any -> true)));
         classes.addAll(code.program().members().classNames());
@@ -233,10 +226,7 @@ public final class SessionState {
         return variables().map(each -> LearnerCode.written(each.source())).toList();
     }
 
-    /**
-     * Returns a note that names the variables of earlier attempts that the source uses, directly or through methods. Each variable is
-     * reported only once.
-     */
+    /** A note that names the variables of earlier attempts that the source uses, also through methods. Reports each variable once. */
     public Optional<Result> noteOnLostValues(String source) {
         ofEarlierAttempts.removeIf(each -> !shell.status(each).isActive());
         if (ofEarlierAttempts.isEmpty() || code.program().has(source)) {

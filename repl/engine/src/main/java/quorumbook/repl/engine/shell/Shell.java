@@ -116,9 +116,7 @@ public interface Shell extends AutoCloseable {
 
     List<String> snippets();
 
-    /**
-     * The state that tracks program versions and attempts. Empty in a compiler JVM, because a submission has one version and one attempt.
-     */
+    /** Tracks program versions and attempts. Empty in a compiler JVM, because a submission has one version and one attempt. */
     default Optional<SessionState> state() {
         return Optional.empty();
     }

@@ -184,10 +184,7 @@ final class ShellProgram {
         return find(snippet).isPresent();
     }
 
-    /**
-     * Finds the part that has the snippet's text. A variable or statement matches only once: if it is entered again, JShell must get it, so
-     * that it runs again.
-     */
+    /** A variable or statement matches only once. If the learner enters it again, JShell must get it, so that it runs again. */
     private Optional<Part> find(String snippet) {
         return currentMembers()
                 .filter(each -> each.hasText(snippet))

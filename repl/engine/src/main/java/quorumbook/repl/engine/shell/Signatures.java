@@ -43,11 +43,7 @@ final class Signatures {
         }
     }
 
-    /**
-     * Returns an error for each required method of the starter that cannot be called in the program.
-     *
-     * @param shell a shell in which the program is loaded without errors
-     */
+    /** An error for each required starter method that cannot be called. The shell must have the program loaded without errors. */
     static List<CompileProblem> errors(Shell shell, ProgramText program, ProgramText starter, List<String> required) {
         List<Method> given = methods(starter);
         List<String> givenNames = given.stream().map(Method::name).toList();

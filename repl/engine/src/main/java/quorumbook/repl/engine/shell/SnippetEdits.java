@@ -55,10 +55,7 @@ final class SnippetEdits {
         }
     }
 
-    /**
-     * Comments out the tokens in this range that match the regular expression. The offsets are negative for a syntax tree that has no
-     * source text.
-     */
+    /** Comments out the matching tokens in this range. The offsets are negative for a syntax tree that has no source text. */
     private void hide(int from, int to, String tokens) {
         String code = new JavaWords(snippet.substring(0, Math.max(0, to))).code();
         for (MatchResult found : Pattern.compile(tokens).matcher(code).results().toList()) {

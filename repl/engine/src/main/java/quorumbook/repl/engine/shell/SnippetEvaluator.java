@@ -129,10 +129,7 @@ final class SnippetEvaluator {
         return result.map(advice::explain).map(code::withUnusableDeclarationNamed);
     }
 
-    /**
-     * Restores a definition that JShell dropped for a new version. JShell drops the old definition even if the new version does not
-     * compile.
-     */
+    /** Restores a definition that JShell dropped for a new version. JShell drops it even if the new version does not compile. */
     private void declareAgain(Snippet dropped) {
         // A variable is not declared again, because its initializer may act on the cluster.
         if (LocalShell.isPreloaded(dropped) && !(dropped instanceof VarSnippet)) {
@@ -142,9 +139,7 @@ final class SnippetEvaluator {
         }
     }
 
-    /**
-     * Compiles again the declarations that wait for a later declaration, and returns the results of those that have an error of their own.
-     */
+    /** Recompiles the declarations that wait for a later declaration, and returns those that have an error of their own. */
     List<Result> retryWaiting() {
         List<Result> errors = new ArrayList<>();
         if (needsRetry) {
