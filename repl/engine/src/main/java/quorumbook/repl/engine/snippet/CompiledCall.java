@@ -31,11 +31,7 @@ public record CompiledCall(
     /** The commands that give a predefined variable its value. They run once in each JVM. */
     public record Opening(String variable, List<byte[]> loads, List<byte[]> invocations) {}
 
-    /**
-     * Compiles a call.
-     *
-     * @param earlier compiled calls of the same definitions, whose openings are reused
-     */
+    /** Compiles a call. It reuses the openings of {@code earlier}, which must be calls of the same definitions. */
     static CompiledCall of(
             Shell shell,
             SnippetJvm jvm,

@@ -59,7 +59,10 @@ final class Preloader {
         }
     }
 
-    /** The predefined variables that the inputs mention. A learner's variable of the same name hides them in snippets, not in files. */
+    /**
+     * The predefined variables that the inputs mention. A learner's variable hides a predefined variable from snippets, but not from source
+     * files.
+     */
     List<PredefinedVariable> mentionedIn(List<String> inputs) {
         List<PredefinedVariable> mentioned = new ArrayList<>();
         for (PredefinedVariable variable : Predefined.variables(connectedCluster)) {
