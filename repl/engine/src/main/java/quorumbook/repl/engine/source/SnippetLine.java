@@ -25,7 +25,10 @@ public record SnippetLine(String source, int index) {
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }
 
-    /** Maps a wrapper's line to its snippet. JShell also maps generated text and other overloads to it, so compare the text. */
+    /**
+     * Maps a line of the wrapper class to the snippet. JShell maps even generated text and other overloads to some position in the snippet,
+     * so this method compares the text.
+     */
     private static Optional<SnippetLine> in(SnippetWrapper wrapper, int line) {
         String wrapped = wrapper.wrapped();
         String source = wrapper.source();

@@ -281,7 +281,10 @@ public final class SourceClasses {
                 .toList();
     }
 
-    /** Replaces entries and renews their imports: a stale import would break every snippet, and a new one recompiles its users. */
+    /**
+     * Replaces the entries and their imports. An import of a removed class would break every snippet. Importing a class again also
+     * recompiles the snippets that use the class.
+     */
     private void replace(List<Entry> old, List<Entry> added) {
         List<ImportSnippet> imports = shell.imports()
                 .filter(each -> old.stream().anyMatch(entry -> entry.isImportedBy(each)))
