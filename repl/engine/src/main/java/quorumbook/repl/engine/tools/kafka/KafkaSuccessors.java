@@ -36,7 +36,7 @@ final class KafkaSuccessors {
 
     private KafkaSuccessors() {}
 
-    /** A sentence, if the command line names a tool or a class that cannot run here and has a successor. */
+    /** Advice for a command line that names a tool or a class that cannot run here, with its successor if that is known. */
     static Optional<String> ofCommand(List<String> words) {
         String script = words.isEmpty() ? "" : KafkaTool.plainName(words.get(0));
         if (script.equals("kafka-run-class")) {

@@ -98,13 +98,14 @@ record KafkaTool(String name, String mainClass, String addressOption) {
             int at = mainClass.endsWith("ClusterTool") ? 1 : 0;
             all.addAll(Math.min(at, all.size()), Arrays.asList(addressOption, brokers));
         } else {
-            // Add the address first. After an option that lacks its value, it would be parsed as that value.
+            // Add the address first. After an option that lacks its value, the address option would be parsed as that
+            // value.
             all.addAll(0, Arrays.asList(addressOption, brokers));
         }
         return all;
     }
 
-    /** Gives a console consumer a timeout of 5 s without records, for runs in which no user can press Ctrl-C. */
+    /** Makes a console consumer exit after 5 s without records (15 s with --max-messages), for runs in which no user can press Ctrl-C. */
     List<String> withIdleTimeout(List<String> arguments) {
         boolean readsForEver = List.of("kafka-console-consumer", "kafka-console-share-consumer")
                         .contains(name)
@@ -112,8 +113,8 @@ record KafkaTool(String name, String mainClass, String addressOption) {
         if (!readsForEver) {
             return arguments;
         }
-        // With --max-messages it usually gets its records and exits, so it may wait longer. On a blocked partition it
-        // never gets them.
+        // With --max-messages a consumer usually exits by itself, so it may wait longer. On a blocked partition it
+        // still needs the timeout.
         boolean hasMaxMessages = arguments.stream().anyMatch(each -> each.startsWith("--max-messages"));
         return Stream.concat(Stream.of("--timeout-ms", hasMaxMessages ? "15000" : "5000"), arguments.stream())
                 .toList();

@@ -59,7 +59,7 @@ public final class KafkaTools implements AutoCloseable {
     private volatile boolean stopped;
     private volatile boolean hasEnoughOutput;
     private volatile Optional<ToolsJvm> jvm = Optional.empty();
-    /** Whether a finished tool may have left a client running in the JVM. It could write to the cluster of the JVM's next user. */
+    /** Whether a finished tool may have left a client running. That client could write to the cluster of the JVM's next user. */
     private volatile boolean mayHaveRunningClients;
 
     private KafkaTools(Supplier<JvmSpec> spec, ToolsJvmCache jvmCache, Output output) {
@@ -78,20 +78,18 @@ public final class KafkaTools implements AutoCloseable {
     }
 
     /**
-     * Creates the tools with a CDS archive, which is used if the file exists.
+     * Creates the tools with a class data sharing (CDS) archive, which is used if the file exists.
      *
      * @param classPath is resolved only when the first tool runs, because most exercises need no tool
      * @param archive created from the same class path
-     * @param jvmCache supplies the JVM of the previous user of the tools, and receives this JVM at the end
+     * @param jvmCache supplies an idle JVM for reuse, and receives this instance's JVM on {@link #close}
      */
     public static KafkaTools open(
             Supplier<List<Path>> classPath, Optional<Path> archive, ToolsJvmCache jvmCache, Output output) {
         return new KafkaTools(() -> spec(classPath.get(), archive), jvmCache, output);
     }
 
-    /**
-     * Creates tools whose JVM the launcher starts. In a sandbox, the files and addresses that a submission names are then the sandbox's.
-     */
+    /** Creates tools whose JVM the launcher starts. With a sandbox launcher, files and addresses are resolved inside the sandbox. */
     public static KafkaTools open(Supplier<List<Path>> classPath, JvmLauncher launcher, Output output) {
         return new KafkaTools(
                 () -> spec(classPath.get(), Optional.empty()).withLauncher(launcher), ToolsJvmCache.none(), output);
@@ -123,7 +121,7 @@ public final class KafkaTools implements AutoCloseable {
         return new JvmSpec(JvmSpec.ownJavaHome(), classPath, HEAP_MEGABYTES, archive, options);
     }
 
-    /** Creates the same tools with their own JVM, so that one of them can run at the same time as these. */
+    /** Creates another instance with its own JVM, so that two tools can run at the same time. */
     public KafkaTools inAnotherJvm(Output other) {
         return new KafkaTools(spec, ToolsJvmCache.none(), other);
     }
@@ -226,7 +224,7 @@ public final class KafkaTools implements AutoCloseable {
         return List.copyOf(input.typed());
     }
 
-    /** Returns the {@link #typed} lines and clears them, because a command line that is refused early would not replace them. */
+    /** Returns and clears the {@link #typed} lines. Otherwise a command line that is refused early would seem to have those lines. */
     public List<String> takeTyped() {
         List<String> lines = typed();
         input = ToolInput.ofLines(List.of());

@@ -2,7 +2,7 @@ package quorumbook.repl.engine.tools.kafka;
 
 import java.util.function.Consumer;
 
-/** Splits the standard output of a tool that also prints its error there. Everything from the error's first line on is error output. */
+/** Splits the standard output of a tool that also prints its error there. The error's first line and all later lines are error output. */
 final class MixedOutput {
     private final Consumer<String> results;
     private final Consumer<String> errors;

@@ -41,9 +41,7 @@ final class ToolErrors {
         this.tool = tool;
     }
 
-    /**
-     * Lets the table of options through, for a learner who asked for help. Otherwise it is hidden, as it pushes an error off the screen.
-     */
+    /** Shows the table of options, for a learner who asked for help. By default the table is hidden, as it pushes errors off screen. */
     synchronized void showOptions() {
         showsOptions = true;
     }
@@ -66,7 +64,7 @@ final class ToolErrors {
         return partialLine.isEmpty() ? "" : filter("\n");
     }
 
-    /** The first exceptions with their frames, as the tool printed them. Empty if no frame was left out. */
+    /** The first lines of the tool's stack traces, as the tool printed them. Empty if the tool printed no stack frame. */
     synchronized List<String> trace() {
         return hasFrames ? List.copyOf(trace) : List.of();
     }

@@ -28,7 +28,7 @@ final class ToolsJvm implements JvmListener {
         }
     }
 
-    /** Sends the JVM's later output to that listener. */
+    /** Sends the JVM's later output to {@code next}. */
     ToolsJvm withListener(JvmListener next) {
         listener = next;
         return this;

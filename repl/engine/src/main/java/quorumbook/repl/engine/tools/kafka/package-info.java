@@ -2,8 +2,9 @@
  * Runs Kafka's tools in an agent JVM. The entry point is {@link quorumbook.repl.engine.tools.kafka.KafkaTools}, and the code in the agent
  * JVM is in {@code agent.tools}.
  *
- * <p>Runs in the workbook, on the thread of the input or of a background job. Output arrives on the threads of {@code engine.jvm}. Closing
- * {@code KafkaTools} closes its JVM or returns it to {@link quorumbook.repl.engine.tools.kafka.ToolsJvmCache}, which its own creator closes.
+ * <p>Runs in the workbook, on the thread that handles the input or on a background job's thread. Output arrives on the threads of
+ * {@code engine.jvm}. Closing {@code KafkaTools} closes its JVM or returns the JVM to a
+ * {@link quorumbook.repl.engine.tools.kafka.ToolsJvmCache}. The code that creates a cache must close it.
  */
 @NullMarked
 package quorumbook.repl.engine.tools.kafka;
