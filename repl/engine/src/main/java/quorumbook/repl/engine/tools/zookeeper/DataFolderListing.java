@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
 
-/** {@code ls zk1/version-2}: lists a part of a server's data folder. {@code -l} adds sizes, and {@code -R} the files in its folders. */
+/** Runs {@code ls zk1/version-2}, which lists a folder of a server's data. {@code -l} adds sizes, and {@code -R} lists recursively. */
 final class DataFolderListing {
     /** No name begins with a dot, so a path cannot leave the data folder. */
     private static final Pattern PATH = Pattern.compile("([a-z]+\\d)((?:/\\w[\\w.-]*){0,8})(?:/\\*?)?");

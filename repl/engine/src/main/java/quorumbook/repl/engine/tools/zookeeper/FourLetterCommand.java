@@ -16,7 +16,7 @@ final class FourLetterCommand {
     static final List<String> WORDS =
             List.of("conf", "cons", "dirs", "dump", "isro", "mntr", "ruok", "srvr", "stat", "wchc", "wchp", "wchs");
 
-    /** The commands that a submission may not use: {@code envi} describes the grader's machine, and the others reset statistics. */
+    /** The commands that a submission may not use: {@code envi} describes the grader's machine, and the other two reset statistics. */
     static final List<String> PROMPT_ONLY = List.of("crst", "envi", "srst");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

@@ -17,13 +17,13 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.kit.Message;
 
 /**
- * Rebuilds the arguments of {@code zk reconfig} from server ids and roles. No typed address reaches a server, so a saved line works
- * on any cluster, and cannot make a server connect to anything else.
+ * Rebuilds the arguments of {@code zk reconfig} from server ids and roles. The addresses that the learner types are never sent, so a saved
+ * command works on any cluster, and cannot make a server connect to a host outside the cluster.
  *
- * @param addresses what follows {@code server.ID=} for each server of the lab
+ * @param addresses the text after {@code server.ID=} in the configuration, by server id
  */
 record ReconfigArguments(Map<String, String> addresses) {
-    /** A host name as in containers, or loopback as {@code zk config} shows it for processes. */
+    /** A server entry. Its host is a container's name, or the loopback address that {@code zk config} shows for child processes. */
     private static final Pattern SERVER = Pattern.compile(
             "(?:server\\.)?(?<id>\\d+)=(?:zk\\k<id>|localhost|127\\.0\\.0\\.1):\\d+:\\d+(?::(?<role>participant|observer))?"
                     + ";(?:(?:zk\\k<id>|localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0):)?\\d+");

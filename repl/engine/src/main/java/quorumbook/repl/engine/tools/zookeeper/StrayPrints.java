@@ -19,7 +19,7 @@ final class StrayPrints implements AutoCloseable {
         this.receiver = receiver;
     }
 
-    /** Captures on this thread until closed, and then passes the lines on. */
+    /** Captures this thread's {@code println} calls until {@link #close}, which passes the text to {@code receiver}. */
     static StrayPrints to(Consumer<String> receiver) {
         install();
         StrayPrints prints = new StrayPrints(receiver);
@@ -27,14 +27,14 @@ final class StrayPrints implements AutoCloseable {
         return prints;
     }
 
-    /** Captures {@code print} too, so the thread must not write to the screen meanwhile. */
+    /** Like {@link #to}, but also captures {@code print}, so the thread must not write to the screen meanwhile. */
     static StrayPrints allTo(Consumer<String> receiver) {
         StrayPrints prints = to(receiver);
         prints.includesPrint = true;
         return prints;
     }
 
-    /** The original streams are never restored, because other grading tasks may be using the capturing ones. */
+    /** Installs the capturing streams. The original streams are never restored, because other grading tasks may still be capturing. */
     private static synchronized void install() {
         if (!(System.out instanceof Capturing)) {
             System.setOut(new Capturing(System.out));

@@ -8,7 +8,7 @@ import quorumbook.labs.text.Texts;
 
 /** Restricts the {@code zk} commands of an untrusted submission to an allowlist, because they run in this JVM and not in the sandbox. */
 final class ZkCommandAllowlist {
-    /** None of these opens a local file. {@code reconfig} is not listed because it can read one; see {@link ZkReconfig}. */
+    /** None of these commands opens a local file. {@code reconfig} is not listed because it can read a file; see {@link ZkReconfig}. */
     private static final Set<String> ALLOWED = Set.of(
             "addWatch",
             "addauth",

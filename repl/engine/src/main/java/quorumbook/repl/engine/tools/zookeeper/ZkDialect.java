@@ -16,7 +16,7 @@ final class ZkDialect {
 
     private ZkDialect() {}
 
-    /** @param notes receives a sentence for each change */
+    /** Replaces renamed commands and tutorial addresses, and passes a sentence about each change to {@code notes}. */
     static List<String> translate(List<String> typed, String ensemble, Consumer<String> notes) {
         List<String> words = new ArrayList<>(typed);
         if (words.size() > 1 && List.of("connect", "-server").contains(words.get(0))) {

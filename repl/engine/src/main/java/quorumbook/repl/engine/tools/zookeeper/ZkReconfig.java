@@ -22,7 +22,8 @@ record ZkReconfig(Bench bench) {
     int run(List<String> typed, Shell shell) throws InterruptedException {
         Cluster cluster = bench.cluster();
         List<String> words = ReconfigArguments.of(cluster).translate(typed);
-        // A script runs faster than a person types, so a new server may not have caught up yet. Wait for it.
+        // A script runs faster than a person types, so a new server may not have synced with the leader yet. Wait for
+        // that.
         NodeId leader = MembersProbe.await(cluster)
                 .observation()
                 .leader()

@@ -67,8 +67,8 @@ final class ZkSession implements AutoCloseable {
     }
 
     /**
-     * Waits until a server answers a request, and returns whether that happened in time. If its server has stopped, the client first has to
-     * connect to another one. Returns true at once if the session has ended.
+     * Waits until a server answers a request, and returns whether that happened in time. If the client's server has stopped, the client
+     * first has to connect to another server. Returns true at once if the session has ended.
      */
     boolean awaitResponse(Duration timeout) throws InterruptedException {
         return Eventually.holds(timeout, () -> !isAlive() || serverResponds());
@@ -95,8 +95,8 @@ final class ZkSession implements AutoCloseable {
     }
 
     /**
-     * Closes the session, which deletes its ephemeral znodes at once, and returns whether a server confirmed that in time. If none did, the
-     * session and its znodes may remain until the session timeout.
+     * Closes the session, which deletes its ephemeral znodes at once, and returns whether a server confirmed that in time. Without a
+     * confirmation, the session and its znodes may remain until the session timeout.
      */
     boolean end(Duration timeout) throws InterruptedException {
         closed = true;

@@ -66,7 +66,7 @@ public final class ZkTool implements AutoCloseable {
         return this;
     }
 
-    /** Sends later commands to this ensemble, and closes a session with any other. Does not wait for a connection. */
+    /** Sends later commands to this ensemble, and closes any session with a different ensemble. Does not wait for a connection. */
     public void connect(String connectString) {
         if (!connectString.equals(addresses)) {
             disconnect();
@@ -144,7 +144,7 @@ public final class ZkTool implements AutoCloseable {
 
     /**
      * Runs one line, given without the word {@code zk}, as zkCli would. Returns 0 on success, {@link #UNANSWERED} if no server answered,
-     * and otherwise 1. An error on standard error counts as a failure, although zkCli itself returns 0 for many of those.
+     * and otherwise 1. An error on standard error counts as a failure, although zkCli itself returns 0 for many such errors.
      *
      * @throws InterruptedException if the thread is interrupted, which is how a command is stopped
      */
@@ -326,7 +326,7 @@ public final class ZkTool implements AutoCloseable {
             }
             boolean watchesExistence = words.get(0).equals("stat") && words.contains("-w");
             if (watchesExistence && e.getCause() instanceof KeeperException.NoNodeException) {
-                // The watch is set, so the command has done what it was typed for.
+                // stat -w sets the watch even if the znode does not exist, so the command has succeeded.
                 output.out(e.getMessage() + "\n");
                 return 0;
             }
@@ -368,7 +368,7 @@ public final class ZkTool implements AutoCloseable {
         return statusWithoutAnswer(tried);
     }
 
-    /** No answer is an ordinary failure if the learner chose other servers than the exercise's. */
+    /** The exit status when no server answered. It is an ordinary failure if the learner chose servers other than the exercise's. */
     private int statusWithoutAnswer(ZkSession tried) {
         return List.of(addresses, sessionAddresses).contains(tried.addresses()) ? UNANSWERED : FAILED;
     }
