@@ -29,16 +29,18 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
             Parser.builder().extensions(List.of(TablesExtension.create())).build();
 
     /**
-     * @param names the id and the titles
-     * @param passages the translated ones and then the English ones, because a learner may know only the English term
+     * The searchable text of one lesson.
+     *
+     * @param names the lesson's id and titles
+     * @param passages the translated passages, then the English passages, because a learner may know only the English term
      */
     public record Document(String id, String title, String names, List<Passage> passages) {}
 
     /**
      * A paragraph, heading, list, table, caption or example as plain text.
      *
-     * @param part where the prompt shows it, counted from 1
-     * @param section the number of second-level headings up to it
+     * @param part the lesson's step (the portion that the prompt shows at once) that contains the passage, counted from 1
+     * @param section the number of second-level headings up to the passage
      */
     public record Passage(int part, int section, String text) {}
 
@@ -58,7 +60,7 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
             String text,
             List<String> lessons) {}
 
-    /** The prompt's regular expressions, for the browser. */
+    /** The regular expressions of the Java search, exported so that the search in the browser uses them too. */
     public record Patterns(String errorText, String errorName, String falseTerms) {}
 
     public static SearchIndex of(CourseContent content, Translator language) {
@@ -138,7 +140,7 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
                 : "";
     }
 
-    /** The library's text renderer would put code in quotation marks. */
+    /** The node's plain text. The Markdown library's text renderer is not used, because it puts code in quotation marks. */
     private static String text(Node node) {
         if (node instanceof Text text) {
             return text.getLiteral();

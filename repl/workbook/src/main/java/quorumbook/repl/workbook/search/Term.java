@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * One search term of a query.
  *
- * @param spellings normalized; a text contains the term if it contains one of them
+ * @param spellings the term's normalized spellings; a text contains the term if it contains any spelling
  * @param lessons the ids of the lessons that teach the term, best first
  */
 record Term(List<String> spellings, List<String> lessons) {
@@ -17,7 +17,7 @@ record Term(List<String> spellings, List<String> lessons) {
         this(List.of(spellings), List.of());
     }
 
-    /** In lower case, with a space for each punctuation mark, so that "exactly-once" equals "Exactly once". */
+    /** The text in lower case, with a space for each punctuation mark, so that "exactly-once" equals "Exactly once". */
     static String normalized(String text) {
         return PUNCTUATION.matcher(text.toLowerCase(Locale.ROOT)).replaceAll(" ");
     }
@@ -26,7 +26,7 @@ record Term(List<String> spellings, List<String> lessons) {
         return indexIn(normalized) >= 0;
     }
 
-    /** Latin letters match at the start of a word only: "lock" is in "locks", but not in "block". */
+    /** The index of a match, or -1. Latin letters match only at the start of a word: "lock" is in "locks", but not in "block". */
     int indexIn(String normalized) {
         for (String spelling : spellings) {
             for (int at = normalized.indexOf(spelling); at >= 0; at = normalized.indexOf(spelling, at + 1)) {
