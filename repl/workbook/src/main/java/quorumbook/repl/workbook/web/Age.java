@@ -1,4 +1,4 @@
 package quorumbook.repl.workbook.web;
 
-/** The age of an observation, in words. */
+/** How old an observation of the cluster is, as text for the live page. */
 public record Age(String text, boolean stale) {}

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
-/** Describes how old an observation was at the moment that the page shows. The text is empty for a fresh observation. */
+/** Describes how old an observation of the cluster was at {@code shownAt}. The text is empty for a fresh observation. */
 record Ages(Instant shownAt, StageView.Mode mode) {
     private static final long STALE_SECONDS = 3;
 

@@ -80,7 +80,7 @@ final class AttemptMonitor {
         return session.attemptNow().equals(Optional.of(attempt));
     }
 
-    /** Records what the workbook has already observed for the status line and for checks. */
+    /** Records the server states, workers and events that the workbook has already collected for its status line and for checks. */
     void pollWorkbook() {
         Optional<Observation> observation = observation();
         if (!observation.equals(lastObserved)) {
@@ -91,7 +91,8 @@ final class AttemptMonitor {
         History history = attempt.history();
         List<Event> events = history.events();
         if (events.size() > eventsRead) {
-            // Skip a check's own observations and votes, because they duplicate those that were recorded earlier.
+            // Skip the observations and votes in the history, because the pollers have already recorded the same
+            // information.
             events.subList(eventsRead, events.size()).stream()
                     .filter(event -> !(event instanceof Event.Observed || event instanceof Event.Voted))
                     .forEachOrdered(recording::happened);
@@ -111,7 +112,7 @@ final class AttemptMonitor {
     }
 
     void pollWatches() {
-        // The learner configures these servers, and need not allow any four-letter word but srvr.
+        // The learner configures these servers, and may have disabled every ZooKeeper four-letter command except srvr.
         if (cluster().spec() instanceof HandInstalled) {
             return;
         }

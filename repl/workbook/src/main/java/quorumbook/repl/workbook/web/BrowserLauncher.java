@@ -62,8 +62,8 @@ public final class BrowserLauncher {
     }
 
     /**
-     * The folder for the redirect file. On Linux it is the home folder, because a Snap browser, as on Ubuntu, has its own /tmp and cannot
-     * read hidden folders.
+     * The folder for the redirect file. On Linux it is the home folder, because a browser that is installed as a Snap package, as on
+     * Ubuntu, has its own /tmp and cannot read hidden folders.
      */
     private Path folder() {
         Path home = Path.of(environment.getOrDefault("HOME", ""));
@@ -74,7 +74,7 @@ public final class BrowserLauncher {
 
     private static boolean start(List<String> command) {
         try {
-            // The browser belongs to the user, so it is not ended with the workbook.
+            // The browser belongs to the user, so it keeps running when the workbook exits.
             new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -121,7 +121,7 @@ public final class BrowserLauncher {
                 .toList();
     }
 
-    /** The path of a program may have spaces and no quotes, as "Program Files" often has. */
+    /** Splits a command into words. The path of an existing file stays whole, because it may have unquoted spaces ("Program Files"). */
     private static List<String> words(String command) {
         try {
             return new File(command).isFile() ? List.of(command) : ShellWords.of(command);

@@ -18,7 +18,7 @@ public record Caption(Kind kind, String text, int times) {
         return new Caption(kind, text, times + more);
     }
 
-    /** Each kind has a symbol, so that colour is not the only difference. */
+    /** The kind of an event. Each kind has a symbol, so that colour is not the only difference. */
     public enum Kind {
         FAULT("✕"),
         REPAIR("+"),

@@ -8,12 +8,12 @@ import quorumbook.repl.page.failure.FailedCheck;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
- * The check that is running, or else the last one.
+ * The data for the live page's panel that shows the running check, or else the last check.
  *
  * @param passed the claims that the running check has passed so far
  * @param result empty until the first check has ended
- * @param isOlder whether another check has begun since, the program has changed, or the learner has acted on the cluster
- * @param entry the id of the transcript's entry that has the result
+ * @param isOlder whether the result is outdated: another check has begun, the program has changed, or the learner has used the cluster
+ * @param entry the id of the entry in the page's transcript that has the result
  */
 public record CheckPanel(
         List<String> passed,
@@ -49,7 +49,7 @@ public record CheckPanel(
         return result.filter(check -> !check.outcome().equals("pass"));
     }
 
-    /** Whether the list of checks is shown instead of that entry's output. */
+    /** Whether the page shows the list of claims instead of the output of {@code candidate}. */
     public boolean replaces(Transcript.Entry candidate) {
         return candidate.id() == entry && listed().isPresent();
     }

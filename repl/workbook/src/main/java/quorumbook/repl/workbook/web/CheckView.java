@@ -22,14 +22,14 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.failure.FailedCheck;
 import quorumbook.repl.page.timeline.FailureDetails;
 
-/** The last check, with a link from each failed claim to its frame. */
+/** The result of the last check on the live page. A failed claim links to the frame (the recorded cluster state) in which it failed. */
 public record CheckView(String outcome, String summary, List<Span> progress, List<Claim> claims, int skipped) {
     /**
      * One claim of the check.
      *
-     * @param details label and text, such as "expected" and what was expected
-     * @param frame the frame in which it failed, if that frame is still retained
-     * @param hasCase whether the page's failing case belongs to this claim
+     * @param details pairs of a label and a text, such as "expected" and the expected value
+     * @param frame the id of the frame in which the claim failed, if that frame is still retained
+     * @param hasCase whether the failing fault-search case that the page shows belongs to this claim
      */
     public record Claim(
             String outcome,
@@ -54,8 +54,8 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
     }
 
     /**
-     * @param ended when the check ended, for a failure that names no event
-     * @param withCase the check whose failing case the page has
+     * @param ended when the check ended; used as the time of a failure that names no event
+     * @param withCase the check whose failing fault-search case the page shows
      */
     static CheckView of(
             ComparedReport result,

@@ -7,10 +7,10 @@ import java.util.Set;
 import quorumbook.labs.kit.RunningSystem;
 
 /**
- * All that was known of the cluster at one time. A part is empty until it is first observed.
+ * All that was known of the cluster at one time. An optional component is empty until its first observation.
  *
  * @param minInSync each topic's {@code min.insync.replicas}
- * @param showsZxids false in a lesson whose reader has not learned of zxids and epochs yet
+ * @param showsZxids false in a lesson that comes before zxids and epochs are taught
  */
 record ClusterState(
         Seen<List<ServerState>> servers,
@@ -24,7 +24,7 @@ record ClusterState(
         Map<String, Integer> minInSync,
         boolean showsZxids) {
 
-    /** Whether the two differ at most in when they were observed. */
+    /** Whether the two states are equal, ignoring the times of their observations. */
     boolean hasSameValues(ClusterState other) {
         return values().equals(other.values());
     }

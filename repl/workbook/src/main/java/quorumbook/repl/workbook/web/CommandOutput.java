@@ -12,7 +12,7 @@ import quorumbook.repl.page.look.TextStyle;
 final class CommandOutput {
     static final int MAX_LINES = 500;
     private static final int MAX_LINE_LENGTH = 1000;
-    /** While a command floods its output, only this many lines are shown. Rendering more would keep the browser too busy for Stop. */
+    /** The lines shown while a command prints very much. With more lines, the browser would be too busy to react to the Stop button. */
     private static final int LINES_WHILE_FLOODING = 40;
 
     private final List<OutputLine> lines = new ArrayList<>();

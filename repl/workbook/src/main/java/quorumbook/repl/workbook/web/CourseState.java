@@ -15,9 +15,9 @@ import quorumbook.repl.workbook.html.LessonLinks;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
- * The state of the course that the page shows. Only an input can change it, so it is read after each input.
+ * The state of the course that the live page shows. Only an input can change this state, so it is read after each input.
  *
- * @param offered the input that Enter would run or fill in at the terminal, or empty
+ * @param offered the suggested next input, which Enter on an empty line would run or fill in at the terminal; may be empty
  * @param isSolved whether the open exercise has ever passed
  * @param hasQuiz whether the open lesson has questions that may be asked now
  */
@@ -60,7 +60,7 @@ public record CourseState(
                 workbook.classroom().isInClass());
     }
 
-    /** Offers the check where the terminal would offer the failing case or the editor, because the page already shows both. */
+    /** Suggests the check instead of {@code /web} or {@code /edit}, because the page already shows the failure and the editor. */
     private static String inPage(String offered, OpenLesson lesson) {
         boolean hasBegun = lesson.session().lastResult().isPresent()
                 || lesson.program().filter(LearnerProgram::hasOwnCode).isPresent();

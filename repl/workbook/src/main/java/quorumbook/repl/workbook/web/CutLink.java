@@ -8,7 +8,7 @@ import quorumbook.labs.cluster.Proof;
 /** A link between two servers that a fault has cut. */
 record CutLink(NodeId one, NodeId other) {
 
-    /** The link that the proof's action has cut, if any. */
+    /** The link that a fault has cut, if any, taken from the proof that the fault took effect. */
     static Optional<CutLink> of(Proof proof) {
         return LinkVerb.peer(proof).map(other -> new CutLink(proof.node(), other));
     }

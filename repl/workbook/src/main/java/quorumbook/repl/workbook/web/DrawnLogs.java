@@ -8,15 +8,18 @@ import java.util.TreeMap;
 import quorumbook.labs.observe.replica.LogGrid;
 
 /**
- * The Kafka records that the page draws, by partition.
+ * The Kafka records that the live page draws, by partition.
  *
- * @param followed the partition that is shown until the learner chooses one; may be empty
+ * @param followed the partition that is shown until the learner chooses a partition; may be empty
  */
 record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, String followed) {
     static final DrawnLogs NONE = new DrawnLogs(Map.of(), Map.of(), "");
-    /** Keeps the view from jumping between partitions that are written all the time. */
+    /** The view stays on a partition that has changed within this time, so that it does not jump between busy partitions. */
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
-    /** Prefers a partition whose replicas differ: a restarted broker changes many, and the one that loses records matters most. */
+    /**
+     * A change counts as this much newer if the partition's replicas differ. A restarted broker changes many partitions, and a partition
+     * that loses records matters most.
+     */
     private static final Duration PRIORITY_OF_DIFFERENCES = Duration.ofSeconds(15);
 
     DrawnLogs updated(Map<String, LogGrid> now, Instant at) {

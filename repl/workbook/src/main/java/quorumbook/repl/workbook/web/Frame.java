@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * One step of the attempt that the page can show.
+ * The state of the cluster at one time of an attempt, for the live page. The learner can step back through the frames.
  *
- * @param id grows with each frame of a recording
- * @param captions what changed; empty if only counters did
+ * @param id increases with each frame of an attempt
+ * @param captions descriptions of what changed; empty if only values such as offsets or zxids changed
  */
 record Frame(long id, Instant at, List<Caption> captions, ClusterState state) {
-    /** Whether a fault, a vote, a change of roles or a check happened in it. */
+    /** Whether a fault, a repair, a vote, a role change or a check happened in this frame, and not only changes of data. */
     boolean isKey() {
         return captions.stream().anyMatch(caption -> caption.kind() != Caption.Kind.DATA);
     }
 
-    /** Whether both have the same changes of data, however many times. */
+    /** Whether this frame has only changes of data, and {@code other} has the same captions. The captions' counts are ignored. */
     boolean repeats(Frame other) {
         return !isKey() && texts().equals(other.texts());
     }
@@ -25,7 +25,7 @@ record Frame(long id, Instant at, List<Caption> captions, ClusterState state) {
         return captions.stream().map(Caption::text).toList();
     }
 
-    /** This frame, with the counts of a frame that {@link #repeats} it added. */
+    /** A copy of this frame, in which each caption's count is increased by its count in {@code repetition}. */
     Frame plus(Frame repetition) {
         List<Caption> sums = IntStream.range(0, captions.size())
                 .mapToObj(index ->

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The past frames of an attempt, in bounded memory. Not thread-safe. */
+/** Stores a limited number of an attempt's frames (past cluster states, with captions that say what changed). Not thread-safe. */
 final class FrameBuffer {
     static final int CAPACITY = 500;
     private static final int MAX_CAPTIONS = 12;
@@ -17,7 +17,7 @@ final class FrameBuffer {
     private final List<Frame> frames = new ArrayList<>();
     private long nextId = 1;
 
-    /** Adds a frame, unless nothing changed. A frame that repeats the last one too soon only increases that frame's counts. */
+    /** Adds a frame, unless nothing changed. If it repeats the last frame too soon, only that frame's caption counts increase. */
     void add(Instant at, List<Caption> captions, ClusterState state) {
         Frame frame =
                 new Frame(nextId, at, captions.stream().limit(MAX_CAPTIONS).toList(), state);
@@ -35,8 +35,7 @@ final class FrameBuffer {
         nextId++;
         frames.add(frame);
         if (frames.size() > CAPACITY) {
-            // Evict the oldest frame that is not a key frame, but only from the older half, so that recent frames
-            // remain.
+            // Evict the oldest frame without a major event, but only from the older half, so that recent frames remain.
             frames.remove(IntStream.range(0, CAPACITY / 2)
                     .filter(index -> !frames.get(index).isKey())
                     .findFirst()
@@ -44,7 +43,7 @@ final class FrameBuffer {
         }
     }
 
-    /** Replaces a caption if it is the latest one about its subject, which is its first word. Returns whether it was replaced. */
+    /** Replaces {@code old} if it is the latest caption that begins with its first word (a server's name). Returns whether it did. */
     boolean replaceLatest(Caption old, Caption better) {
         String subject = old.text().substring(0, old.text().indexOf(' ') + 1);
         for (int at = frames.size() - 1; at >= 0; at--) {
@@ -64,7 +63,7 @@ final class FrameBuffer {
         frames.replaceAll(frame -> frame.at().isAfter(at) ? frame.without(caption) : frame);
     }
 
-    /** The state of the last frame at or before that time, or else of the first frame. */
+    /** The state of the last frame at or before {@code at}, or else of the first frame. */
     Optional<ClusterState> stateAt(Instant at) {
         return frames.stream()
                 .reduce((earlier, later) -> later.at().isAfter(at) ? earlier : later)

@@ -10,7 +10,7 @@ import quorumbook.labs.text.Texts;
  * @param minimum empty until a broker has described the topic, and in a recorded run
  */
 public record IsrMargin(Level level, int inSync, Optional<Integer> minimum, String words) {
-    /** From the worst to the best. */
+    /** The levels of risk, from the worst to the best. */
     public enum Level {
         NO_LEADER,
         BELOW,

@@ -18,7 +18,7 @@ import quorumbook.labs.observe.PartitionLook;
 import quorumbook.labs.observe.replica.Discard;
 import quorumbook.repl.attempt.SessionReplicas;
 
-/** Asks the brokers for partitions, their minimum ISR and committed offsets. It only reads, and joins no group. */
+/** Queries the brokers for partitions, their minimum ISR and committed offsets. It only reads, and joins no consumer group. */
 final class KafkaPoller {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final Duration READING_BUDGET = Duration.ofMillis(200);
@@ -73,7 +73,8 @@ final class KafkaPoller {
         }
         Instant requestedAt = Instant.now();
         Admin client = admin();
-        // Asking for a group that does not exist would create the topic __consumer_offsets.
+        // List the groups first, because querying a group that does not exist would create the topic
+        // __consumer_offsets.
         List<String> groups = client.listGroups().all().get().stream()
                 .map(GroupListing::groupId)
                 .sorted()
@@ -120,7 +121,7 @@ final class KafkaPoller {
 
     /** Closes the connections to the brokers. The next poll opens new ones. */
     synchronized void disconnect() {
-        // With a timeout of zero, close waits for the client's thread without a limit.
+        // The timeout is not zero, because close would then wait for the client's thread without a limit.
         admin.ifPresent(client -> client.close(Duration.ofMillis(200)));
         admin = Optional.empty();
     }

@@ -9,7 +9,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.ComparedReport;
 import quorumbook.repl.page.failure.FailurePage;
 
-/** Holds the page of the last check's failure, with the source as it was at that check. Thread-safe. */
+/** Holds the HTML page that explains the last check's failure, with the learner's source as it was at that check. Thread-safe. */
 public final class LastFailure {
     private @Nullable Report report;
     private Optional<FailurePage> page = Optional.empty();
@@ -22,7 +22,7 @@ public final class LastFailure {
         session.latestReport().ifPresent(latest -> set(latest, build(session)));
     }
 
-    /** Empty unless the last check has failed, and has steps to show. */
+    /** Builds the page. Empty unless the last check has failed, and the failure has recorded events that the page can show. */
     public static Optional<FailurePage> build(AttemptSession session) {
         try {
             return session.latestReport()

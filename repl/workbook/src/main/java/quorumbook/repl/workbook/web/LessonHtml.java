@@ -59,7 +59,7 @@ final class LessonHtml {
         return lastHtml;
     }
 
-    /** The buttons that are visible beside a block. An exercise's buttons appear only from the step that has the task. */
+    /** The labels of the buttons beside a block, by command. An exercise's buttons appear from the lesson's step that has the task. */
     private static Map<String, String> buttonsBeside(Block block, Lesson lesson) {
         Optional<Step> task = Step.of(lesson).stream()
                 .filter(step -> step.blocks().stream().anyMatch(Block.CheckHints.class::isInstance))
@@ -70,7 +70,7 @@ final class LessonHtml {
         return block.line() >= task.get().blocks().get(0).line() ? PageWording.TASK_BUTTONS : Map.of();
     }
 
-    /** Wraps the section "Try your program" in its own element, so that the main button leads to the end of the task above it. */
+    /** Renders prose. "Try your program" gets its own element, so that the page's main button scrolls to the end of the task above it. */
     private static String proseHtml(Block.Prose prose, Markdown markdown) {
         String text = prose.markdown();
         int end = LinesToTry.start(prose);

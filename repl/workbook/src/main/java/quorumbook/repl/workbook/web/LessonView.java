@@ -18,18 +18,20 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.Markdown;
 
 /**
- * The lesson as far as it has been read, with the output of its examples and predictions. The later parts are left out, because they
- * discuss results that the learner has yet to predict.
+ * The lesson on the live page as far as it has been read, with the output of its examples and predictions. A lesson is read in steps, and
+ * the later steps are left out, because they discuss results that the learner has yet to predict.
  *
  * @param attempt identifies the lesson and its seed
- * @param step counted from 0
- * @param offered the example or prediction that Enter would continue with
+ * @param step the current step, counted from 0
+ * @param offered the example or prediction that the workbook suggests next
  */
 public record LessonView(String attempt, int step, int steps, List<List<Item>> parts, Optional<Item> offered) {
     /**
-     * @param slot the id of its element
+     * One block of the lesson.
+     *
+     * @param slot the id of the block's HTML element
      * @param html already escaped
-     * @param entry its last run
+     * @param entry the transcript entry of the block's last run
      */
     public record Item(
             String slot, String html, boolean isExample, Optional<Field> field, Optional<Transcript.Entry> entry) {}
@@ -38,10 +40,10 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
      * The input field of a prediction.
      *
      * @param choices empty if the answer is typed
-     * @param answer empty until one is locked in
+     * @param answer empty until the learner has locked in an answer
      * @param result what the last check measured
      * @param isNamed whether the lesson's text or a verdict refers to the question by its id
-     * @param isWrong whether the last check has found this same answer wrong
+     * @param isWrong whether the last check has judged {@code answer} as wrong
      */
     public record Field(
             String question,
@@ -80,7 +82,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 blockFor(workbook, offered).map(item));
     }
 
-    /** The example's HTML as it was last run. The learner may have changed the example, and its output belongs to that text. */
+    /** The example's HTML as it was last run, because the learner may have edited the example, and the output must match the text. */
     private static Optional<String> asItRan(Block block, Transcript.@Nullable Entry entry) {
         return block instanceof Block.Run run && entry != null
                 ? Optional.of(Markdown.codeLines(run.language().word(), entry.input()))
@@ -95,12 +97,12 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 : Stream.of(block);
     }
 
-    /** Identifies the attempt and step. A click sends it back, so that it cannot act on a different step than the page showed. */
+    /** Identifies the attempt and step. The page sends this value with each click, so that a click on an outdated page is refused. */
     public String place() {
         return attempt + "/" + step;
     }
 
-    /** Whether Next would show text that follows a question without an answer. */
+    /** Whether the Next button would reveal the text after a prediction that the learner has not answered. */
     public boolean nextSkipsPrediction() {
         return step == parts.size() - 1
                 && step < steps - 1
@@ -131,7 +133,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 .findFirst();
     }
 
-    /** The coming example that has this text, or the prediction that it answers. */
+    /** The upcoming example whose text is {@code input}, or the prediction that {@code input} answers. */
     static Optional<Block> blockFor(Workbook workbook, String input) {
         OpenLesson lesson = workbook.lesson();
         return Stream.<Block>concat(

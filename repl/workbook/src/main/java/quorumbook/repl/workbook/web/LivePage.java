@@ -31,7 +31,7 @@ import quorumbook.repl.page.timeline.Timeline;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.Markdown;
 
-/** Serves the page of {@code /web} on loopback. */
+/** Serves the live page, which the command {@code /web} opens in a browser, on the loopback interface. */
 public final class LivePage implements AutoCloseable {
     private static final int MAX_DOWNLOAD_BYTES = 16 << 20;
     private static final int MAX_PORT = 65_535;
@@ -64,7 +64,7 @@ public final class LivePage implements AutoCloseable {
         }
     }
 
-    /** @param source the option or variable that has this text, for the message of an {@link IllegalArgumentException} */
+    /** Parses a port. {@code source} names the option or variable that gave the text, for the error message. */
     public static int port(String source, String text) {
         if (!text.matches("[1-9]\\d{0,4}") || Integer.parseInt(text) > MAX_PORT) {
             throw new IllegalArgumentException(
@@ -74,9 +74,9 @@ public final class LivePage implements AutoCloseable {
     }
 
     /**
-     * Call it on the prompt's thread.
+     * Starts the server. Call it on the prompt's thread.
      *
-     * @param port 0 for any that is free
+     * @param port 0 for any free port
      * @throws IllegalArgumentException with a message for the learner, if the port cannot be used
      */
     public static LivePage start(Workbook workbook, RemoteCommands commands, Conversation conversation, int port)
@@ -95,7 +95,7 @@ public final class LivePage implements AutoCloseable {
         }
     }
 
-    /** Call it before {@link #close}, so that the page does not ask the learner to restart Quorumbook. */
+    /** Call this before {@link #close} if the workbook keeps running, so that the page does not ask the learner to restart Quorumbook. */
     public void noteThatWorkbookContinues() {
         updates.announceEndOfPage();
     }
@@ -186,7 +186,7 @@ public final class LivePage implements AutoCloseable {
                         shown -> request.html(html.apply(shown.page())), () -> request.status(HttpStatus.NOT_FOUND));
     }
 
-    /** Sends the frame with the parameter {@code id}, or the state at this moment if there is none. */
+    /** Sends the past cluster state that the query parameter {@code id} selects, or the current state if that parameter is missing. */
     private void sendFrame(Context request) {
         String id = request.queryParam("id");
         Optional<StageView> stage = monitor.attempt().flatMap(attempt -> {
