@@ -6,19 +6,17 @@ import java.util.regex.Pattern;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.look.TextStyle;
 
-/** A piece of what a command has shown, already translated. */
+/** One element of a command's output on the live page, already translated. */
 public sealed interface OutputLine {
     /**
-     * @param indent the column at which it continues if it is wrapped
-     * @param isAligned whether it needs a font of fixed width
+     * @param indent the column at which the line continues if it is wrapped
+     * @param isAligned whether the line needs a monospace font
      * @param download the address of the file that the line is about
      */
     record Text(List<Piece> pieces, int indent, boolean isAligned, Optional<String> download) implements OutputLine {
         private static final Pattern COLUMN_GAP = Pattern.compile("\\S(?:\t| {2,}+(?=\\S))");
 
-        /**
-         * Whether a tool printed this line in columns. A description of a topic or a partition is excluded, as its end must stay visible.
-         */
+        /** Whether a tool printed this line in columns. Kafka's "Topic: " lines do not count, because their ends must stay visible. */
         public boolean isTableRow() {
             if (!isAligned || indent > 0 || pieces.size() != 1) {
                 return false;
@@ -38,7 +36,7 @@ public sealed interface OutputLine {
     record Code(String html) implements OutputLine {}
 
     /**
-     * @param html of each option, already escaped
+     * @param html the text of each option of a quiz question, already escaped
      * @param choice empty until the question is answered
      */
     record Options(List<String> html, Optional<Part.Choice> choice) implements OutputLine {

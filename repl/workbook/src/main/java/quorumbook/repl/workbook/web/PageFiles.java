@@ -10,7 +10,7 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.EditedFile;
 import quorumbook.repl.workbook.program.PlainFile;
 
-/** The files that commands have made available to the page. A request names one by its key, never by a path. Thread-safe. */
+/** The files that commands have made available to the live page. A request names a file by its key, never by a path. Thread-safe. */
 final class PageFiles {
     private final Map<String, EditedFile> editable = new HashMap<>();
     private final Map<String, Path> downloads = new HashMap<>();
@@ -18,7 +18,7 @@ final class PageFiles {
     private int requests;
 
     /**
-     * @param request counts the uses of {@code /edit}, so that the page notices each one
+     * @param request counts the uses of {@code /edit}, so that the page notices every use
      * @param key the file's key, which for a program is the exercise's id
      */
     record Opened(int request, AttemptSession session, String key, int line) {}
@@ -34,7 +34,7 @@ final class PageFiles {
         opened = Optional.of(new Opened(++requests, workbook.session(), key, line));
     }
 
-    /** What {@code /edit} opened last in that attempt. */
+    /** The file that {@code /edit} opened last, if that happened in this attempt session. */
     synchronized Optional<Opened> opened(AttemptSession session) {
         return opened.filter(last -> last.session().equals(session));
     }

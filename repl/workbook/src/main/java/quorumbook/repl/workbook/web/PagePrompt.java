@@ -18,13 +18,13 @@ import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.LessonLinks;
 
-/** Records each input for the page, and lets the page's threads use the conversation between inputs. */
+/** Records each input for the live page, and lets the page's threads use the {@link Conversation} (the prompt's state) between inputs. */
 final class PagePrompt {
     private final Workbook workbook;
     private final Conversation conversation;
     private final Transcript transcript;
     private final LessonLinks links;
-    /** The prompt's thread holds it during an input, because neither the conversation nor the progress is thread-safe. */
+    /** The prompt's thread holds this lock during an input, because the conversation and the learner's progress are not thread-safe. */
     private final ReentrantLock lock = new ReentrantLock();
 
     private final AtomicLong turn = new AtomicLong();
@@ -108,13 +108,15 @@ final class PagePrompt {
         if (result == Turn.DONE
                 && block.orElse(null) instanceof Block.Run example
                 && !example.source().strip().equals(text)) {
-            // The learner's version takes the place of the example, which is not offered again.
+            // The learner has run an edited version of the example, so the original example is not suggested again.
             lesson.reading().skipExample(example);
         }
         return result;
     }
 
-    /** Whether a failed input is left for correction. Not for Java that threw, or several inputs: their effects would be repeated. */
+    /**
+     * Whether a failed input stays in the page's input field. Java that threw and multiple inputs do not, as their effects would repeat.
+     */
     private boolean isWorthCorrecting(String text, boolean wasSaved) {
         boolean isOneCommand =
                 Language.of(text) != Language.JAVA && conversation.inputs(text).size() == 1;
@@ -140,7 +142,7 @@ final class PagePrompt {
         }
     }
 
-    /** Makes Enter offer the check after the page's editor has saved the program, as it does after the terminal's editor. */
+    /** After the page's editor has saved the program, makes the check the suggested next input, as the terminal's editor does. */
     void programSaved() throws InterruptedException {
         Optional<CourseState> unused = ifIdle(idle -> {
             if (workbook.lesson().offer().take("/edit")) {

@@ -25,7 +25,7 @@ import quorumbook.repl.workbook.html.Markdown;
 /** Puts what the workbook shows into the page's transcript, and opens files in the page's editor. */
 record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcript, PageFiles files, LessonHtml html)
         implements MirroredScreen.Listener {
-    /** Each line of a job begins with its number. */
+    /** Matches the job number with which each output line of a background job begins. */
     private static final Pattern JOB_NUMBER = Pattern.compile("\\[\\d+] ");
 
     @Override
@@ -127,7 +127,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                         .map(pieces -> new OutputLine.Text(pieces, 0, true, Optional.empty()));
     }
 
-    /** The question labels for the output of a check or an answer. Other output keeps the ids, which are needed to type answers. */
+    /** The labels that replace question ids in the output of a check or prediction. Other output keeps the ids, for typing answers. */
     private QuestionNames questionNames() {
         String input = commands.running().orElse("");
         boolean isCheck = Command.in(input).equals(Optional.of(Command.CHECK));
@@ -140,7 +140,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
         return isCheck || isAnswer ? names : QuestionNames.NONE;
     }
 
-    /** Check ids are left out of the page, because its reader never has to type one. */
+    /** Whether the span is a check's id. The page leaves out these ids, because the learner never has to type them there. */
     private boolean isCheckId(Span span) {
         return span.tone() == Tone.FAINT
                 && workbook.session().latestReport().stream()

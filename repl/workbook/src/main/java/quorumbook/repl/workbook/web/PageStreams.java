@@ -8,7 +8,10 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.repl.net.http.PageUpdates;
 import quorumbook.repl.net.http.Secrets;
 
-/** The event streams of the open tabs. Each ends with an event that says whether the page or the workbook ended, even on a signal. */
+/**
+ * The event streams of the open browser tabs. A stream's last event says whether only the page or the whole workbook has stopped. That
+ * event is sent even if an operating system signal stops the JVM.
+ */
 final class PageStreams implements AutoCloseable {
     private static final Duration UPDATE_GAP = Duration.ofMillis(60);
     private static final Duration LAST_EVENT_TIMEOUT = Duration.ofSeconds(1);
@@ -18,7 +21,7 @@ final class PageStreams implements AutoCloseable {
     private final AtomicInteger open = new AtomicInteger();
     private volatile boolean endsWithWorkbook;
 
-    /** See {@link PageView#identity}. */
+    /** A random secret, by which the page distinguishes this server from a later server on the same port. */
     String identity() {
         return identity;
     }

@@ -13,14 +13,14 @@ import quorumbook.repl.workbook.Workbook;
 /**
  * The data for the templates of the live page.
  *
- * @param identity a secret that the page never sends; it lets the page distinguish this server from a later one on the same port
- * @param view the layout that suits this step: "lesson", "code" or "cluster"
+ * @param identity a secret that the page never sends; it lets the page distinguish this server from a later server on the same port
+ * @param view the layout that suits the lesson's current step: "lesson", "code" or "cluster"
  * @param jobs the command of each running job, by its number
  * @param check empty in a lesson without an exercise
  * @param failure the id of the failing case that the page can show; empty if there is none
- * @param attempt the id that a click on a server sends back; 0 without servers
- * @param frames the ids of the retained frames, separated by commas
- * @param placeholder the text that is shown if there is no {@link StageView}
+ * @param attempt the attempt's id, which the page sends back with a click on a server; 0 without servers
+ * @param frames the ids of the retained past cluster states, separated by commas
+ * @param placeholder the text that is shown if there is no drawing of the cluster ({@code stage})
  */
 public record PageView(
         String identity,
@@ -42,7 +42,7 @@ public record PageView(
         Optional<StageView> stage,
         String placeholder) {
 
-    /** The whole page, with what only its head needs. */
+    /** The whole HTML document: the page, and the values that only the {@code <head>} element needs. */
     public record Document(PageView page, List<String> languages, String nonce, String importMap) {}
 
     /**
@@ -52,7 +52,8 @@ public record PageView(
     public record Editor(String file, int request, int line) {}
 
     static PageView of(String identity, SentParts sent, WorkbookMonitor monitor, PageScreen screen, PagePrompt prompt) {
-        // The prompt is read first: once it is idle, the offer and the lesson are those after its last input.
+        // Read the prompt's state first. If the prompt is idle, the course and the lesson that are read next reflect
+        // its last input.
         PromptView promptView = PromptView.of(screen, prompt);
         CourseState course = prompt.course();
         Workbook workbook = monitor.workbook();
@@ -96,7 +97,7 @@ public record PageView(
         return view.equals("cluster");
     }
 
-    /** The label of the main button, which does what Enter would do in the terminal. */
+    /** The label of the main button, which runs the suggested next input, as Enter on an empty line does in the terminal. */
     public String mainLabel() {
         if (prompt.isInQuiz()) {
             return prompt.activity().flatMap(Transcript.Activity::options).isPresent()

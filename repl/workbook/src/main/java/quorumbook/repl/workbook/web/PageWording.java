@@ -26,19 +26,19 @@ final class PageWording {
 
     private static final String FULL_STOPS = ".\\u3002";
 
-    /** A remark in parentheses that names the command for a field or the editor. */
+    /** Matches a remark in parentheses that names a command that the page replaces: {@code /predict}, {@code /edit} or {@code /web}. */
     private static final Pattern REMARK = Pattern.compile(
             " ?[(\\uFF08][^()\\uFF08\\uFF09]*`/(?:predict[^`]*|edit|web)`[^()\\uFF08\\uFF09]*[)\\uFF09]");
 
-    /** A sentence that begins with the command for the editor or for the page itself. */
+    /** Matches a sentence that begins with {@code /edit} or {@code /web}. */
     private static final Pattern SENTENCE =
             Pattern.compile("(?<=^|\\. |\\u3002)`/(?:edit|web)`[^" + FULL_STOPS + "]*[" + FULL_STOPS + "] ?");
 
     private PageWording() {}
 
     /**
-     * @param markdown in the current language
-     * @param buttons those that are beside that text
+     * @param markdown the lesson's text in the current language
+     * @param buttons the labels of the buttons beside that text, by their commands
      */
     static String of(String markdown, Map<String, String> buttons) {
         return Paragraphs.ofMarkdown(markdown, paragraph -> withoutTerminalCommands(withButtons(paragraph, buttons)));

@@ -9,7 +9,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.workbook.web.PartitionTable.Broker;
 import quorumbook.repl.workbook.web.PartitionTable.Cell;
 
-/** Says how many of the drawn partitions are in sync, and names the greatest risk. */
+/** Summarizes how many of the Kafka partitions on the live page are in sync, and names the greatest risk. */
 record PartitionSummary(Partitions partitions, Map<String, Integer> minInSync, List<Broker> brokers) {
     List<Cell> sentences() {
         return partitions.shown().isEmpty()

@@ -18,7 +18,7 @@ public record PartitionTable(List<Cell> summary, List<Broker> brokers, List<Row>
     /** @param style CSS classes */
     public record Cell(String text, String style) {}
 
-    /** @param isUnavailable whether it is down or paused, which the ISRs show only after a timeout */
+    /** @param isUnavailable whether the broker is down or paused, which the ISRs reflect only after a timeout */
     public record Broker(int id, boolean isUnavailable) {
         public String name() {
             return Partitions.broker(id);
@@ -47,7 +47,7 @@ public record PartitionTable(List<Cell> summary, List<Broker> brokers, List<Row>
                         .toList());
     }
 
-    /** With a single broker, leaders, epochs and the ISR are not informative, and the first lessons have not taught them. */
+    /** Whether there are several brokers. With one, leaders, epochs and the ISR are not informative, and are not taught yet. */
     public boolean hasReplication() {
         return brokers.size() > 1;
     }

@@ -11,9 +11,9 @@ import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.text.Texts;
 
 /**
- * The Kafka partitions that are drawn.
+ * The Kafka partitions that the live page draws.
  *
- * @param hidden how many more there are
+ * @param hidden the number of further partitions, which are not drawn
  */
 record Partitions(List<Partition> shown, int hidden) {
     static final int MAX_SHOWN = ReplicaWatch.MAX_PARTITIONS;
@@ -21,7 +21,7 @@ record Partitions(List<Partition> shown, int hidden) {
 
     /**
      * @param name as in {@code orders-0}
-     * @param longest the greatest log end so far; a scale that shrank would make a loss look like catching up
+     * @param longest the greatest log end offset so far; it scales the drawing, and if it shrank, lost records would look like catching up
      */
     record Partition(String name, OptionalInt leader, List<Replica> replicas, long longest) {
         String topic() {
@@ -53,7 +53,7 @@ record Partitions(List<Partition> shown, int hidden) {
     /** @param answered false if the offsets are those that the broker reported earlier */
     record Replica(int broker, boolean inSync, OptionalLong logEnd, OptionalLong highWatermark, boolean answered) {}
 
-    /** The partitions as they were seen now. A replica that did not answer keeps its last offsets. */
+    /** The partitions after a new observation. A replica that did not answer keeps its last offsets. */
     Partitions updated(List<PartitionSight> sights) {
         return new Partitions(
                 sights.stream().limit(MAX_SHOWN).map(this::partition).toList(), Math.max(0, sights.size() - MAX_SHOWN));

@@ -15,9 +15,9 @@ import quorumbook.repl.page.look.TextStyle;
 import quorumbook.repl.workbook.html.Markdown;
 
 /**
- * Translated text in one colour.
+ * A run of translated text in one colour, for the live page.
  *
- * @param isSuggestion whether a click copies it into the page's input
+ * @param isSuggestion whether the text is a command that a click copies into the page's input field
  */
 public record Piece(TextStyle textStyle, String text, boolean isSuggestion) {
     static final DisplayMode LOOK =
@@ -25,7 +25,8 @@ public record Piece(TextStyle textStyle, String text, boolean isSuggestion) {
     private static final Pattern HYPHENATED = Pattern.compile("(?<!\\p{Graph})[\\p{Graph}&&[^-]]*+-\\p{Graph}++");
 
     public Piece {
-        // Otherwise a template would translate the text a second time, and mistake an id such as "lost" for a word.
+        // Mark the text as final. Otherwise a template would translate it again, and mistake an id such as "lost" for a
+        // word.
         text = Texts.untranslated(text);
     }
 

@@ -23,9 +23,8 @@ import quorumbook.repl.workbook.program.ProgramFile.Saved;
 import quorumbook.repl.workbook.program.Starter;
 
 /**
- * Serves the page's editor: loading and saving a program, and the compiler's answers about its text. A request names an exercise or
- * a file that {@code /edit} has opened, and never a path. None of this goes through the prompt, so it
- * also works during a check.
+ * Serves the live page's editor: loading and saving a program, and its errors, completions and signatures. A request names an exercise or a
+ * file that {@code /edit} has opened, and never a path. These requests do not use the prompt, so they also work during a check.
  */
 record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
     record Loaded(String name, String path, String text, String version, int line) {}
@@ -86,7 +85,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
         }
     }
 
-    /** After a conflict, the parameter {@code keep} says which text wins. The other one is kept as a copy. */
+    /** Saves the text. After a conflict, the parameter {@code keep} selects "mine" or "file", and the other text is saved as a copy. */
     private static Object save(Context request, EditedFile file) throws Refusal {
         try {
             String text = text(request);
@@ -99,7 +98,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
             }
             boolean overwrites = "mine".equals(request.queryParam("keep"));
             String message = overwrites ? keepCopy(file, current.text()) : "";
-            // An equal text is no conflict: the page repeats a save whose reply was lost.
+            // A text that equals the file is not a conflict, because the page repeats a save whose reply was lost.
             String base = overwrites || current.text().equals(text)
                     ? current.version()
                     : String.valueOf(request.queryParam("version"));

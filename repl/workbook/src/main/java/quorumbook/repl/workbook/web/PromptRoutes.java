@@ -21,7 +21,7 @@ import quorumbook.repl.page.Suggestion;
 final class PromptRoutes {
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_QUOTED = 40;
-    /** These are refused, because the terminal echoes the text, and would interpret them as keys or escape sequences. */
+    /** Control characters are refused, because the terminal echoes the text, and would interpret them as keys or escape sequences. */
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\n\t]]");
 
     private final WorkbookMonitor monitor;
@@ -31,7 +31,9 @@ final class PromptRoutes {
     private Optional<Accepted> last = Optional.empty();
 
     /**
-     * @param rest what stays in the input: an unfinished text, or the lines that a program did not read
+     * The reply to an input.
+     *
+     * @param rest the text that stays in the page's input field: an unfinished text, or the lines that a program did not read
      */
     record Taken(boolean unfinished, String rest) {}
 
@@ -62,7 +64,7 @@ final class PromptRoutes {
         return text;
     }
 
-    /** Runs an input once. The same text with the same turn is a double click, or a request that the browser has repeated. */
+    /** Runs an input only once. The same text with the same {@code turn} (input counter) is a double click or a repeated request. */
     private synchronized Taken input(Context request, String text) throws Refusal, InterruptedException {
         String turn = Requests.parameter(request, "turn");
         if (last.isEmpty()
@@ -103,7 +105,7 @@ final class PromptRoutes {
         return new Taken(false, "");
     }
 
-    /** Gives the running input one line each time it asks. A line that it does not read never runs as a command. */
+    /** Passes the text line by line to the running command, as it asks for input. An unread line never runs as a command. */
     private Taken answer(String text) throws Refusal, InterruptedException {
         List<String> lines = text.isEmpty() ? List.of("") : text.lines().toList();
         int read = commands.answer(lines, HANDOVER_TIMEOUT);
@@ -114,7 +116,7 @@ final class PromptRoutes {
         return new Taken(false, String.join("\n", lines.subList(read, lines.size())));
     }
 
-    /** Completes the input. If there is no completion, or the cursor follows "(", the transcript explains what is at the cursor. */
+    /** Completes the input. If there is no completion, or the cursor follows "(", shows help for the code at the cursor instead. */
     private List<Suggestion> complete(Context request) throws IOException, Refusal, InterruptedException {
         String text = text(request);
         int cursor = Requests.cursor(request, text);
@@ -142,7 +144,7 @@ final class PromptRoutes {
         }
     }
 
-    /** The command is built from a known action and node name, never from the request's text. */
+    /** Runs a clicked action such as a kill. The command is built from a known action and node, never from the request's text. */
     private void actOnServer(Context request) throws Refusal {
         AttemptMonitor attempt = monitor.attempt()
                 .filter(each -> Long.toString(each.id()).equals(request.formParam("attempt")))

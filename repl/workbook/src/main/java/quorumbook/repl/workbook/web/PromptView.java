@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The transcript, and what the page's input is for at this moment.
+ * The transcript of the live page, and the state of its input field.
  *
  * @param activity empty while the prompt can take an input
- * @param question the prompt of the line that the running input is waiting for
+ * @param question the prompt text with which the running command asks for a line
  */
 public record PromptView(
         long turn,
@@ -18,7 +18,8 @@ public record PromptView(
         Optional<String> question,
         boolean isInQuiz) {
     static PromptView of(PageScreen screen, PagePrompt prompt) {
-        // Read the turn before the activity. Otherwise a new turn could appear to have ended before it has begun.
+        // Read the input counter (turn) before the activity. Otherwise a new input could appear to have ended before it
+        // has begun.
         long turn = prompt.turn();
         // The prompt counts as idle while the terminal's pager is open, because an input from the page closes the
         // pager.
@@ -66,7 +67,7 @@ public record PromptView(
         return activity.filter(Transcript.Activity::readsLines).isPresent();
     }
 
-    /** Whether the prompt is a real question, and not only a marker such as {@code >} of a program that reads lines. */
+    /** Whether {@link #question} is a real question, and not only a marker such as {@code >} of a program that reads lines. */
     public boolean hasQuestionText() {
         return question.filter(text -> !text.isBlank() && !text.strip().endsWith(">"))
                 .isPresent();
@@ -77,7 +78,7 @@ public record PromptView(
                 && activity.filter(Transcript.Activity::asksYesOrNo).isPresent();
     }
 
-    /** The options in that entry that a click can choose from now. */
+    /** The quiz options in {@code entry} that the learner can click now. */
     public Optional<OutputLine> openOptions(Transcript.Entry entry) {
         return activity.flatMap(Transcript.Activity::options).filter(any -> entry.state() == Transcript.State.RUNNING);
     }

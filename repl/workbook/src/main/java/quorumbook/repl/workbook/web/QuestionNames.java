@@ -9,19 +9,19 @@ import quorumbook.lessons.Lesson;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Span;
 
-/** Replaces question ids in messages by labels such as "Question 2". The page has a field for each question, so no id is typed. */
+/** Replaces question ids in messages by labels such as "Question 2". The live page has a field per question, so it needs no ids. */
 record QuestionNames(Map<String, String> labelsById) {
     static final QuestionNames NONE = new QuestionNames(Map.of());
 
     private static final Pattern LABEL = Pattern.compile("\\*\\*([^*\\d]+\\d+)[^*]*\\*\\*");
 
-    /** An id without a hyphen, such as "lost", may be an ordinary word of the message. */
+    /** Matches only ids with a hyphen, because an id such as "lost" may also be an ordinary word of the message. */
     private static final Pattern ID = Pattern.compile("(?<![\\w/-]|/predict )\\w++(?:-\\w++)++");
 
-    /** The first half of "the question Question 1". */
+    /** Matches the redundant "the question " in "the question Question 1", which the replacement of an id can produce. */
     private static final Pattern REPEATED_NOUN = Pattern.compile("(?i)(?:the )?(\\p{L}+) (?=\\1 \\d)");
 
-    /** @param lesson in the current language. A question keeps its id if it has no label, or if the text refers to it by its id. */
+    /** Reads the labels from a translated lesson. A question keeps its id if it has no label, or if the lesson's text uses the id. */
     static QuestionNames of(Lesson lesson) {
         Map<String, String> labels = new HashMap<>();
         for (Block.Predict question : lesson.predictions()) {

@@ -11,9 +11,12 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Role;
 import quorumbook.repl.page.timeline.Timeline;
 
-/** The cluster views of a stored history, oldest first, for a static page. A history has no znodes to draw. */
+/**
+ * Drawings of the cluster from a stored history, oldest first, for a static page. Each drawing shows one frame (the cluster's state at one
+ * time). A history has no znodes to draw.
+ */
 public record RecordedRun(List<StageView> stages, List<Input> inputs) {
-    /** @param frame the id of the first frame that shows it or its effects */
+    /** @param frame the id of the first frame that shows this typed input or its effects */
     public record Input(String text, long frame) {}
 
     public static RecordedRun of(History history) {
@@ -59,7 +62,7 @@ public record RecordedRun(List<StageView> stages, List<Input> inputs) {
                 inputs);
     }
 
-    /** The first frame, and those in which something happened. */
+    /** The first frame, and every frame in which something happened. */
     private static List<Frame> steps(Recording recording) {
         List<Frame> frames = recording.frames();
         return frames.stream()
@@ -78,7 +81,7 @@ public record RecordedRun(List<StageView> stages, List<Input> inputs) {
         }
     }
 
-    /** A server serves clients only after it has taken its leader's epoch. */
+    /** Gives the leader's epoch to each leader and follower, because a server serves clients only after it has adopted that epoch. */
     private static void noteEpoch(Event.Observed seen, Optional<String> epoch, Recording recording) {
         seen.observation().servers().stream()
                 .filter(server -> server.role() == Role.LEADER || server.role() == Role.FOLLOWER)
