@@ -27,7 +27,7 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.text.Texts;
 
-/** Combines what the pollers report about one attempt into the current state and the past frames. Thread-safe. */
+/** Combines what the pollers report about one attempt into the cluster's current state and its past states (frames). Thread-safe. */
 final class Recording {
     private final FrameBuffer frames = new FrameBuffer();
     private final Map<NodeId, ServerState> servers = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ final class Recording {
     private DrawnLogs logs = DrawnLogs.NONE;
     private boolean showsZxids = true;
 
-    /** For a lesson that comes before zxids and epochs are taught. Call it before the first event. */
+    /** Hides zxids and epochs, for a lesson that comes before they are taught. Call it before the first event. */
     synchronized void hideZxids() {
         showsZxids = false;
     }
@@ -60,7 +60,8 @@ final class Recording {
                 tree,
                 watches,
                 partitions,
-                // No files are read during a check, so its offsets are newer than our records.
+                // Hide the log records during a check: no files are read then, so the check's offsets are newer than
+                // those records.
                 seenByCheck.isEmpty() ? logs : DrawnLogs.NONE,
                 groups,
                 workers,
@@ -93,7 +94,7 @@ final class Recording {
         addFrame(observation.at(), captions);
     }
 
-    /** Whether a role deserves a caption. Not SILENT just after a start, nor LOOKING for a server that has voted or has no peers. */
+    /** Whether the new role gets a caption. SILENT right after a start gets none, nor does LOOKING after a vote or without peers. */
     private boolean deservesCaption(ServerState before, ServerSight now) {
         boolean hasPeers = servers.keySet().stream()
                         .filter(node -> node.kind() == NodeId.Kind.ZK)
@@ -106,7 +107,7 @@ final class Recording {
         };
     }
 
-    /** Records a stopped server before its proof is complete, so that the votes that it causes are not listed before the stop. */
+    /** Records a stop before its confirmation arrives, so that the votes that the stop causes are not listed before the stop. */
     synchronized void stopped(NodeId node, Instant at) {
         ServerState before = servers.get(node);
         if (before != null
@@ -224,7 +225,8 @@ final class Recording {
                 .map(topic -> new Caption(Caption.Kind.DATA, Texts.of("Topic {0} created", topic)))
                 .toList();
         if (topics.isEmpty()) {
-            // What changed before the page was opened has no known time, and would be listed after its effects.
+            // On the first read, forget the earlier partitions. Changes from before the page was opened have no known
+            // time, and would be listed after their effects.
             partitions = Optional.empty();
         }
         topics = Optional.of(now);
@@ -270,7 +272,7 @@ final class Recording {
         addFrame(at, changes);
     }
 
-    /** Before the first observation there is nothing to draw. */
+    /** Adds a frame, except before the servers' first observation, when there is nothing to draw. */
     private void addFrame(Instant at, List<Caption> captions) {
         if (!servers.isEmpty()) {
             frames.add(at, captions, current());

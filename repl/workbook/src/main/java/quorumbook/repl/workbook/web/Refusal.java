@@ -3,7 +3,7 @@ package quorumbook.repl.workbook.web;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 
-/** Ends a request with a sentence that the page shows. */
+/** Rejects an HTTP request of the live page, with a message that the page shows. */
 final class Refusal extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -26,7 +26,7 @@ final class RequestGate {
         }
     }
 
-    /** Returns when no poll is running any more. */
+    /** Closes the gate, and waits until no poll is running. */
     void close() throws InterruptedException {
         closed = true;
         lock.writeLock().lockInterruptibly();

@@ -15,12 +15,12 @@ import tools.jackson.databind.json.JsonMapper;
 final class Requests {
     private Requests() {}
 
-    /** Empty if the query lacks it. */
+    /** The value of a query parameter, or an empty string if it is missing. */
     static String parameter(Context request, String name) {
         return Objects.requireNonNullElse(request.queryParam(name), "");
     }
 
-    /** @param tooLarge the message for a body over the limit, which it gets in KiB as {@code {0}} */
+    /** The request's body. {@code tooLarge} is the error message for an oversized body, with {@code {0}} for the limit in KiB. */
     static String text(Context request, String tooLarge) throws IOException, Refusal {
         byte[] bytes = request.bodyInputStream().readNBytes(ProgramFile.MAX_BYTES + 1);
         if (bytes.length > ProgramFile.MAX_BYTES) {

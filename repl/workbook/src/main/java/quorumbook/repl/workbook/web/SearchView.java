@@ -10,12 +10,12 @@ import quorumbook.repl.workbook.search.LessonSearch;
 
 /** What the page's search field has found. */
 public record SearchView(String query, LessonSearch.Results results, LessonLinks links) {
-    /** Already escaped. */
+    /** The glossary entry's text as escaped HTML. */
     public String html(Glossary.Entry entry) {
         return new Markdown(links, "").html(entry.text(Translator.current()));
     }
 
-    /** The entry's lessons, without those that a teacher's course does not have. */
+    /** The lessons of the glossary entry, without the lessons that a teacher's course does not have. */
     public List<LessonId> lessons(Glossary.Entry entry) {
         return entry.lessons().stream()
                 .filter(links.content().syllabus().lessons()::contains)

@@ -15,7 +15,7 @@ public final class SentParts {
         return this;
     }
 
-    /** @param model all that the element with that id is rendered from */
+    /** Records {@code model}, all the data that the HTML element {@code id} shows, and returns whether the last update had the same. */
     public boolean isUnchanged(String id, Object... model) {
         current.put(id, List.of(model));
         return List.of(model).equals(previous.get(id));

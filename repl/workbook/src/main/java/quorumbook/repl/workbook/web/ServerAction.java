@@ -9,7 +9,7 @@ import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 
-/** The prompt commands that a click can run. */
+/** The prompt commands that the learner can run by clicking a server on the live page. */
 public enum ServerAction {
     KILL("as in a crash", Condition.RUNNING, Condition.ISOLATED, Condition.PAUSED),
     STOP("shut down cleanly", Condition.RUNNING, Condition.ISOLATED),

@@ -17,11 +17,11 @@ import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.text.Texts;
 
 /**
- * One server on the page.
+ * The card that shows one server on the live page.
  *
- * @param style a CSS class for its role or condition
- * @param facts label and value
- * @param note its vote and its cut links; may be empty
+ * @param style a CSS class for the server's role or condition
+ * @param facts pairs of a label and a value
+ * @param note the server's election vote and its cut network links; may be empty
  */
 public record ServerCard(
         String name,
@@ -31,7 +31,7 @@ public record ServerCard(
         String note,
         List<Choice> choices) {
 
-    /** @param applies whether the server's condition allows it */
+    /** @param applies whether the server's condition allows the action */
     public record Choice(ServerAction action, boolean applies) {}
 
     static ServerCard of(ServerState server, ClusterState state, Set<Capability> capabilities) {
@@ -74,7 +74,7 @@ public record ServerCard(
         if (!state.showsZxids()) {
             return List.of();
         }
-        // A server without peers holds no elections.
+        // Omit the epoch of a server without peers, because it holds no elections.
         boolean isAlone = state.servers().value().size() == 1;
         return zooKeeperFacts(server).stream()
                 .filter(fact -> !(isAlone && fact.getKey().equals("epoch")))

@@ -26,7 +26,7 @@ final class ServerLogReader {
     ServerLogReader(Cluster cluster, NodeSpec server) {
         this.cluster = cluster;
         this.server = server;
-        // The lines that ElectionLog needs for a server's own ballots.
+        // These texts identify the log lines that ElectionLog needs to find a server's own votes.
         electionMarks = List.of(
                 "n.sid:" + server.serverId() + ", n.state:LOOKING",
                 "Starting quorum peer",
@@ -64,7 +64,7 @@ final class ServerLogReader {
                 .toList();
         Instant last =
                 known.isEmpty() ? Instant.MIN : known.get(known.size() - 1).at();
-        // Skip votes that are older than the last known one. When old lines are dropped, a resent vote appears with a
+        // Skip votes that are older than the last known vote. When old lines are dropped, a resent vote appears with a
         // later time.
         return reported.stream()
                 .filter(vote -> !known.contains(vote) && !vote.at().isBefore(last))

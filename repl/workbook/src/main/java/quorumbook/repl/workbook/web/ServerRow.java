@@ -14,7 +14,7 @@ import quorumbook.labs.text.Texts;
 
 /** The servers of ZooKeeper or of Kafka side by side, with arcs for votes above them and for cut links below. */
 public record ServerRow(String name, String summary, Age age, List<ServerCard> cards, List<Arc> votes, List<Arc> cuts) {
-    /** The size of the two SVG strips in their own units; the template has the same. */
+    /** The size, in SVG units, of the two drawings for votes and for cut links. The HTML template uses the same numbers. */
     private static final int WIDTH = 1000;
 
     private static final int VOTES_HEIGHT = 84;
@@ -22,7 +22,7 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
 
     /**
      * @param path SVG path data
-     * @param x where its label is
+     * @param x the horizontal position of the arc's label
      */
     public record Arc(String key, String path, int x, int y) {}
 
@@ -109,7 +109,7 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
         return arcs;
     }
 
-    /** A longer arrow ends closer to its target's centre, so that arrows to one server neither cross nor share a head. */
+    /** The arrow for a vote. A longer arrow ends nearer its target's centre, so arrows to one server neither cross nor share a head. */
     private static Arc voteArc(int from, int to, int count) {
         int base = VOTES_HEIGHT;
         int start = centre(from, count);
@@ -151,7 +151,7 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
         return arcs;
     }
 
-    /** A bracket. Longer ones are deeper and enclose the shorter ones. */
+    /** The bracket that shows a cut link. A longer bracket is deeper, so that it encloses the shorter brackets. */
     private static Arc cutArc(String key, int left, int right, int count) {
         int distance = Math.min(4, right - left);
         int inset = 70 - 15 * distance;

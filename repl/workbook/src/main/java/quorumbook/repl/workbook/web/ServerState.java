@@ -25,7 +25,8 @@ record ServerState(ServerSight sight, Optional<Zxid> lastZxid, Optional<String> 
 
     ServerState observed(ServerSight now, Instant at) {
         boolean electing = now.role() == Role.LOOKING || now.role() == Role.SILENT;
-        // Keep a vote that is newer than the observation, because the log can be ahead of it.
+        // Keep a vote that is newer than the observation, because votes come from the server's log, which may be more
+        // recent.
         return new ServerState(
                 now,
                 now.lastZxid().or(() -> lastZxid),
@@ -34,7 +35,7 @@ record ServerState(ServerSight sight, Optional<Zxid> lastZxid, Optional<String> 
                         now.role() != Role.DOWN && (electing || last.at().isAfter(at))));
     }
 
-    /** Applies an action's proof, which shows the new condition before the next observation does. */
+    /** Applies the proof that an action such as a kill took effect. The proof shows the new condition before an observation does. */
     ServerState after(Proof proof) {
         NodeId node = sight.node();
         ServerSight now = switch (Verb.of(proof)) {

@@ -15,10 +15,10 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.RunningSystem;
 
 /**
- * The drawing of the cluster at one time.
+ * The drawing of the cluster at one time. A frame is a recorded past state of the cluster.
  *
- * @param frame the id of the frame that it shows, or of the last one before it
- * @param time empty if it is live
+ * @param frame the id of the frame that is shown or, for the current state, of the latest frame
+ * @param time empty if the drawing is live
  * @param events newest first
  */
 public record StageView(
@@ -40,7 +40,7 @@ public record StageView(
         FROZEN
     }
 
-    /** @param position "current", "later" or empty, relative to a frozen frame */
+    /** @param position "current" for an event of the shown past frame, "later" for a later event, and otherwise empty */
     public record EventLine(String key, long frame, String time, Caption caption, String position) {}
 
     /** Empty until the servers are first observed. */

@@ -23,7 +23,7 @@ final class SuggestedCommands {
         return found.filter(Markdown::isCommand).distinct().toList();
     }
 
-    /** A message such as "{0} or {1}" joins several commands. */
+    /** Splits a message such as "{0} or {1}" into the commands that it joins. */
     private static Stream<String> alternatives(String text) {
         return Texts.sourceOf(text)
                 .filter(source -> source.template().startsWith("{0}"))

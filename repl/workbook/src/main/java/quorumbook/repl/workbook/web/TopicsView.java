@@ -21,16 +21,18 @@ public record TopicsView(
     private static final int GRID_CHARACTERS = 45;
 
     /**
-     * @param degraded whether it has no leader, or a replica is outside the ISR
-     * @param bars of its replicas if it has no grid, and of the consumer groups
+     * The details of one partition.
+     *
+     * @param degraded whether the partition has no leader, or a replica is outside the ISR
+     * @param bars a bar for each consumer group and, if there is no grid of records, for each replica
      */
     public record Block(
             String name, String leader, String isr, boolean degraded, Optional<LogGrid> grid, List<Bar> bars) {}
 
     /**
      * @param style CSS classes
-     * @param solid percent of the longest log: up to the high watermark, or up to a group's committed offset
-     * @param end percent of the longest log: up to the log end, or for a group up to the leader's high watermark
+     * @param solid the high watermark or a group's committed offset, in percent of the longest log
+     * @param end the log end or, for a group, the leader's high watermark, in percent of the longest log
      */
     public record Bar(String name, String status, String style, int solid, int end, String numbers) {}
 
@@ -59,7 +61,7 @@ public record TopicsView(
                 note);
     }
 
-    /** Whether the block is expanded without a click. With many partitions it is not, unless the replicas' logs differ. */
+    /** Whether the block starts expanded: the only block, or the followed partition's grid if partitions are few or its replicas differ. */
     public boolean isFeatured(Block block) {
         boolean deservesRoom = block.grid()
                 .filter(grid -> blocks.size() <= FEW_PARTITIONS || grid.hasDifferences())

@@ -10,7 +10,7 @@ import java.util.Optional;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.page.look.TextStyle;
 
-/** The latest inputs with their output, from both the page and the terminal. Later output is added to the last input. Thread-safe. */
+/** The latest inputs from the live page and the terminal, with their output. Late output is added to the last input. Thread-safe. */
 public final class Transcript {
     static final int MAX_ENTRIES = 200;
     private static final int MAX_LINES = 2000;
@@ -27,17 +27,17 @@ public final class Transcript {
     public enum State {
         RUNNING,
         DONE,
-        /** It failed in a way that the learner will want to correct in the input. */
+        /** The input failed in such a way that the learner will want to correct its text. */
         REFUSED
     }
 
     /**
-     * @param slot the {@linkplain LessonView#slot example or prediction} that it ran, or empty
-     * @param jobLines what jobs have printed since the input began; separate, so that it cannot displace the input's own output
+     * @param slot the id of the lesson's example or prediction that the input ran, or empty
+     * @param jobLines the output of background jobs since the input began; separate, so that it cannot displace the input's own output
      */
     public record Entry(
             long id, String input, String slot, State state, List<OutputLine> lines, List<OutputLine> jobLines) {
-        /** Whether it runs all steps of {@code /try}, and not a single step. */
+        /** Whether the input is {@code /try} without arguments, which runs all of the lesson's steps for trying the program. */
         public boolean isRun() {
             return input.equals(TRY);
         }
@@ -46,7 +46,7 @@ public final class Transcript {
             return Command.in(input).equals(Optional.of(Command.CHECK));
         }
 
-        /** Whether it may have changed what a check judges, unlike {@code /hint} or {@code /timeline}. */
+        /** Whether the input may have changed what a check judges, unlike {@code /hint} or {@code /timeline}. */
         boolean isAction() {
             return !input.isEmpty() && Command.in(input).map(Command::isSaved).orElse(true);
         }
@@ -55,8 +55,8 @@ public final class Transcript {
     /**
      * What the running input is doing.
      *
-     * @param readsLines whether it has asked for a line, so that further lines are meant for it
-     * @param options those that it has just shown, of which the learner is to choose one
+     * @param readsLines whether the input has asked for a line, so that further typed lines are passed to it
+     * @param options the quiz options that the input has just shown, for the learner to choose from
      */
     public record Activity(String phase, boolean readsLines, boolean asksYesOrNo, Optional<OutputLine> options) {
         static final Activity NONE = new Activity("", false, false, Optional.empty());
@@ -102,7 +102,7 @@ public final class Transcript {
         activity = Activity.NONE;
     }
 
-    /** Makes later output, such as a teacher's message, start a new entry. The page collapses the output of a failed check. */
+    /** Makes later output, such as a teacher's message, start a new entry, so that it is not hidden with a failed check's output. */
     synchronized void closeLastEntry() {
         isLastClosed = true;
     }

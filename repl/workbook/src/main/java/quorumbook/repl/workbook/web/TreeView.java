@@ -10,16 +10,16 @@ import quorumbook.labs.observe.StoredTree;
 import quorumbook.labs.text.Texts;
 
 /**
- * The znode tree with its kinds of znodes, ACLs and watches.
+ * The znode tree on the live page, with each znode's kind, ACL and watches.
  *
  * @param watchAge empty if no watch is shown
- * @param notes where the tree was read, and the watches that have no row
+ * @param notes sentences on where the tree was read, and on watches whose znodes are not shown
  */
 public record TreeView(Age age, Optional<Age> watchAge, List<Line> lines, List<String> notes) {
     private static final int MAX_NAME = 48;
     private static final int MAX_OTHER_WATCHES = 5;
 
-    /** Each text is empty if the znode has no such thing. */
+    /** One znode. A text is empty if it does not apply. {@code more} describes the children that are not shown. */
     public record Line(
             int depth,
             String name,

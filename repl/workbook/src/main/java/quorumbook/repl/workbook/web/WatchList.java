@@ -15,9 +15,9 @@ import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Watches;
 
 /**
- * The watches on the servers that answered.
+ * The ZooKeeper watches on the servers that answered a query.
  *
- * @param sessions for each path, how many sessions watch its data, and the first few of them
+ * @param sessions for each path, how many sessions watch its data, and the ids of the first few sessions
  * @param onChildren the number of child watches; ZooKeeper does not report their paths
  */
 record WatchList(Map<String, Watchers> sessions, long onChildren) {
@@ -27,7 +27,7 @@ record WatchList(Map<String, Watchers> sessions, long onChildren) {
 
     record Watchers(int count, List<Long> first) {}
 
-    /** Asks with four-letter words, which need no session and take no zxid. Empty if no server answers. */
+    /** Queries the servers with ZooKeeper's four-letter commands, which need no session and use no zxid. Empty if no server answers. */
     static Optional<WatchList> ask(Map<NodeId, Endpoint> servers, Duration timeout) {
         Map<NodeId, String> answers = FourLetterWords.ask("wchp", servers, timeout);
         return answers.isEmpty()

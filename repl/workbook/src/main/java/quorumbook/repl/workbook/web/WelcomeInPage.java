@@ -11,7 +11,7 @@ import quorumbook.repl.i18n.Translator;
 
 /** Replaces the paragraphs of the first lesson that explain the terminal by paragraphs that explain the live page. */
 final class WelcomeInPage {
-    /** Each key finds the English paragraph to replace. */
+    /** The replacement paragraphs. Each key is a pattern that finds the English paragraph to replace. */
     private static final Map<Pattern, String> PARAGRAPHS = Map.of(
             Pattern.compile("press\\sEnter"),
             "The blue button below this text always takes the next step. Click it to run this example, which stores the value `paid` under the name `/order`:",

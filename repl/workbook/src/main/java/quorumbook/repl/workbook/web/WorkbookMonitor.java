@@ -17,13 +17,13 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.CheckListener;
 import quorumbook.repl.workbook.Workbook;
 
-/** Follows the workbook from attempt to attempt, and runs the pollers of the current one on background threads. */
+/** Tracks the workbook's current attempt, and polls that attempt's cluster on background threads for the live page. */
 final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private static final Duration WORKBOOK_GAP = Duration.ofMillis(40);
     private static final Duration FILES_GAP = Duration.ofMillis(80);
     private static final Duration REQUESTS_GAP = Duration.ofMillis(150);
     private static final Duration MAX_GAP = Duration.ofSeconds(1);
-    /** Shorter than {@link #MAX_GAP}: a replica truncates its log just after an event that slows a poll, such as its broker's start. */
+    /** Below {@link #MAX_GAP}, because a replica truncates its log right after an event that slows a poll, such as a broker's start. */
     private static final Duration MAX_PARTITIONS_GAP = Duration.ofMillis(300);
     /** After a slow poll, the pause is this many times the poll's duration, which limits its use of the CPU. */
     private static final int BACKOFF = 3;
@@ -48,7 +48,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         this.onChange = onChange;
     }
 
-    /** Call it on the prompt's thread, which alone may read what happened before the page was opened. */
+    /** Starts polling. Call it on the prompt's thread, the only thread that may read what happened before the page was opened. */
     void start() throws InterruptedException {
         AttemptSession session = workbook.session();
         Optional<Attempt> attempt = session.attemptNow();
@@ -69,12 +69,12 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         return workbook;
     }
 
-    /** Empty in a lesson without servers, and while they start. */
+    /** The monitor of the current attempt. Empty in a lesson without servers, and while the servers start. */
     Optional<AttemptMonitor> attempt() {
         return current.filter(monitor -> monitor.session().equals(workbook.session()) && monitor.isCurrent());
     }
 
-    /** Empty unless the last check of the open lesson has failed, and has a page. */
+    /** The page that explains the failure of the open lesson's last check, if the check failed and such a page exists. */
     Optional<LastFailure.Shown> failure() {
         return lastFailure.of(workbook.session());
     }
@@ -114,7 +114,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         return monitor;
     }
 
-    /** With containers, this pauses during a check, because files are read through the container engine, which the check needs. */
+    /** Polls the servers' files. With containers, a check suspends this poll, because the check also needs the container engine. */
     private void pollFiles() throws Exception {
         Optional<AttemptMonitor> monitor = attempt();
         if (monitor.isPresent() && monitor.get().cluster().runtime().equals(RuntimeChoice.PROCESSES.word())) {
@@ -136,7 +136,8 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
                 try {
                     source.poll(monitor.get());
                 } finally {
-                    // The poll may have connected after the attempt was left.
+                    // Disconnect again, because the poll may have opened a connection after the learner left the
+                    // attempt.
                     if (!attempt().equals(monitor) || stopped.getCount() == 0) {
                         monitor.get().disconnect();
                     }
@@ -201,7 +202,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         gate.open();
     }
 
-    /** Returns when no request of the page is under way, so that a check may follow at once. */
+    /** Stops polling, and waits until no request to the servers is running, so that a check may follow at once. */
     @Override
     public void close() {
         workbook.host().onCheck(CheckListener.NONE);

@@ -21,7 +21,7 @@ record ZnodeTree(String source, List<Row> rows) {
     static final int MAX_ROWS = 120;
     static final int MAX_CHILDREN = 25;
     private static final int MAX_PATH = 300;
-    /** The children of this znode are not drawn, because ZooKeeper's own znodes would take rows from the learner's. */
+    /** The children of this znode are not drawn, because ZooKeeper's own znodes would use rows that the learner's znodes need. */
     static final String SYSTEM = "/zookeeper";
 
     /** @param hiddenChildren how many of its children have no row */
@@ -60,7 +60,7 @@ record ZnodeTree(String source, List<Row> rows) {
         rows.set(index, new Row(path, depth, znode, below.size() - shown));
     }
 
-    /** What differs between two whole trees. */
+    /** Captions for the znodes that were created, deleted or changed between two complete trees. */
     static List<Caption> changes(Map<String, StoredTree.Entry> before, Map<String, StoredTree.Entry> after) {
         List<String> changed = after.keySet().stream()
                 .filter(path -> before.containsKey(path) && !Objects.equals(before.get(path), after.get(path)))

@@ -30,7 +30,7 @@ final class ZooKeeperFilePoller {
     private final Recording recording;
     private final Instant since;
     private final Map<NodeId, ServerLogReader> logs = new LinkedHashMap<>();
-    /** The leader's state for which {@link #drawn} is final. */
+    /** The observation of the leader that the drawn tree fully reflects. While the leader's state equals it, no files are read. */
     private Optional<ServerSight> upToDateWith = Optional.empty();
 
     private Optional<StoredTree> lastRead = Optional.empty();
@@ -38,7 +38,7 @@ final class ZooKeeperFilePoller {
     private long bytesRead;
     private boolean tooLarge;
 
-    /** @param since the time from which votes are read; earlier ones are in the recording already, or belong to another attempt */
+    /** @param since the time from which votes are read; earlier votes are already recorded, or belong to another attempt */
     ZooKeeperFilePoller(Cluster cluster, Recording recording, Instant since) {
         this.cluster = cluster;
         this.recording = recording;
@@ -112,8 +112,8 @@ final class ZooKeeperFilePoller {
                     Texts.of("The tree is not drawn: no snapshot of {0} was found. Use zk ls.", node));
             return;
         }
-        // The first zxid of an epoch is not a transaction. Any other zxid may be committed before the leader has
-        // written it.
+        // The tree is complete if it has the committed zxid, or if that zxid is the first of an epoch, which is not a
+        // transaction. The files may lag, because a transaction can be committed before the leader has written it.
         boolean complete = committed.counter() == 0 || tree.get().zxid().equals(committed);
         upToDateWith = complete ? Optional.of(leader) : Optional.empty();
         lastRead = tree;
