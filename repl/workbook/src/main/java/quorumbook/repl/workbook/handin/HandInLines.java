@@ -40,7 +40,7 @@ public final class HandInLines {
 
     private HandInLines() {}
 
-    /** The inputs that repeat the attempt on other servers, with the same given values (the names and numbers drawn for the attempt). */
+    /** The inputs that repeat the attempt on other servers, with the same given values (its randomly drawn names and numbers). */
     public static List<String> of(TypedLines typed) {
         return lines(typed).stream().map(Typed::text).toList();
     }
@@ -98,11 +98,7 @@ public final class HandInLines {
         return withGivenNames(typed, given, typed);
     }
 
-    /**
-     * Like {@link #withGivenNames(List, Map)}, for a part of a hand-in.
-     *
-     * @param all the inputs of the whole hand-in; a literal stays if any of these inputs needs it as a constant, as a case label does
-     */
+    /** @param all the inputs of the whole hand-in, in which a case label may need a constant that {@code typed} declares */
     public static List<String> withGivenNames(List<String> typed, Map<String, String> given, List<String> all) {
         RequiredConstants constants = RequiredConstants.of(all.stream()
                 .filter(input -> Language.of(input) == Language.JAVA)

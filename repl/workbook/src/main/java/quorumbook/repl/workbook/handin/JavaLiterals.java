@@ -85,10 +85,7 @@ final class JavaLiterals {
         return parts.size() == 1 ? parts.get(0) : "(" + String.join(" + ", parts) + ")";
     }
 
-    /**
-     * Replaces the values in a text block by using {@code formatted}. Splitting the block would change its indentation and the line
-     * numbers.
-     */
+    /** Replaces values by using {@code formatted}, because splitting a text block would change its indentation and line numbers. */
     private String formatted(String block) {
         List<String> arguments = new ArrayList<>();
         String format = value.matcher(block.replace("%", "%%")).replaceAll(found -> {

@@ -41,10 +41,7 @@ final class Waits {
                 : Kind.NO_EFFECT;
     }
 
-    /**
-     * The lines, with an {@code /await} wherever the learner has waited, and with commands that bring back the servers that a check
-     * restored.
-     */
+    /** The lines, with an {@code /await} wherever the learner waited, and with commands for the servers that a check restored. */
     static List<Typed> insertInto(List<Typed> typed) {
         List<Typed> lines = new ArrayList<>();
         for (Typed line : typed) {
