@@ -41,7 +41,7 @@ public final class Markdown {
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
     private static final Pattern LESSON = Pattern.compile("(?:\\./|\\.\\./([a-z0-9-]+)/)?([a-z0-9-]+)\\.md(?:#.*)?");
 
-    /** Matches a hyphenated word, such as an option, that fits into a narrow column. A browser must not wrap such a word at a hyphen. */
+    /** Matches a hyphenated word, such as an option, that fits a narrow column. A browser must not wrap such a word at a hyphen. */
     private static final Pattern UNBROKEN = Pattern.compile("(?=.*-)\\S{1,34}");
 
     private final LessonLinks links;
@@ -163,10 +163,7 @@ public final class Markdown {
         return "ink-" + style.name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Whether the text is one command for the prompt, and not Java or a shell line. An abbreviated command does not count, because it looks
-     * like a path ({@code /app}).
-     */
+    /** Whether the text is one command line for the prompt. An abbreviated command does not count, as it looks like a path (/app). */
     public static boolean isCommand(String text) {
         boolean isKnown = switch (Language.of(text)) {
             case COMMAND ->

@@ -36,11 +36,7 @@ public record ReferencePage(LessonLinks links, List<Entry> entries) {
         return page;
     }
 
-    /**
-     * The page of the terms that the lessons introduce, and of the explained errors.
-     *
-     * @param values supplies the values for a lesson's placeholders
-     */
+    /** The page of terms and explained errors. {@code values} supplies the values for a lesson's placeholders. */
     public static ReferencePage glossary(LessonLinks links, Function<LessonId, Map<String, String>> values) {
         ReferencePage page = new ReferencePage(links, new ArrayList<>());
         CourseContent content = links.content();

@@ -22,8 +22,6 @@ final class Terms {
             "(?!(?:before|once|three|wait|read again|[A-Z]\\w+ \\w+ \\w+)$)[\\w`-]{2,}(?: [\\w-]+){0,2}");
 
     /**
-     * A term with its definition.
-     *
      * @param name the term in the reader's language
      * @param markdown the paragraph that introduces the term, in which the lesson's placeholders are not yet filled in
      */
@@ -68,10 +66,7 @@ final class Terms {
         return paragraph;
     }
 
-    /**
-     * The translation of a term. A translation may reorder terms, so a bold phrase that is followed by the English term in parentheses is
-     * preferred.
-     */
+    /** The term's translation. Translations may reorder terms, so bold text followed by the English term in parentheses is preferred. */
     private static String nameOf(String term, String translated, String atSamePosition) {
         return Pattern.compile(BOLD + " ?[（(]" + Pattern.quote(term) + "[）)，,]", Pattern.CASE_INSENSITIVE)
                 .matcher(translated)
