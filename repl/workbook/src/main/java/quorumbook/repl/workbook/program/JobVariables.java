@@ -42,7 +42,7 @@ public final class JobVariables {
         this.helpers = ParsedInput.neededBy(users, withCopies(declared));
     }
 
-    /** Copies the variables that the call and the helpers use, including results such as {@code $7} and the file's non-field variables. */
+    /** Copies the variables that the call and the helpers use, including results such as {@code $7} and non-fields of the file. */
     private void copyVariables(List<ParsedInput> declared) {
         Set<String> wanted = variablesIn(declared);
         wanted.addAll(call.uses());
@@ -51,9 +51,7 @@ public final class JobVariables {
         wanted.forEach(name -> java.copyOf(name).map(ParsedInput::of).ifPresent(copies::add));
     }
 
-    /**
-     * Inserts the copies into the declarations: after the imports and types, and before the variables whose initializers may use a copy.
-     */
+    /** Inserts the copies after the imports and types, and before the variables whose initializers may use a copy. */
     private List<ParsedInput> withCopies(List<ParsedInput> declared) {
         Set<String> copied = variablesIn(copies);
         return Stream.of(
@@ -76,9 +74,7 @@ public final class JobVariables {
         return helpers;
     }
 
-    /**
-     * The declarations of the copied variables. Outside the prompt, a result such as {@code $7} exists only if it is declared in this way.
-     */
+    /** The declarations of the copied variables. Outside the prompt, a result such as {@code $7} needs such a declaration. */
     public String declarations() {
         return InputReader.write(ParsedInput.texts(copies));
     }

@@ -39,9 +39,8 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.failure.SourceFile;
 
 /**
- * The learner's program for one exercise. This class reads its file, compiles it, and loads it into the Java session.
- *
- * <p>The starter is the file's initial text. A helper is a definition from outside the file that the program may use.
+ * The learner's program for one exercise. This class reads its file, compiles it, and loads it into the Java session. The starter is the
+ * file's initial text. A helper is a definition from outside the file that the program may use.
  */
 public final class LearnerProgram {
     private final Starter starter;

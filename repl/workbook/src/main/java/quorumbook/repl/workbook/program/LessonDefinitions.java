@@ -45,10 +45,7 @@ public final class LessonDefinitions {
 
     private boolean hasWarned;
 
-    /**
-     * A lesson's cached definitions, valid while its file contains {@code text}. After a failed write, the definitions are newer than that
-     * text.
-     */
+    /** A lesson's cached definitions, valid while its file contains {@code text}. After a failed write, the text is out of date. */
     private record Known(Optional<String> text, List<String> definitions) {}
 
     /** @param data the data folder; empty if nothing is to be stored */

@@ -78,10 +78,7 @@ public final class OtherFiles {
         return opened.map(each -> stays.test(each) ? each.input().text() : "");
     }
 
-    /**
-     * Converts a pasted text to a program, if the text has statements that initialize variables and redefines all of the learner's methods
-     * and types.
-     */
+    /** Converts a pasted text to a program, if its statements initialize variables and it redefines all the learner's methods and types. */
     Optional<ProgramSource> copyOfScript(ProgramSource pasted) {
         boolean mayBeAScript = pasted.declarations().stream().anyMatch(program::hasRequiredName)
                 && !pasted.inputs().equals(pasted.declarations());

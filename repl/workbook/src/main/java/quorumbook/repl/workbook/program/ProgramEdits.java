@@ -26,10 +26,9 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * Decides which inputs of an attempt belong in the program's file, and loads the file before an input uses the program.
- *
- * <p>A member is a declaration or initializer block of the program's class. A set-up statement initializes a variable of the program. The
- * starter is the file's initial text.
+ * Decides which inputs of an attempt belong in the program's file, and loads the file before an input uses the program. A member is a
+ * declaration or initializer block of the program's class. A set-up statement initializes a variable of the program. The starter is the
+ * file's initial text.
  */
 public final class ProgramEdits {
     private final LearnerProgram program;
@@ -74,10 +73,7 @@ public final class ProgramEdits {
         program.loader().endOpening();
     }
 
-    /**
-     * Shows the problems at the end of a typed or pasted text. Earlier would be too soon, because a later input may add a missing
-     * declaration.
-     */
+    /** Shows the problems only at the end of a typed or pasted text, because a later input may add a missing declaration. */
     public void endText() {
         Optional.of(notices.afterTyping()).filter(page -> !page.isEmpty()).ifPresent(session.screen()::show);
     }
@@ -102,10 +98,7 @@ public final class ProgramEdits {
                 .toList();
     }
 
-    /**
-     * Whether a typed input belongs in the file. A new variable does not, because most variables are temporary; see
-     * {@link #addUsedVariables}.
-     */
+    /** Whether a typed input belongs in the file. A new variable does not, as most are temporary; see {@link #addUsedVariables}. */
     private boolean belongsTo(ProgramSource saved, ParsedInput input) {
         if (input.isInitializerBlock()) {
             return TrialLines.isAlwaysAMember(input) || saved.inputs().contains(input);
@@ -120,10 +113,7 @@ public final class ProgramEdits {
         return !program.loader().isOpening() && !executed.contains(input) && typedMembers.contains(input);
     }
 
-    /**
-     * Compiles the input if it is a member of the program's class, and otherwise returns empty. {@link #afterJava} writes an accepted
-     * member to the file.
-     */
+    /** Compiles the input if it is a member, and otherwise returns empty. {@link #afterJava} writes an accepted member to the file. */
     public Optional<Evaluation> compileTyped(String source) {
         return Optional.of(ParsedInput.of(source)).filter(this::isTypedMember).map(typedMembers::compile);
     }
@@ -162,10 +152,7 @@ public final class ProgramEdits {
         return isLoaded;
     }
 
-    /**
-     * If the pasted text is a whole program with set-up statements, treats it like an opened file, so that the statements keep their
-     * positions.
-     */
+    /** Treats a pasted program with set-up statements like an opened file, so that the statements keep their positions. */
     private void takeOverPastedScript() throws InterruptedException {
         ProgramSource pasted = new ProgramSource(typedMembers.text(), program.reader());
         Optional<ProgramSource> copy =
@@ -199,9 +186,7 @@ public final class ProgramEdits {
                 .storeHelpers(lesson, source, program.helpersOf(program.saved().inputs()));
     }
 
-    /**
-     * Writes an accepted member to the file. After the text's last member, loads the program, so that completion and {@code /list} know it.
-     */
+    /** Writes an accepted member to the file. The text's last member also loads the program, for completion and {@code /list}. */
     private void afterTypedMember(ParsedInput member, boolean isAccepted) {
         if (isAccepted) {
             accept(member, true);

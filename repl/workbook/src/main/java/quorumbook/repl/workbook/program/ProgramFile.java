@@ -109,10 +109,7 @@ public final class ProgramFile implements EditedFile {
         return start;
     }
 
-    /**
-     * The text with which the next stage starts. If the learner has not changed this file, its initial text is built again, because the
-     * previous stage may have changed.
-     */
+    /** The next stage's initial text. An unchanged file's text is built again, because the previous stage may have changed. */
     synchronized String forNextStage() throws IOException {
         return isUntouched() ? origin.start() : read().text();
     }

@@ -168,10 +168,7 @@ final class ProgramLoader {
         return failed;
     }
 
-    /**
-     * Whether the snippets contain all declarations of the input. The texts may differ, because JShell splits a line and may add a
-     * semicolon.
-     */
+    /** Whether the snippets have all of the input's declarations. Texts may differ, as JShell splits a line and may add a semicolon. */
     private static boolean isAmong(List<ParsedInput> snippets, ParsedInput input) {
         return input.declarations().stream()
                 .allMatch(declared -> snippets.stream()
@@ -270,10 +267,7 @@ final class ProgramLoader {
         }
     }
 
-    /**
-     * Forces a reload if the rejected input redefines a name of the program, because the session refuses to check the program until it is
-     * reloaded.
-     */
+    /** Forces a reload if the rejected input redefines a name of the program, because the session refuses a check until a reload. */
     void noteRejected(LessonId lesson, ParsedInput input) {
         boolean mayBeChecked = Stream.concat(
                         fromFile(lesson).stream(), loaded.stream().flatMap(each -> each.helpers().stream()))

@@ -51,10 +51,7 @@ public final class ProgramNotices {
                 Texts.of("{0} does not compile now. Line {1}: {2}", first.file(), first.line(), first.summary())));
     }
 
-    /**
-     * Notes on the file's variables that are not fields, because a check may have failed since the learner mistook such a variable for a
-     * field.
-     */
+    /** Notes on the file's variables that are not fields, because mistaking such a variable for a field can cause a failure. */
     public Page trialVariables(ProgramSource saved) {
         return page(TrialLine.notes(program.layout(saved).trialLines()));
     }

@@ -52,10 +52,7 @@ public record ProgramOrigin(
         return Optional.of(starter.withTask((code + rest).stripTrailing() + "\n"));
     }
 
-    /**
-     * The text of the copies that earlier releases stored of files opened with {@code /open}. Only these copies have the learner's
-     * comments.
-     */
+    /** The text of the stored copies of files opened with {@code /open}. Only these copies have the comments between definitions. */
     private String openedFiles() throws IOException {
         Path folder = Path.of(definitions.file(starter.lesson()) + ".opened");
         StringBuilder texts = new StringBuilder();

@@ -71,10 +71,7 @@ public final class ProgramStore {
         return new LessonFiles(data.resolve("programs")).lockAndKeepCopy(LessonId.of(location.toString()), text);
     }
 
-    /**
-     * The lesson itself if the learner has written code for it, or else the nearest earlier stage of its project that has the learner's
-     * code.
-     */
+    /** The lesson itself if the learner has written code for it, or else the project's nearest earlier stage with such code. */
     public Optional<LessonId> origin(LessonId lesson) {
         return of(lesson)
                 .filter(LearnerProgram::hasOwnCode)

@@ -82,10 +82,7 @@ public record ProgramSubmission(
         return LeftOutCode.MARK + statement.replace("\n", "\n// ");
     }
 
-    /**
-     * The text to hand in for an input of the file. A statement or command that has run is commented out, because the typed inputs contain
-     * it.
-     */
+    /** The text to hand in for an input of the file. A statement or command that has run is commented out, as the typed inputs have it. */
     private String written(ProgramSource.Placed placed, ProgramLayout layout, List<String> everything) {
         ParsedInput input = placed.input();
         boolean isAction = !layout.isLoaded(placed);

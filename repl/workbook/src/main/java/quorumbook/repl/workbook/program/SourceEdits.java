@@ -198,10 +198,7 @@ public final class SourceEdits {
         return result;
     }
 
-    /**
-     * Whether {@code lower} can move above {@code upper}. A variable must stay below a statement or block that may prepare what its
-     * initializer uses.
-     */
+    /** Whether the move is safe. A variable must stay below a statement or block that may prepare what its initializer uses. */
     private static boolean canMoveAbove(ProgramSource program, Placed lower, Placed upper) {
         List<ParsedInput> used = program.declarations().stream()
                 .filter(each -> each.isVariable()

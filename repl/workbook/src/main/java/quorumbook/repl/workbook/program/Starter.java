@@ -41,10 +41,7 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
         return new ProgramSource(code(), InputReader.FOR_VALID_JAVA).declarations();
     }
 
-    /**
-     * The names of the methods that the check calls: the methods that the exercise requires, and each starter method whose signature is in
-     * the task.
-     */
+    /** The names of the methods that the check calls: the exercise's required methods, and starter methods that the task quotes. */
     Set<String> requiredNames() {
         String task = tasks.whole().apply(content.lesson(lesson)).replaceAll("\\s+", " ");
         Set<String> names = new HashSet<>(RequiredMethods.of(content.lab(lesson).orElseThrow()));
@@ -81,10 +78,7 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
         return "// " + lesson + "\n//\n" + comment + END_OF_TASK + "\n\n" + withoutTask(code);
     }
 
-    /**
-     * Replaces each placeholder by a reference to its value, because the file outlives the values of one attempt: {@code $app} in commands,
-     * {@code given("app")} in Java.
-     */
+    /** Replaces placeholders by {@code $app} in commands and {@code given("app")} in Java, as the file outlives an attempt's values. */
     private static String withoutValues(String task) {
         return task.replaceAll("\"\\$\\{(\\w+)}\"", "given(\"$1\")")
                 .replaceAll("\"\\$\\{(\\w+)}", "given(\"$1\") + \"")

@@ -69,7 +69,7 @@ final class TypedScript {
 
     /**
      * Records a typed variable, and returns whether the caller must write it to the file. The result is false for a {@link Recreation} (a
-     * declaration that only gives an existing variable a new value), which {@link #additions} handles as an assignment.
+     * second declaration with a new object), which {@link #additions} handles as an assignment.
      */
     boolean addVariable(ParsedInput variable, boolean isForFile) {
         List<ParsedInput> earlier = new ArrayList<>(program.saved().inputs());
