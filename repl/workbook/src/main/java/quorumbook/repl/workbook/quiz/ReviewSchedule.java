@@ -8,21 +8,14 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.lessons.LessonId;
 
-/**
- * Schedules quiz questions by spaced repetition. A right answer to a due question lengthens the interval, and a wrong answer resets it to
- * one day.
- */
+/** Spaced repetition for quiz questions: a right answer to a due question lengthens its interval, and a wrong answer resets it to a day. */
 public final class ReviewSchedule {
     /** The days until the next review, indexed by the number of right answers in a row. The last interval repeats. */
     private static final List<Integer> INTERVAL_DAYS = List.of(1, 3, 7, 21, 60, 180);
 
     private ReviewSchedule() {}
 
-    /**
-     * The review state of one question.
-     *
-     * @param streak the number of right answers in a row, not counting answers that were given before the question was due
-     */
+    /** @param streak the number of right answers in a row, not counting answers given before the question was due */
     public record Entry(LessonId lesson, String question, int streak, LocalDate due) {}
 
     /** Every question that was ever answered, the earliest due first. Days are calendar days in that zone. */
