@@ -15,9 +15,9 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * The variables and helpers (definitions from outside the program's file) that a background job gets from the prompt. The job runs one
- * typed call, and the variables in that call get copies of their current values. The program's variables are initialized again, as in a
- * worker, so that two jobs are independent instances.
+ * The variables and helpers (definitions from outside the file) that a background job gets from the prompt. The variables in the job's call
+ * get copies of their current values. The program's variables are initialized again, as in a worker, so that two jobs are independent
+ * instances.
  */
 public final class JobVariables {
     private final ParsedInput call;

@@ -356,9 +356,7 @@ public final class LearnerProgram {
         return compiler().errors(name, program.text(), ParsedInput.texts(usable));
     }
 
-    /**
-     * Loads this program into the Java session, replacing its earlier version. Returns false if that failed; the errors were then shown.
-     */
+    /** Loads this program into the Java session, replacing its earlier version. On failure, shows the errors and returns false. */
     public boolean load(AttemptSession session, ProgramSource program) throws InterruptedException {
         session.awaitReady();
         return loadNow(session, program);

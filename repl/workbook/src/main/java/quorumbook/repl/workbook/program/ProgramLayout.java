@@ -13,11 +13,9 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * Classifies the inputs (Java snippets and commands) of a program's file into declarations, which run when the program is loaded, and
- * actions, which run afterwards. The compiler has decided which lines are trial lines and which are set-up.
- *
- * @param trialLines the Java lines that no worker runs, such as calls that try out the program
- * @param setUpLines the statements and blocks that every worker runs to initialize a variable
+ * Classifies the inputs (snippets and commands) of a program's file into declarations, which run when the program is loaded, and actions,
+ * which run afterwards. The compiler has found the trial lines (Java that no worker runs) and the set-up lines (statements that every
+ * worker runs to initialize a variable).
  */
 public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, List<SetUpLine> setUpLines) {
     /** The inputs that run when the program is loaded: its declarations and their set-up statements. */

@@ -234,9 +234,7 @@ final class ProgramLoader {
         fromFile(lesson).clear();
     }
 
-    /**
-     * Records a typed declaration that was written to the file. It forces a reload, because the snippet may have replaced a class member.
-     */
+    /** Records a typed declaration that was written to the file, and forces a reload, as the snippet may have replaced a member. */
     void noteTyped(LessonId lesson, ParsedInput typed) {
         noteDefined(lesson, List.of(typed));
         loaded = Optional.empty();

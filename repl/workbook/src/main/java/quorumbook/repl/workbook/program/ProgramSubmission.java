@@ -36,9 +36,7 @@ public record ProgramSubmission(
             Pattern.compile("zk\\s+(?:ls|get|stat|getAcl)\\b|kafka-.*--(?:describe|list)\\b");
 
     /**
-     * The text of the submission.
-     *
-     * @param header two lines, which replace the file's first two lines if those lines are empty comments, and are appended otherwise
+     * @param header two lines, which replace the file's first two lines if those are empty comments, and are appended otherwise
      * @param leftOut the typed statements that changed a variable of the program, but are not in its file
      */
     public String text(ProgramSource code, String header, List<String> leftOut) {

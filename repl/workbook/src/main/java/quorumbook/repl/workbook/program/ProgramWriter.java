@@ -39,11 +39,7 @@ record ProgramWriter(
                         Texts.of("Added the set-up of {0} to {1}. To undo: {2}", variables, file.name(), undo(before)));
     }
 
-    /**
-     * Writes a typed declaration or initializer block to the file, and returns the new program.
-     *
-     * @param superseded selects the inputs of the file that {@code typed} replaces, besides its own earlier versions
-     */
+    /** Writes a typed declaration or block to the file. {@code superseded} selects further inputs of the file that it replaces. */
     ProgramSource declare(ParsedInput typed, List<String> comments, Predicate<ParsedInput> superseded) {
         Predicate<ParsedInput> isReplaced = superseded.or(typed::redefines);
 
