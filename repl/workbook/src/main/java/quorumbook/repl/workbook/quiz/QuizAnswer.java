@@ -7,9 +7,7 @@ import java.util.regex.Pattern;
 import quorumbook.lessons.LessonId;
 
 /**
- * One answer to one quiz question, as the learner's progress journal stores it.
- *
- * @param option the position of the chosen option in the lesson's file, counted from 1
+ * One answer to a quiz question, as the progress journal stores it. {@code option} is the option's position in the lesson's file, from 1.
  */
 public record QuizAnswer(Instant at, LessonId lesson, String question, int option, boolean isRight) {
     /** The word that marks a journal entry as a quiz answer. */

@@ -55,9 +55,7 @@ public record RecordedAnswers(List<Answer> all) {
                 : judged;
     }
 
-    /**
-     * The recorded history of the answer. Empty if the recording is missing or damaged, which {@code prove --replay} reports to the author.
-     */
+    /** The answer's history. Empty if the recording is missing or damaged, which {@code prove --replay} reports to the author. */
     public static Optional<History> history(Answer answer) {
         try {
             return Optional.of(Recordings.read(answer).run().history());
