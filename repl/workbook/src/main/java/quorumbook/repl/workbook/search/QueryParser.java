@@ -84,9 +84,7 @@ final class QueryParser {
                 : Stream.of(whole);
     }
 
-    /**
-     * Splits text without spaces, such as Chinese, into the longest pieces that occur in the lessons. Single characters are too unspecific.
-     */
+    /** Splits text without spaces, such as Chinese, into the longest pieces found in the lessons. One character is too unspecific. */
     private Stream<Term> splitUnspacedText(String text) {
         List<Term> pieces = new ArrayList<>();
         int start = 0;

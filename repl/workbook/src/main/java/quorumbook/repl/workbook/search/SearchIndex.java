@@ -29,8 +29,6 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
             Parser.builder().extensions(List.of(TablesExtension.create())).build();
 
     /**
-     * The searchable text of one lesson.
-     *
      * @param names the lesson's id and titles
      * @param passages the translated passages, then the English passages, because a learner may know only the English term
      */
