@@ -7,11 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import quorumbook.labs.observe.replica.LogGrid;
 
-/**
- * The Kafka records that the live page draws, by partition.
- *
- * @param followed the partition that is shown until the learner chooses a partition; may be empty
- */
+/** The Kafka records that the live page draws, by partition. {@code followed} is the partition shown by default, and may be empty. */
 record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, String followed) {
     static final DrawnLogs NONE = new DrawnLogs(Map.of(), Map.of(), "");
     /** The view stays on a partition that has changed within this time, so that it does not jump between busy partitions. */

@@ -27,9 +27,7 @@ import quorumbook.repl.workbook.html.Markdown;
  */
 public record LessonView(String attempt, int step, int steps, List<List<Item>> parts, Optional<Item> offered) {
     /**
-     * One block of the lesson.
-     *
-     * @param slot the id of the block's HTML element
+     * @param slot the id of the HTML element for this block of the lesson
      * @param html already escaped
      * @param entry the transcript entry of the block's last run
      */

@@ -74,9 +74,8 @@ public final class LivePage implements AutoCloseable {
     }
 
     /**
-     * Starts the server. Call it on the prompt's thread.
+     * Starts the server on {@code port}, or on any free port if that is 0. Call it on the prompt's thread.
      *
-     * @param port 0 for any free port
      * @throws IllegalArgumentException with a message for the learner, if the port cannot be used
      */
     public static LivePage start(Workbook workbook, RemoteCommands commands, Conversation conversation, int port)

@@ -114,9 +114,7 @@ final class PagePrompt {
         return result;
     }
 
-    /**
-     * Whether a failed input stays in the page's input field. Java that threw and multiple inputs do not, as their effects would repeat.
-     */
+    /** Whether a failed input stays in the input field. Java that threw and multiple inputs do not, as their effects would repeat. */
     private boolean isWorthCorrecting(String text, boolean wasSaved) {
         boolean isOneCommand =
                 Language.of(text) != Language.JAVA && conversation.inputs(text).size() == 1;

@@ -10,11 +10,7 @@ import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.text.Texts;
 
-/**
- * The Kafka partitions that the live page draws.
- *
- * @param hidden the number of further partitions, which are not drawn
- */
+/** The Kafka partitions that the live page draws. {@code hidden} is the number of further partitions, which are not drawn. */
 record Partitions(List<Partition> shown, int hidden) {
     static final int MAX_SHOWN = ReplicaWatch.MAX_PARTITIONS;
     static final Partitions NONE = new Partitions(List.of(), 0);

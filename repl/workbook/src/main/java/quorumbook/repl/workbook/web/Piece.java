@@ -14,11 +14,7 @@ import quorumbook.repl.page.look.StyledText;
 import quorumbook.repl.page.look.TextStyle;
 import quorumbook.repl.workbook.html.Markdown;
 
-/**
- * A run of translated text in one colour, for the live page.
- *
- * @param isSuggestion whether the text is a command that a click copies into the page's input field
- */
+/** Translated text in one colour. {@code isSuggestion} marks a command that a click copies into the live page's input field. */
 public record Piece(TextStyle textStyle, String text, boolean isSuggestion) {
     static final DisplayMode LOOK =
             new DisplayMode(DisplayMode.Colours.ON, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);

@@ -30,11 +30,7 @@ final class PromptRoutes {
     private final PagePrompt prompt;
     private Optional<Accepted> last = Optional.empty();
 
-    /**
-     * The reply to an input.
-     *
-     * @param rest the text that stays in the page's input field: an unfinished text, or the lines that a program did not read
-     */
+    /** The reply to an input. {@code rest} stays in the input field: an unfinished text, or the lines that a program did not read. */
     record Taken(boolean unfinished, String rest) {}
 
     private record Accepted(String turn, String text, Taken taken) {}

@@ -21,8 +21,6 @@ public record TopicsView(
     private static final int GRID_CHARACTERS = 45;
 
     /**
-     * The details of one partition.
-     *
      * @param degraded whether the partition has no leader, or a replica is outside the ISR
      * @param bars a bar for each consumer group and, if there is no grid of records, for each replica
      */
