@@ -19,7 +19,7 @@ import quorumbook.labs.cluster.process.guard.Guard;
 @DisabledOnOs(OS.WINDOWS)
 class CtrlCProtectionTest {
     @ParameterizedTest
-    @EnumSource(names = {"DEAF", "DEAFENED"})
+    @EnumSource(names = {"SHELL_TRAP", "JVM_PROPERTY"})
     void aServerThatSharesTheTerminalOutlivesAnInterrupt(CtrlCProtection protection) throws Exception {
         Process server = start(protection);
         try {
