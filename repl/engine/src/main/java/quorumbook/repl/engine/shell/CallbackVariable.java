@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * A variable whose value holds code that runs later, such as {@code ProgressListener w = event -> refresh();}. That code may use methods
+ * A variable whose value holds code that runs later, such as {@code Watcher w = event -> refresh();}. That code may use methods
  * that are declared, or declared again, after the variable.
  *
  * @param declaration the declaration without the initializer

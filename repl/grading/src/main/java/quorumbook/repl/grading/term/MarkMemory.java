@@ -54,7 +54,7 @@ final class MarkMemory {
                 .map(seen -> new Basis(submissions.getOrDefault(digest, List.of()), seen.max(), seen.byGrader()));
     }
 
-    /** The {@link Person#key} that the line's student had when the line was recorded. */
+    /** The {@code Person.key} that the line's student had when the line was recorded. */
     Optional<String> learner(String digest) {
         return Optional.ofNullable(learners.get(digest));
     }
