@@ -36,7 +36,7 @@ public final class Attempt implements AutoCloseable {
     private final Lab lab;
     private final Bench bench;
     private final Duration preparation;
-    private final Set<String> knownResults = new HashSet<>();
+    private final Set<String> questionsWithKnownResult = new HashSet<>();
 
     private Attempt(Lab lab, Bench bench, Duration preparation) {
         this.lab = lab;
@@ -55,11 +55,11 @@ public final class Attempt implements AutoCloseable {
 
     /**
      * Starts an attempt on the cluster of a finished attempt, which must have been verified as clean. The new attempt takes over the
-     * ZooKeeper and Kafka clients of {@code before}, and closes that attempt.
+     * ZooKeeper and Kafka clients of {@code finishedAttempt}, and closes that attempt.
      */
-    public static Attempt begin(Lab lab, Attempt before, long seed) throws Exception {
-        Bench bench = before.bench.next(lab.given(seed), SteadyClock.start());
-        before.close();
+    public static Attempt begin(Lab lab, Attempt finishedAttempt, long seed) throws Exception {
+        Bench bench = finishedAttempt.bench.next(lab.given(seed), SteadyClock.start());
+        finishedAttempt.close();
         return begin(lab, bench);
     }
 
@@ -112,9 +112,9 @@ public final class Attempt implements AutoCloseable {
 
     /** Records that the ZooKeeper session with this id is the learner's, unless that is recorded already. */
     public void learnerSession(long session) {
-        boolean known =
+        boolean isRecorded =
                 bench.history().all(Event.SessionOpened.class).stream().anyMatch(opened -> opened.session() == session);
-        if (!known) {
+        if (!isRecorded) {
             bench.note(new Event.SessionOpened(bench.clock().instant(), session));
         }
     }
@@ -160,16 +160,17 @@ public final class Attempt implements AutoCloseable {
         Map<String, String> situation = new LinkedHashMap<>(situation(question));
         Optional<Event.Predicted> earlier = history().prediction(question);
         if (earlier.isPresent()) {
-            Corrections.CORRECTS.put(situation, true);
+            Corrections.IS_CORRECTION.put(situation, true);
         }
         boolean repeatsPrediction = earlier.filter(last -> last.answer().equals(filledAnswer) && !Report.isLate(last))
                 .isPresent();
-        Event.Predicted now = new Event.Predicted(bench.clock().instant(), question, filledAnswer, situation);
+        Event.Predicted prediction = new Event.Predicted(bench.clock().instant(), question, filledAnswer, situation);
         if (!repeatsPrediction
-                && (knownResults.contains(question) || !lab.isInTime(bench.historyWith(List.of(now)), now))) {
+                && (questionsWithKnownResult.contains(question)
+                        || !lab.isInTime(bench.historyWith(List.of(prediction)), prediction))) {
             Report.LATE.put(situation, true);
         }
-        bench.note(new Event.Predicted(now.at(), question, filledAnswer, situation));
+        bench.note(new Event.Predicted(prediction.at(), question, filledAnswer, situation));
         return readable;
     }
 
@@ -182,7 +183,7 @@ public final class Attempt implements AutoCloseable {
 
     /** Notes that the learner knows the result of the question's experiment, so that a new answer is {@linkplain Report#isLate late}. */
     public void resultIsKnown(String question) {
-        knownResults.add(question);
+        questionsWithKnownResult.add(question);
     }
 
     /** The last answer to the question. Empty if there is none, or if its form cannot be judged. */
@@ -233,7 +234,7 @@ public final class Attempt implements AutoCloseable {
     private Report checkUnlessShortage() throws InterruptedException {
         CleanUp.awaitLatest(bench);
         Shortages shortages = new Shortages(cluster());
-        Optional<Shortage> predictedShortage = shortages.before(lab);
+        Optional<Shortage> predictedShortage = shortages.findBeforeTrial(lab);
         if (predictedShortage.isPresent()) {
             // Drop the events of an earlier extended check. A shortage recorded after them would not affect the
             // ordinary verdicts.
@@ -241,7 +242,7 @@ public final class Attempt implements AutoCloseable {
         }
         Report report = runTrial();
         return shortages
-                .after(report)
+                .findAfterTrial(report)
                 .map(shortage -> unknownReport(report.history(), shortage))
                 .orElse(report);
     }
@@ -263,7 +264,7 @@ public final class Attempt implements AutoCloseable {
         History history = ScoringRun.appended(report.history(), run.get().run(bench, report));
         Report scored = Report.of(lab, history);
         return trouble.get()
-                .or(() -> new Shortages(cluster()).after(scored).map(Shortage::problem))
+                .or(() -> new Shortages(cluster()).findAfterTrial(scored).map(Shortage::problem))
                 .map(why -> Report.of(
                         lab, ScoringRun.withTrouble(history, bench.clock().instant(), why)))
                 .orElse(scored);

@@ -43,7 +43,7 @@ public final class Bench implements AutoCloseable {
     private final Clock clock;
     private final Instant begun;
     private final Journal journal;
-    private final Deque<AutoCloseable> background = new ConcurrentLinkedDeque<>();
+    private final Deque<AutoCloseable> backgroundWork = new ConcurrentLinkedDeque<>();
     private volatile boolean reusable = true;
     private volatile BooleanSupplier cancelled = () -> false;
     private volatile Optional<Bench> clientOwner = Optional.empty();
@@ -120,7 +120,7 @@ public final class Bench implements AutoCloseable {
 
     /** Registers work that is already running in the background while the learner works. The bench closes it when the attempt ends. */
     public void runInBackground(AutoCloseable work) {
-        background.push(work);
+        backgroundWork.push(work);
     }
 
     /**
@@ -134,12 +134,12 @@ public final class Bench implements AutoCloseable {
     }
 
     public <T> Optional<T> findBackground(Class<T> type) {
-        return background.stream().filter(type::isInstance).map(type::cast).findFirst();
+        return backgroundWork.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** Closes all background work, the latest first. Errors are logged and not thrown. */
     public void stopBackground() {
-        for (AutoCloseable work = background.poll(); work != null; work = background.poll()) {
+        for (AutoCloseable work = backgroundWork.poll(); work != null; work = backgroundWork.poll()) {
             try {
                 work.close();
             } catch (InterruptedException e) {
@@ -204,13 +204,13 @@ public final class Bench implements AutoCloseable {
     }
 
     /** Fails at once if no node of this kind is running, so that the learner does not have to wait for a timeout. */
-    private void requireRunning(NodeId.Kind kind, String what) {
+    private void requireRunning(NodeId.Kind kind, String nodeNoun) {
         List<NodeId> nodes = cluster.spec().nodes().stream()
                 .map(NodeSpec::id)
                 .filter(node -> node.kind() == kind)
                 .toList();
         if (nodes.stream().noneMatch(node -> cluster.condition(node) == Condition.RUNNING)) {
-            throw new ClusterException(Texts.of("No {0} runs. Start one: /start {1}", what, nodes.get(0)));
+            throw new ClusterException(Texts.of("No {0} runs. Start one: /start {1}", nodeNoun, nodes.get(0)));
         }
     }
 

@@ -12,12 +12,12 @@ import quorumbook.labs.history.Note;
  */
 public final class Corrections {
     /** Marks a correction in a prediction's {@code situation}. Histories of 1.3.0 and earlier lack it, and so keep their verdicts. */
-    static final Note<Boolean> CORRECTS = Note.flag("corrects an earlier answer");
+    static final Note<Boolean> IS_CORRECTION = Note.flag("corrects an earlier answer");
 
     private Corrections() {}
 
     public static boolean isCorrection(Event.Predicted answer) {
-        return CORRECTS.in(answer).orElse(false);
+        return IS_CORRECTION.in(answer).orElse(false);
     }
 
     /** Judges with the original answers first, and with the corrections only if that does not pass. So a correction cannot undo a pass. */

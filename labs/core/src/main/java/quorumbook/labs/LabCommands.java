@@ -52,8 +52,8 @@ public interface LabCommands {
     }
 
     /** Whether no election is under way. Override it if the servers can have different lists of members. It must not wait. */
-    default boolean hasSettled(Bench bench, Members members, Observation seen) {
-        return Settling.isOver(members, seen);
+    default boolean hasSettled(Bench bench, Members members, Observation observation) {
+        return Settling.isOver(members, observation);
     }
 
     /** An extra condition for {@code /await}, which waits up to 20 s for it to become true after the servers have settled. */

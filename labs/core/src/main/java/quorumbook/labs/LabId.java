@@ -18,9 +18,9 @@ public record LabId(String track, String name) {
      *
      * @throws IllegalArgumentException if the text does not have that form
      */
-    public static LabId of(String written) {
-        int slash = written.indexOf('/');
-        return new LabId(written.substring(0, Math.max(slash, 0)), written.substring(slash + 1));
+    public static LabId of(String text) {
+        int slash = text.indexOf('/');
+        return new LabId(text.substring(0, Math.max(slash, 0)), text.substring(slash + 1));
     }
 
     @Override

@@ -82,12 +82,12 @@ public final class Patience {
         for (int times = 1;
                 !happened
                         && times < MAX_QUIET_PERIODS
-                        && quietPeriod(minimum).doubt().isPresent();
+                        && quietPeriodMeasurement(minimum).doubt().isPresent();
                 times++) {
             happened = holds(minimum, hasHappened);
             pace.sample();
         }
-        return happened ? measured() : quietPeriod(minimum);
+        return happened ? measurement() : quietPeriodMeasurement(minimum);
     }
 
     /**
@@ -116,8 +116,8 @@ public final class Patience {
         return quiet(minimum, () -> false);
     }
 
-    private Waited quietPeriod(Duration minimum) {
-        Waited all = measured();
+    private Waited quietPeriodMeasurement(Duration minimum) {
+        Waited all = measurement();
         return new Waited(Math.min(all.millis(), minimum.toMillis()), all.sparedMillis(), 0, all.processors());
     }
 
@@ -129,10 +129,10 @@ public final class Patience {
     /** The time since {@link #begin}, and how much CPU time was available during it. */
     public Waited waited() {
         pace.sample();
-        return measured();
+        return measurement();
     }
 
-    private Waited measured() {
+    private Waited measurement() {
         Duration used = programCpuTime.get().minus(cpuTimeAtStart);
         return new Waited(
                 pace.time().toMillis(),

@@ -24,7 +24,7 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
     /** Judges a new or a stored history. It reads nothing but the history, and needs no cluster. */
     public static Report of(Lab lab, History history) {
         if (ScoringRun.isIn(history)) {
-            Report failed = of(lab, ScoringRun.before(history));
+            Report failed = of(lab, ScoringRun.withoutScoringRun(history));
             List<Judged> scored = lab.scoringRun()
                     .map(run -> run.judge(failed, history.withoutOutput()))
                     .orElse(failed.judged());
@@ -32,18 +32,20 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
         }
         Map<String, Judged> judgedById = new HashMap<>();
         List<Judged> judged = new ArrayList<>();
-        History whole = history.withoutOutput();
-        History evidence = ExtendedCheck.ordinaryPart(whole);
+        History wholeHistory = history.withoutOutput();
+        History evidence = ExtendedCheck.ordinaryPart(wholeHistory);
         Optional<Verdict> shortage = Shortages.verdictIn(evidence);
         for (Check check : lab.checksFor(evidence)) {
             Judged next = new Judged(check, shortage.orElseGet(() -> judge(check, evidence, judgedById)));
             judgedById.put(check.id(), next);
             judged.add(next);
         }
-        if (ExtendedCheck.isIn(whole)) {
+        if (ExtendedCheck.isIn(wholeHistory)) {
             lab.extendedCheck()
                     .ifPresent(check -> judged.add(new Judged(
-                            check, Shortages.verdictIn(whole).orElseGet(() -> judge(check, whole, judgedById)))));
+                            check,
+                            Shortages.verdictIn(wholeHistory)
+                                    .orElseGet(() -> judge(check, wholeHistory, judgedById)))));
         }
         return new Report(lab.id(), history.given().seed(), judged, history);
     }
@@ -113,11 +115,14 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
 
     /** Whether the check passes only because of a late or corrected answer. That changes how it is shown, but not its points. */
     public boolean passesLate(Judged each) {
-        List<Event> inTime = ScoringRun.before(history).events().stream()
+        List<Event> inTime = ScoringRun.withoutScoringRun(history).events().stream()
                 .filter(event -> !(event instanceof Event.Predicted answer && isLate(answer)))
                 .toList();
         if (!(each.verdict() instanceof Verdict.Pass)
-                || (inTime.size() == ScoringRun.before(history).events().size()
+                || (inTime.size()
+                                == ScoringRun.withoutScoringRun(history)
+                                        .events()
+                                        .size()
                         && !Corrections.hasCorrections(history))) {
             return false;
         }

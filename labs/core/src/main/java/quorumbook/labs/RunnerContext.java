@@ -12,7 +12,7 @@ public final class RunnerContext {
     private volatile Progress progress = Progress.silent();
     private volatile SearchListener searchListener = SearchListener.NONE;
     private volatile boolean lateWork;
-    private volatile boolean extended;
+    private volatile boolean extendedCheckRequested;
 
     RunnerContext() {}
 
@@ -56,11 +56,11 @@ public final class RunnerContext {
 
     /** Sets whether the next trials continue with the {@link ExtendedCheck}. */
     public void requestExtendedCheck(boolean requested) {
-        extended = requested;
+        extendedCheckRequested = requested;
     }
 
     boolean isExtendedCheckRequested() {
-        return extended;
+        return extendedCheckRequested;
     }
 
     /**

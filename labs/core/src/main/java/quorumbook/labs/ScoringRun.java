@@ -22,13 +22,13 @@ public interface ScoringRun {
     int shares(Check check);
 
     /** Performs the scoring run and returns its events. The workers' diagnostic output comes last. */
-    List<Event> run(Bench bench, Report failed) throws InterruptedException;
+    List<Event> run(Bench bench, Report failedReport) throws InterruptedException;
 
     /** Returns the verdicts from which the points are calculated. At least one of them is a failure. */
-    List<Report.Judged> judge(Report failed, History whole);
+    List<Report.Judged> judge(Report failedReport, History wholeHistory);
 
     /** The partial credit for checks that have not passed, by check id. */
-    default Map<String, PartialShare> partialShares(Report scored) {
+    default Map<String, PartialShare> partialShares(Report scoredReport) {
         return Map.of();
     }
 
@@ -36,7 +36,7 @@ public interface ScoringRun {
         return BEGUN.in(history).isPresent();
     }
 
-    static History before(History history) {
+    static History withoutScoringRun(History history) {
         return history.untilLast(BEGUN.name());
     }
 
@@ -54,11 +54,11 @@ public interface ScoringRun {
             return history;
         }
         Instant nextPhase = events.get(end).at();
-        List<Event> kept = new ArrayList<>(events.subList(0, end));
+        List<Event> keptEvents = new ArrayList<>(events.subList(0, end));
         history.all(Event.Diagnostic.class).stream()
                 .filter(each -> each.at().isBefore(nextPhase))
-                .forEach(kept::add);
-        return new History(history.given(), kept);
+                .forEach(keptEvents::add);
+        return new History(history.given(), keptEvents);
     }
 
     static History withTrouble(History history, Instant at, String why) {
@@ -66,12 +66,12 @@ public interface ScoringRun {
     }
 
     /** Appends the events to the history, but keeps all diagnostic output at the end. */
-    static History appended(History history, List<Event> more) {
+    static History appended(History history, List<Event> newEvents) {
         List<Event> events = new ArrayList<>(history.events());
         List<Event> evidence =
-                new History(history.given(), more).withoutOutput().events();
+                new History(history.given(), newEvents).withoutOutput().events();
         events.addAll(history.withoutOutput().events().size(), evidence);
-        events.addAll(more.subList(evidence.size(), more.size()));
+        events.addAll(newEvents.subList(evidence.size(), newEvents.size()));
         return new History(history.given(), events);
     }
 }

@@ -20,31 +20,31 @@ final class Shortages {
     private static final Note<String> REMEDY = Note.text("remedy for the shortage");
 
     private final Resources machine;
-    private final Supplier<Optional<Shortage>> ofServers;
+    private final Supplier<Optional<Shortage>> serverShortage;
 
     Shortages(Cluster cluster) {
-        if (cluster instanceof DriverCluster real) {
-            machine = real.machine();
-            ofServers = real::fatalShortage;
+        if (cluster instanceof DriverCluster driverCluster) {
+            machine = driverCluster.machine();
+            serverShortage = driverCluster::fatalShortage;
         } else {
             machine = Resources.withoutDisk();
-            ofServers = Optional::empty;
+            serverShortage = Optional::empty;
         }
     }
 
-    Optional<Shortage> before(LabRequirements lab) {
+    Optional<Shortage> findBeforeTrial(LabRequirements lab) {
         return machine.findShortage(Resource.OPEN_FILES, lab.openFiles())
                 .or(() -> machine.findShortage(Resource.DISK, lab.diskMegabytes()));
     }
 
     /** Finds a shortage that explains the result. A low limit excuses a failure only if it crashed a server or an error names it. */
-    Optional<Shortage> after(Report report) {
+    Optional<Shortage> findAfterTrial(Report report) {
         if (report.outcome() == Verdict.Outcome.PASS) {
             return Optional.empty();
         }
         String verdicts =
                 report.judged().stream().map(Report.Judged::verdict).toList().toString();
-        return ofServers
+        return serverShortage
                 .get()
                 .or(() -> machine.causeOf(verdicts + report.history().all(Event.Diagnostic.class)))
                 .or(() -> report.outcome() == Verdict.Outcome.FAIL ? Optional.empty() : machine.exhausted());

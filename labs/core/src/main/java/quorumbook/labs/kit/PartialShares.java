@@ -34,7 +34,7 @@ final class PartialShares {
         this.scored = scored;
         History whole = scored.history().withoutOutput();
         this.second = SecondTrial.in(lab, whole);
-        this.history = second.map(Report::history).orElseGet(() -> ScoringRun.before(whole));
+        this.history = second.map(Report::history).orElseGet(() -> ScoringRun.withoutScoringRun(whole));
     }
 
     Map<String, PartialShare> all() {
