@@ -66,10 +66,10 @@ public final class Eventually {
         while (true) {
             boolean isOver = System.nanoTime() - end >= 0;
             try {
-                T seen = query.call();
-                last = Optional.of(seen);
+                T value = query.call();
+                last = Optional.of(value);
                 failure = Optional.empty();
-                if (satisfies.test(seen)) {
+                if (satisfies.test(value)) {
                     return new Sight<>(last, true, failure);
                 }
             } catch (InterruptedException e) {

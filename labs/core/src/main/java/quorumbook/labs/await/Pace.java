@@ -26,19 +26,19 @@ public final class Pace {
     /** All waits share the latest sample. Otherwise the samples of a search's many cases would take CPU time from the program. */
     private static final AtomicReference<@Nullable Sample> SHARED_SAMPLE = new AtomicReference<>();
 
-    private record Sample(long ended, double share) {}
+    private record Sample(long endNanos, double cpuFraction) {}
 
-    private final AtomicReference<@Nullable Sample> latest;
+    private final AtomicReference<@Nullable Sample> latestSample;
     private final Clocks clocks;
-    private final long begun;
+    private final long startNanos;
     private long lastSampleNanos;
     private double spareCpuNanos;
 
-    private Pace(Clocks clocks, AtomicReference<@Nullable Sample> latest) {
-        this.latest = latest;
+    private Pace(Clocks clocks, AtomicReference<@Nullable Sample> latestSample) {
+        this.latestSample = latestSample;
         this.clocks = clocks;
-        this.begun = clocks.nanos();
-        this.lastSampleNanos = begun;
+        this.startNanos = clocks.nanos();
+        this.lastSampleNanos = startNanos;
     }
 
     public static Pace start() {
@@ -77,17 +77,17 @@ public final class Pace {
     /** Adds the spare CPU time since this wait's last sample. Reuses a recent sample of another wait, or else measures anew. */
     public void sample() {
         Sample sample = sharedOrNew();
-        spareCpuNanos += sample.share() * Math.min(sample.ended() - lastSampleNanos, MAX_COVERED_NANOS);
-        lastSampleNanos = sample.ended();
+        spareCpuNanos += sample.cpuFraction() * Math.min(sample.endNanos() - lastSampleNanos, MAX_COVERED_NANOS);
+        lastSampleNanos = sample.endNanos();
     }
 
     /** Reuses a recent sample or takes a new one. Only one thread measures at a time, because parallel busy loops would slow each other. */
     private Sample sharedOrNew() {
-        synchronized (latest) {
-            return Optional.ofNullable(latest.get())
-                    .filter(other -> other.ended() - lastSampleNanos > 0
-                            && clocks.nanos() - other.ended() < SAMPLE_INTERVAL_NANOS)
-                    .map(other -> new Sample(clocks.nanos(), other.share()))
+        synchronized (latestSample) {
+            return Optional.ofNullable(latestSample.get())
+                    .filter(other -> other.endNanos() - lastSampleNanos > 0
+                            && clocks.nanos() - other.endNanos() < SAMPLE_INTERVAL_NANOS)
+                    .map(other -> new Sample(clocks.nanos(), other.cpuFraction()))
                     .orElseGet(this::measure);
         }
     }
@@ -103,13 +103,13 @@ public final class Pace {
             now = clocks.nanos();
         }
         Sample sample = new Sample(now, Math.min(1, (double) cpuUsed / Math.max(1, now - from)));
-        latest.set(sample);
+        latestSample.set(sample);
         return sample;
     }
 
     /** The time from the start to the last sample. */
     public Duration time() {
-        return Duration.ofNanos(lastSampleNanos - begun);
+        return Duration.ofNanos(lastSampleNanos - startNanos);
     }
 
     /** The CPU time that one more busy thread would have got during {@link #time}. */

@@ -24,7 +24,7 @@ public final class Patient {
                 }
             }
         } finally {
-            restore(interrupted);
+            restoreInterruptFlag(interrupted);
         }
     }
 
@@ -41,11 +41,11 @@ public final class Patient {
                 }
             }
         } finally {
-            restore(interrupted);
+            restoreInterruptFlag(interrupted);
         }
     }
 
-    private static void restore(boolean interrupted) {
+    private static void restoreInterruptFlag(boolean interrupted) {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
