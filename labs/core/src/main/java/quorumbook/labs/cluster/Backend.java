@@ -74,13 +74,13 @@ public interface Backend {
      * attempts in all. If the start fails, everything that was created is removed.
      *
      * @param timeout the timeout of {@link Cluster#awaitReady}
-     * @param launched receives each cluster as soon as its processes are running, so that the caller can watch it start
+     * @param onLaunched receives each cluster as soon as its processes are running, so that the caller can watch it start
      */
     default Cluster bringUp(
-            ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> launched) {
+            ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> onLaunched) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return ready(launch(spec, run, progress), timeout, progress, launched);
+                return awaitReadyOrClose(launch(spec, run, progress), timeout, progress, onLaunched);
             } catch (PortTaken e) {
                 if (attempt == 3) {
                     throw e;
@@ -90,9 +90,10 @@ public interface Backend {
         }
     }
 
-    private static Cluster ready(Cluster cluster, Duration timeout, Progress progress, Consumer<Cluster> launched) {
+    private static Cluster awaitReadyOrClose(
+            Cluster cluster, Duration timeout, Progress progress, Consumer<Cluster> onLaunched) {
         try {
-            launched.accept(cluster);
+            onLaunched.accept(cluster);
             cluster.awaitReady(timeout, progress);
             return cluster;
         } catch (RuntimeException e) {

@@ -57,10 +57,10 @@ public final class Backends {
             if (choice != RuntimeChoice.AUTO && !choice.word().equals(backend.name())) {
                 continue;
             }
-            Optional<String> avoid = choice == RuntimeChoice.AUTO ? backend.reasonToAvoid() : Optional.empty();
-            Availability availability = avoid.isPresent()
+            Optional<String> reasonToAvoid = choice == RuntimeChoice.AUTO ? backend.reasonToAvoid() : Optional.empty();
+            Availability availability = reasonToAvoid.isPresent()
                     ? new Availability.Unavailable(
-                            avoid.get(), Texts.of("To try it anyway, use --runtime {0}.", backend.name()))
+                            reasonToAvoid.get(), Texts.of("To try it anyway, use --runtime {0}.", backend.name()))
                     : backend.availability();
             if (availability instanceof Availability.Unavailable unavailable) {
                 refused.add(unavailable);

@@ -76,11 +76,11 @@ public record EditableSettings(Map<String, String> patterns) {
     }
 
     public boolean lists(String key) {
-        return patterns.containsKey(listedAs(key));
+        return patterns.containsKey(patternKeyFor(key));
     }
 
     public boolean allows(String key, String value) {
-        String pattern = patterns.get(listedAs(key));
+        String pattern = patterns.get(patternKeyFor(key));
         return pattern != null && value.matches(pattern);
     }
 
@@ -88,7 +88,7 @@ public record EditableSettings(Map<String, String> patterns) {
         return lists(key) && !REQUIRED.contains(key);
     }
 
-    private static String listedAs(String key) {
+    private static String patternKeyFor(String key) {
         return key.matches("server\\.\\d{1,3}") ? "server.N" : key;
     }
 }

@@ -29,8 +29,8 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
     }
 
     /** Returns a copy with these settings in place of the current ones. */
-    public Ensemble with(ServerSettings changed) {
-        return new Ensemble(voters, observers, initially, changed, spares);
+    public Ensemble with(ServerSettings newSettings) {
+        return new Ensemble(voters, observers, initially, newSettings, spares);
     }
 
     public static Ensemble standalone() {

@@ -24,9 +24,9 @@ final class FallbackBackend implements Backend {
 
     /** Shared with the backend from {@link #onStandardPorts}, so that the playground and the lessons switch to the fallback together. */
     private static final class State {
-        final Set<Software> pulling = ConcurrentHashMap.newKeySet();
-        final Set<Software> failed = ConcurrentHashMap.newKeySet();
-        final CompletableFuture<Backend> firstFailure = new CompletableFuture<>();
+        final Set<Software> softwareBeingPulled = ConcurrentHashMap.newKeySet();
+        final Set<Software> failedSoftware = ConcurrentHashMap.newKeySet();
+        final CompletableFuture<Backend> fallbackOnFirstFailure = new CompletableFuture<>();
         volatile boolean usedFallback;
         volatile boolean pullsInBackground = true;
     }
@@ -53,8 +53,9 @@ final class FallbackBackend implements Backend {
     }
 
     @Override
-    public Cluster bringUp(ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> launched) {
-        return start(spec, backend -> backend.bringUp(spec, run, timeout, progress, launched));
+    public Cluster bringUp(
+            ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> onLaunched) {
+        return start(spec, backend -> backend.bringUp(spec, run, timeout, progress, onLaunched));
     }
 
     @Override
@@ -99,11 +100,11 @@ final class FallbackBackend implements Backend {
     }
 
     private void pullInBackground(Software software) {
-        if (!state.pullsInBackground || !state.pulling.add(software)) {
+        if (!state.pullsInBackground || !state.softwareBeingPulled.add(software)) {
             return;
         }
-        onFallback.accept(
-                Texts.of("{0} runs as processes while Docker downloads its image for later labs.", product(software)));
+        onFallback.accept(Texts.of(
+                "{0} runs as processes while Docker downloads its image for later labs.", productName(software)));
         DaemonThreads.start("quorumbook-pull", () -> {
             try {
                 preferred.pull(Set.of(software), Progress.silent());
@@ -112,7 +113,7 @@ final class FallbackBackend implements Backend {
                     switchOver(Set.of(software), e);
                 }
             } finally {
-                state.pulling.remove(software);
+                state.softwareBeingPulled.remove(software);
             }
         });
     }
@@ -124,7 +125,7 @@ final class FallbackBackend implements Backend {
     }
 
     private boolean hasSwitched(Set<Software> software) {
-        return software.stream().anyMatch(state.failed::contains) && fallbackCanRun(software);
+        return software.stream().anyMatch(state.failedSoftware::contains) && fallbackCanRun(software);
     }
 
     private <T> T withFallback(Set<Software> software, Function<Backend, T> work) {
@@ -161,17 +162,17 @@ final class FallbackBackend implements Backend {
     private void switchOver(Set<Software> software, RuntimeException failure) {
         LoggerFactory.getLogger(FallbackBackend.class).info("{} cannot run as {}", software, preferred.name(), failure);
         for (Software each : software) {
-            if (fallback.canRun(each) && state.failed.add(each)) {
+            if (fallback.canRun(each) && state.failedSoftware.add(each)) {
                 state.usedFallback = true;
-                state.firstFailure.complete(fallback);
+                state.fallbackOnFirstFailure.complete(fallback);
                 onFallback.accept(Texts.of(
                         "{0} servers now run as processes until you restart Quorumbook. {1}",
-                        product(each), failure.getMessage()));
+                        productName(each), failure.getMessage()));
             }
         }
     }
 
-    private static String product(Software software) {
+    private static String productName(Software software) {
         return software == Software.ZOOKEEPER ? "ZooKeeper" : "Kafka";
     }
 
@@ -188,10 +189,10 @@ final class FallbackBackend implements Backend {
 
     @Override
     public void warmUp(Run run) {
-        if (state.failed.isEmpty()) {
+        if (state.failedSoftware.isEmpty()) {
             preferred.warmUp(run);
         }
-        CompletableFuture<Void> unused = state.firstFailure.thenAccept(backend -> backend.warmUp(run));
+        CompletableFuture<Void> unused = state.fallbackOnFirstFailure.thenAccept(backend -> backend.warmUp(run));
     }
 
     @Override

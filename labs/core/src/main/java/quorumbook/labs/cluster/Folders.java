@@ -39,9 +39,9 @@ public final class Folders {
                 if (!Files.exists(folder)) {
                     return;
                 }
-                giveUpAfter(attempt, e);
+                rethrowIfLastAttempt(attempt, e);
             } catch (DirectoryNotEmptyException e) {
-                giveUpAfter(attempt, e);
+                rethrowIfLastAttempt(attempt, e);
             }
         }
     }
@@ -81,7 +81,7 @@ public final class Folders {
         }
     }
 
-    private static void giveUpAfter(int attempt, IOException e) throws IOException {
+    private static void rethrowIfLastAttempt(int attempt, IOException e) throws IOException {
         if (attempt == ATTEMPTS) {
             throw e;
         }

@@ -23,8 +23,8 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
     }
 
     /** Returns a copy with these settings in place of the current ones. */
-    public KRaft with(ServerSettings changed) {
-        return new KRaft(brokers, controllers, initially, spareBrokers, changed);
+    public KRaft with(ServerSettings newSettings) {
+        return new KRaft(brokers, controllers, initially, spareBrokers, newSettings);
     }
 
     /** Adds brokers that are not controllers and do not run at first. They are numbered after the regular brokers. */

@@ -41,8 +41,8 @@ public record NodeId(Kind kind, int number) implements Comparable<NodeId> {
     }
 
     /** Parses a name such as {@code zk1}, {@code kafka2} or {@code controller1}. Empty for any other text. */
-    public static Optional<NodeId> parse(String written) {
-        Matcher matcher = NAME_PATTERN.matcher(written);
+    public static Optional<NodeId> parse(String text) {
+        Matcher matcher = NAME_PATTERN.matcher(text);
         return matcher.matches()
                 ? Optional.of(new NodeId(
                         Kind.valueOf(matcher.group(1).toUpperCase(Locale.ROOT)), Integer.parseInt(matcher.group(2))))

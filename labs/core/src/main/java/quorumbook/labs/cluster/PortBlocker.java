@@ -17,20 +17,20 @@ final class PortBlocker {
 
     /** @throws IOException if the port is in use */
     static Closeable block(int port) throws IOException {
-        Socket bound = new Socket();
+        Socket boundSocket = new Socket();
         try {
-            bound.setReuseAddress(true);
-            bound.bind(new InetSocketAddress(HOST, port));
+            boundSocket.setReuseAddress(true);
+            boundSocket.bind(new InetSocketAddress(HOST, port));
             // Linux would let another socket listen on the port if both sockets had this option set.
-            bound.setReuseAddress(false);
+            boundSocket.setReuseAddress(false);
         } catch (IOException e) {
-            bound.close();
+            boundSocket.close();
             throw e;
         }
         if (refusesAtOnce(port)) {
-            return bound;
+            return boundSocket;
         }
-        bound.close();
+        boundSocket.close();
         return blockByResetting(port);
     }
 

@@ -33,12 +33,12 @@ public final class Run implements AutoCloseable {
     /** Another machine's run counts as dead after this idle time, because a renamed machine or a removed container never cleans up. */
     private static final Duration ABANDONED_AFTER = Duration.ofDays(7);
 
-    private final Path state;
+    private final Path stateFolder;
     private final String id;
     private final FileChannel channel;
 
-    private Run(Path state, String id, FileChannel channel) {
-        this.state = state;
+    private Run(Path stateFolder, String id, FileChannel channel) {
+        this.stateFolder = stateFolder;
         this.id = id;
         this.channel = channel;
     }
@@ -48,31 +48,32 @@ public final class Run implements AutoCloseable {
      *
      * @throws ClusterException if the folder cannot be written, or does not support file locks
      */
-    public static Run begin(Path state) {
+    public static Run begin(Path stateFolder) {
         try {
-            Files.createDirectories(locks(state));
-            String id = UUID.randomUUID().toString().substring(0, RANDOM_LENGTH) + "-" + MachineId.forFolder(state);
-            FileChannel channel =
-                    FileChannel.open(locks(state).resolve(id), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            Files.createDirectories(locksFolder(stateFolder));
+            String id =
+                    UUID.randomUUID().toString().substring(0, RANDOM_LENGTH) + "-" + MachineId.forFolder(stateFolder);
+            FileChannel channel = FileChannel.open(
+                    locksFolder(stateFolder).resolve(id), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             RUNS_OF_THIS_JVM.add(id);
             if (!LockFile.lockIfSupported(channel)) {
                 channel.close();
-                Files.delete(locks(state).resolve(id));
+                Files.delete(locksFolder(stateFolder).resolve(id));
                 // Fail early: a broker also locks its data folder, and does not start if it cannot.
                 throw new ClusterException(Texts.of(
                         "Files cannot be locked in {0}, and the servers need that. Set QUORUMBOOK_STATE to a folder on a local disk, such as /var/tmp/quorumbook-$USER.",
-                        state));
+                        stateFolder));
             }
             // Create the folder after taking the lock, so that a folder without a held lock always belongs to a dead
             // run.
-            Files.createDirectories(state.resolve("runs").resolve(id));
-            return new Run(state, id, channel);
+            Files.createDirectories(stateFolder.resolve("runs").resolve(id));
+            return new Run(stateFolder, id, channel);
         } catch (IOException e) {
             throw new ClusterException(
                     Texts.of(
                             "Cannot write to {0} ({1}). Free some space there or set QUORUMBOOK_STATE to a folder that"
                                     + " you can write to.",
-                            state, e.getMessage()),
+                            stateFolder, e.getMessage()),
                     e);
         }
     }
@@ -83,7 +84,7 @@ public final class Run implements AutoCloseable {
 
     /** The folder in which all runs of this user store disposable files, such as run folders and CDS archives. */
     public Path state() {
-        return state;
+        return stateFolder;
     }
 
     /** This run's own folder, removed when the run ends. */
@@ -92,15 +93,15 @@ public final class Run implements AutoCloseable {
     }
 
     /** The folder of the run with this id, in the same state folder. */
-    public Path folder(String run) {
-        return state.resolve("runs").resolve(run);
+    public Path folder(String runId) {
+        return stateFolder.resolve("runs").resolve(runId);
     }
 
     /** The ids of the runs whose process has exited. This run and the runs of other live processes are not among them. */
     public List<String> dead() {
-        try (Stream<Path> runs = Files.list(state.resolve("runs"))) {
-            return runs.map(run -> run.getFileName().toString())
-                    .filter(run -> !isAlive(run))
+        try (Stream<Path> runs = Files.list(stateFolder.resolve("runs"))) {
+            return runs.map(runId -> runId.getFileName().toString())
+                    .filter(runId -> !isAlive(runId))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -108,9 +109,9 @@ public final class Run implements AutoCloseable {
     }
 
     /** Whether the process of the run with this id, in the same state folder, is still alive. */
-    public boolean isAlive(String run) {
-        Path file = locks(state).resolve(run);
-        if (RUNS_OF_THIS_JVM.contains(run)) {
+    public boolean isAlive(String runId) {
+        Path file = locksFolder(stateFolder).resolve(runId);
+        if (RUNS_OF_THIS_JVM.contains(runId)) {
             return true;
         }
         if (!Files.exists(file)) {
@@ -119,9 +120,9 @@ public final class Run implements AutoCloseable {
         // Test one lock at a time in this JVM, with a shared lock. Otherwise a caller could mistake another caller's
         // test lock for the run's.
         synchronized (RUNS_OF_THIS_JVM) {
-            try (FileChannel other = FileChannel.open(file, StandardOpenOption.READ);
-                    FileLock probeLock = other.tryLock(0, Long.MAX_VALUE, true)) {
-                return probeLock == null || (isOfAnotherMachine(run) && wasActiveRecently(run));
+            try (FileChannel lockChannel = FileChannel.open(file, StandardOpenOption.READ);
+                    FileLock probeLock = lockChannel.tryLock(0, Long.MAX_VALUE, true)) {
+                return probeLock == null || (isOfAnotherMachine(runId) && wasActiveRecently(runId));
             } catch (OverlappingFileLockException e) {
                 return true;
             } catch (IOException | UncheckedIOException e) {
@@ -131,25 +132,25 @@ public final class Run implements AutoCloseable {
     }
 
     /** An id from an earlier release has another length and contains no machine id, so it counts as this machine's. */
-    private boolean isOfAnotherMachine(String run) {
-        return run.length() == id.length() && !run.endsWith(id.substring(RANDOM_LENGTH));
+    private boolean isOfAnotherMachine(String runId) {
+        return runId.length() == id.length() && !runId.endsWith(id.substring(RANDOM_LENGTH));
     }
 
-    private boolean wasActiveRecently(String run) throws IOException {
+    private boolean wasActiveRecently(String runId) throws IOException {
         long since = Instant.now().minus(ABANDONED_AFTER).toEpochMilli();
-        try (Stream<Path> files = Files.walk(folder(run))) {
+        try (Stream<Path> files = Files.walk(folder(runId))) {
             return files.anyMatch(file -> file.toFile().lastModified() > since);
         }
     }
 
     /** Deletes the folder and the lock file of a dead run. */
-    public void forget(String run) {
-        if (isAlive(run)) {
-            throw new IllegalArgumentException(Texts.of("run {0} is alive", run));
+    public void forget(String runId) {
+        if (isAlive(runId)) {
+            throw new IllegalArgumentException(Texts.of("run {0} is alive", runId));
         }
         try {
-            Folders.delete(folder(run));
-            Files.deleteIfExists(locks(state).resolve(run));
+            Folders.delete(folder(runId));
+            Files.deleteIfExists(locksFolder(stateFolder).resolve(runId));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -162,7 +163,7 @@ public final class Run implements AutoCloseable {
             boolean empty = Folders.deleteIfEmpty(folder());
             channel.close();
             if (empty) {
-                Files.deleteIfExists(locks(state).resolve(id));
+                Files.deleteIfExists(locksFolder(stateFolder).resolve(id));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -171,7 +172,7 @@ public final class Run implements AutoCloseable {
         }
     }
 
-    private static Path locks(Path state) {
-        return state.resolve("locks");
+    private static Path locksFolder(Path stateFolder) {
+        return stateFolder.resolve("locks");
     }
 }

@@ -73,8 +73,8 @@ public record ServerSettings(
         return new ServerSettings(properties, systemProperties, fullSpeed, List.of(patterns), nodeProperties);
     }
 
-    private static Map<String, String> plus(Map<String, String> others, String key, Object value) {
-        Map<String, String> all = new TreeMap<>(others);
+    private static Map<String, String> plus(Map<String, String> entries, String key, Object value) {
+        Map<String, String> all = new TreeMap<>(entries);
         all.put(key, value.toString());
         return all;
     }
