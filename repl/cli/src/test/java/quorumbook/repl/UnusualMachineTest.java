@@ -65,7 +65,7 @@ class UnusualMachineTest {
     @Test
     void serversAndAgentsGetTheFixedLocale() {
         assertThat(Software.values())
-                .allSatisfy(each -> assertThat(JvmFlags.tuned(each)).contains("-Duser.language=en"));
+                .allSatisfy(each -> assertThat(JvmFlags.tuningOptions(each)).contains("-Duser.language=en"));
         assertThat(new JvmSpec(JvmSpec.ownJavaHome(), List.of(), 64, Optional.empty(), List.of()).command())
                 .contains("-Duser.language=en");
     }

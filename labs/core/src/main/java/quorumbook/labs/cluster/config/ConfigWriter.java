@@ -39,11 +39,11 @@ public final class ConfigWriter {
         NodeSpec node = spec.node(id);
         Software software = node.software();
         String name = software == Software.ZOOKEEPER ? "zoo.cfg" : "server.properties";
-        String text = new PropertiesText(text(node, layout))
+        String text = new PropertiesText(configText(node, layout))
                 .overriddenBy(spec.settings(node.software()).propertiesOf(id))
                 .text();
         LabJvmOptions jvm = new LabJvmOptions(spec.settings(node.software()));
-        Map<String, byte[]> data = new HashMap<>(data(node));
+        Map<String, byte[]> data = new HashMap<>(initialDataFiles(node));
         data.putAll(jvm.dataFiles());
         return new NodeFiles(
                 name,
@@ -54,13 +54,14 @@ public final class ConfigWriter {
                 jvm.options(layout));
     }
 
-    private String text(NodeSpec node, Layout layout) {
+    private String configText(NodeSpec node, Layout layout) {
         if (spec instanceof HandInstalled installed) {
             return readOrEmpty(installed.configuration(node.id()));
         }
-        if (spec instanceof SideBySide both) {
-            ClusterSpec own = node.software() == Software.ZOOKEEPER ? both.ensemble() : both.kafka();
-            return new ConfigWriter(own, identity).text(node, layout);
+        if (spec instanceof SideBySide combinedSpec) {
+            ClusterSpec partSpec =
+                    node.software() == Software.ZOOKEEPER ? combinedSpec.ensemble() : combinedSpec.kafka();
+            return new ConfigWriter(partSpec, identity).configText(node, layout);
         }
         if (node.software() == Software.ZOOKEEPER) {
             return new ZooKeeperConfig(ensemble()).write(node, layout);
@@ -80,10 +81,10 @@ public final class ConfigWriter {
     }
 
     private Ensemble ensemble() {
-        return spec instanceof KafkaOnZooKeeper both ? both.ensemble() : (Ensemble) spec;
+        return spec instanceof KafkaOnZooKeeper combinedSpec ? combinedSpec.ensemble() : (Ensemble) spec;
     }
 
-    private Map<String, byte[]> data(NodeSpec node) {
+    private Map<String, byte[]> initialDataFiles(NodeSpec node) {
         if (spec instanceof HandInstalled) {
             return Map.of();
         }

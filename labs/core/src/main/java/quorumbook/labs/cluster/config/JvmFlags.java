@@ -22,8 +22,8 @@ public final class JvmFlags {
     private JvmFlags() {}
 
     /** The options for memory sizes, a fast start and a fixed locale. */
-    public static List<String> tuned(Software software) {
-        return Stream.of(SMALL_JVM_OPTIONS, FixedLocale.OPTIONS, sizes(software))
+    public static List<String> tuningOptions(Software software) {
+        return Stream.of(SMALL_JVM_OPTIONS, FixedLocale.OPTIONS, memoryOptions(software))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -51,7 +51,7 @@ public final class JvmFlags {
     /**
      * The system properties that configure the server.
      *
-     * @param logConfig the path of the file {@link NodeFiles#logName} as the server sees it: absolute, or {@code ./…}
+     * @param logConfig the path of the file {@link NodeFiles#logConfigName} as the server sees it: absolute, or {@code ./…}
      */
     public static List<String> properties(Software software, String logConfig) {
         Stream<String> log = Stream.of(LogConfig.property(software, logConfig.replace('\\', '/')));
@@ -63,7 +63,7 @@ public final class JvmFlags {
         return software == Software.ZOOKEEPER ? "org.apache.zookeeper.server.quorum.QuorumPeerMain" : "kafka.Kafka";
     }
 
-    private static List<String> sizes(Software software) {
+    private static List<String> memoryOptions(Software software) {
         return software == Software.ZOOKEEPER
                 ? List.of("-Xms16m", "-Xmx64m", "-Xss256k", "-XX:MaxMetaspaceSize=64m", "-XX:ReservedCodeCacheSize=16m")
                 : List.of(

@@ -9,12 +9,12 @@ import quorumbook.labs.cluster.NodeSpec.Duty;
 /** Generates {@code server.properties} for a node of a KRaft cluster. */
 record KRaftConfig(KRaft kraft) {
     String write(NodeSpec node, Layout layout) {
-        PropertiesText text = Listeners.write(quorum(kraft, node, layout), node, layout);
+        PropertiesText text = Listeners.write(quorumSettings(kraft, node, layout), node, layout);
         text = BrokerConfig.withInternalTopics(text, kraft.brokers());
         return BrokerConfig.withShareGroupTopic(text, kraft.brokers()).text();
     }
 
-    static PropertiesText quorum(ClusterSpec spec, NodeSpec node, Layout layout) {
+    static PropertiesText quorumSettings(ClusterSpec spec, NodeSpec node, Layout layout) {
         return PropertiesText.empty()
                 .with("process.roles", roles(node.duty()))
                 .with("node.id", node.serverId())

@@ -15,7 +15,7 @@ public final class KRaftIdentity {
     /** The first snapshot of the metadata log, with the features of a new cluster. Only controllers have it. */
     public static final String CHECKPOINT = "__cluster_metadata-0/00000000000000000000-0000000000.checkpoint";
 
-    public static final String META = "meta.properties";
+    public static final String META_PROPERTIES = "meta.properties";
 
     private final String clusterId;
     private final byte[] checkpoint;
@@ -45,12 +45,12 @@ public final class KRaftIdentity {
             return Map.of();
         }
         return node.duty() == NodeSpec.Duty.BROKER
-                ? Map.of(META, meta(clusterId, node))
-                : Map.of(META, meta(clusterId, node), CHECKPOINT, checkpoint);
+                ? Map.of(META_PROPERTIES, metaProperties(clusterId, node))
+                : Map.of(META_PROPERTIES, metaProperties(clusterId, node), CHECKPOINT, checkpoint);
     }
 
-    /** The {@value #META} of a new data folder. */
-    public static byte[] meta(String clusterId, NodeSpec node) {
+    /** The {@value #META_PROPERTIES} of a new data folder. */
+    public static byte[] metaProperties(String clusterId, NodeSpec node) {
         PropertiesText meta = PropertiesText.empty()
                 .with("version", 1)
                 .with("cluster.id", clusterId)
@@ -63,7 +63,7 @@ public final class KRaftIdentity {
      * A configuration with which {@code kafka.tools.StorageTool format -t <any id> -c <file>} creates a {@value #CHECKPOINT} in
      * {@code dataFolder}. That checkpoint is valid for every KRaft node that Quorumbook starts.
      */
-    public static String formatConfiguration(String dataFolder) {
+    public static String storageToolConfiguration(String dataFolder) {
         return PropertiesText.empty()
                 .with("process.roles", "broker,controller")
                 .with("node.id", 1)

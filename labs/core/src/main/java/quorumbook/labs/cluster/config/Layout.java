@@ -10,11 +10,12 @@ import quorumbook.labs.cluster.NodeId;
  *
  * @param dataFolder the path as the server sees it: absolute, or {@code ./…} from its working directory
  * @param serverLog the server's log file, in the same form; an empty string means standard output
- * @param binds the addresses on which this node listens
+ * @param bindAddresses the addresses on which this node listens
  * @param addresses the addresses at which this node reaches each node of the cluster; its own entry is what it advertises. A ZooKeeper server
  *     does not connect to its peers' client ports, so their hosts may be empty.
  */
-public record Layout(String dataFolder, String serverLog, NodeAddresses binds, Map<NodeId, NodeAddresses> addresses) {
+public record Layout(
+        String dataFolder, String serverLog, NodeAddresses bindAddresses, Map<NodeId, NodeAddresses> addresses) {
     public Layout {
         addresses = Map.copyOf(addresses);
         // A backslash is an escape character in a properties file, and every JVM accepts forward slashes in a path.

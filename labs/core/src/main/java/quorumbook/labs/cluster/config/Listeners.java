@@ -26,25 +26,26 @@ final class Listeners {
 
     static PropertiesText write(PropertiesText text, NodeSpec node, Layout layout) {
         Duty duty = node.duty();
-        NodeAddresses binds = layout.binds();
-        List<Listener> bound = new ArrayList<>();
+        NodeAddresses bindAddresses = layout.bindAddresses();
+        List<Listener> boundListeners = new ArrayList<>();
         if (duty != Duty.CONTROLLER) {
-            bound.addAll(brokerListeners(binds));
+            boundListeners.addAll(brokerListeners(bindAddresses));
         }
         if (duty != Duty.BROKER) {
-            bound.add(new Listener(CONTROLLER, binds.votes()));
+            boundListeners.add(new Listener(CONTROLLER, bindAddresses.votes()));
         }
-        PropertiesText listening = text.with("listeners", joined(bound));
+        PropertiesText withListeners = text.with("listeners", joined(boundListeners));
         return duty == Duty.CONTROLLER
-                ? listening.with("listener.security.protocol.map", CONTROLLER + ":PLAINTEXT")
-                : advertised(listening, node, layout.addressOf(node.id()));
+                ? withListeners.with("listener.security.protocol.map", CONTROLLER + ":PLAINTEXT")
+                : withAdvertisedListeners(withListeners, node, layout.addressOf(node.id()));
     }
 
-    private static PropertiesText advertised(PropertiesText text, NodeSpec node, NodeAddresses own) {
-        List<Listener> advertisedListeners = brokerListeners(own);
-        String quorum = node.software() == Software.KAFKA ? "," + CONTROLLER + ":PLAINTEXT" : "";
+    private static PropertiesText withAdvertisedListeners(
+            PropertiesText text, NodeSpec node, NodeAddresses ownAddresses) {
+        List<Listener> advertisedListeners = brokerListeners(ownAddresses);
+        String controllerProtocol = node.software() == Software.KAFKA ? "," + CONTROLLER + ":PLAINTEXT" : "";
         return text.with("advertised.listeners", joined(advertisedListeners))
-                .with("listener.security.protocol.map", protocols(advertisedListeners) + quorum)
+                .with("listener.security.protocol.map", protocols(advertisedListeners) + controllerProtocol)
                 .with(
                         "inter.broker.listener.name",
                         advertisedListeners.get(advertisedListeners.size() - 1).name());
@@ -52,12 +53,12 @@ final class Listeners {
 
     /** Adds the settings with which brokers in ZooKeeper mode and the KRaft controller connect to each other during a migration. */
     static PropertiesText forMigration(PropertiesText text, Layout layout) {
-        List<Listener> ofBrokers = brokerListeners(layout.addressOf(NodeId.kafka(1)));
+        List<Listener> brokerListeners = brokerListeners(layout.addressOf(NodeId.kafka(1)));
         return new PropertiesText(new ConfigFile(text.text())
-                .with("listener.security.protocol.map", protocols(ofBrokers) + "," + CONTROLLER + ":PLAINTEXT")
+                .with("listener.security.protocol.map", protocols(brokerListeners) + "," + CONTROLLER + ":PLAINTEXT")
                 .with(
                         "inter.broker.listener.name",
-                        ofBrokers.get(ofBrokers.size() - 1).name())
+                        brokerListeners.get(brokerListeners.size() - 1).name())
                 .text());
     }
 

@@ -28,22 +28,24 @@ public final class Placeholders {
             Map.of("zookeeper.connect", "{zookeeper}", "controller.quorum.voters", "{voters}");
 
     /** What each placeholder stands for in this node's file. */
-    private final Map<String, String> values = new TreeMap<>();
+    private final Map<String, String> valueByPlaceholder = new TreeMap<>();
 
     /** Maps each quorum address in any node's file to its placeholder. With proxies, one server has a different address in each file. */
-    private final Map<String, String> peers = new HashMap<>();
+    private final Map<String, String> placeholderByQuorumAddress = new HashMap<>();
 
     /** The listener between brokers. Only containers have it, so {@link #portable} leaves it out and {@link #resolve} adds it again. */
     private final Optional<String> brokersListener;
 
     /** @param originals the file of each node, before any change */
     Placeholders(Map<NodeId, ConfigFile> originals, NodeId node) {
-        ConfigFile own = Objects.requireNonNull(originals.get(node));
+        ConfigFile ownFile = Objects.requireNonNull(originals.get(node));
         originals.forEach(this::collectValues);
         // Read this node's file last, so that its addresses for its peers override those from the other files.
-        collectValues(node, own);
-        own.get("dataDir").or(() -> own.get("log.dirs")).ifPresent(folder -> values.put(DATA, folder));
-        brokersListener = Stream.of(own.get(ADVERTISED).orElse("").split(","))
+        collectValues(node, ownFile);
+        ownFile.get("dataDir")
+                .or(() -> ownFile.get("log.dirs"))
+                .ifPresent(folder -> valueByPlaceholder.put(DATA, folder));
+        brokersListener = Stream.of(ownFile.get(ADVERTISED).orElse("").split(","))
                 .filter(listener -> listener.startsWith("BROKERS://"))
                 .findFirst();
     }
@@ -61,15 +63,16 @@ public final class Placeholders {
             Matcher server = SERVER.matcher(value);
             if (key.startsWith("server.") && server.matches()) {
                 String peer = "{zk" + key.substring("server.".length()) + "}";
-                peers.put(server.group(1), peer);
-                values.put(peer, server.group(1));
-                Optional.ofNullable(server.group(3)).ifPresent(client -> values.put(clientOf(peer), client));
+                placeholderByQuorumAddress.put(server.group(1), peer);
+                valueByPlaceholder.put(peer, server.group(1));
+                Optional.ofNullable(server.group(3))
+                        .ifPresent(client -> valueByPlaceholder.put(clientPlaceholderOf(peer), client));
             }
         });
-        WHOLE_VALUES.forEach((key, name) -> file.get(key).ifPresent(value -> values.put(name, value)));
+        WHOLE_VALUES.forEach((key, name) -> file.get(key).ifPresent(value -> valueByPlaceholder.put(name, value)));
         Matcher port = CLIENT_PORT.matcher(file.get(ADVERTISED).orElse(""));
         if (port.find()) {
-            values.put("{" + owner + ".port}", port.group(1));
+            valueByPlaceholder.put("{" + owner + ".port}", port.group(1));
         }
     }
 
@@ -84,11 +87,12 @@ public final class Placeholders {
                     .map(this::portableListener)
                     .collect(Collectors.joining(","));
         }
-        String whole = WHOLE_VALUES.get(key);
-        if (whole != null && value.replace("localhost:", "127.0.0.1:").equals(values.get(whole))) {
-            return whole;
+        String wholeValuePlaceholder = WHOLE_VALUES.get(key);
+        if (wholeValuePlaceholder != null
+                && value.replace("localhost:", "127.0.0.1:").equals(valueByPlaceholder.get(wholeValuePlaceholder))) {
+            return wholeValuePlaceholder;
         }
-        String data = values.getOrDefault(DATA, DATA);
+        String data = valueByPlaceholder.getOrDefault(DATA, DATA);
         return (value + "/").startsWith(data + "/") ? DATA + value.substring(data.length()) : value;
     }
 
@@ -97,19 +101,20 @@ public final class Placeholders {
         if (!server.matches()) {
             return value;
         }
-        String peer = peers.getOrDefault(server.group(1), server.group(1));
-        String ownClient = values.get(clientOf(peer));
+        String peer = placeholderByQuorumAddress.getOrDefault(server.group(1), server.group(1));
+        String ownClient = valueByPlaceholder.get(clientPlaceholderOf(peer));
         if (ownClient == null) {
             return value;
         }
         String client = Optional.ofNullable(server.group(3))
-                .map(typed -> ";" + (port(typed).equals(port(ownClient)) ? clientOf(peer) : typed))
+                .map(clientAddress ->
+                        ";" + (port(clientAddress).equals(port(ownClient)) ? clientPlaceholderOf(peer) : clientAddress))
                 .orElse("");
         return peer + Objects.requireNonNullElse(server.group(2), "") + client;
     }
 
     private String portableListener(String listener) {
-        return values.entrySet().stream()
+        return valueByPlaceholder.entrySet().stream()
                 .filter(entry ->
                         entry.getKey().endsWith(".port}") && entry.getValue().equals(port(listener)))
                 .map(entry -> listener.substring(0, listener.lastIndexOf(':') + 1) + entry.getKey())
@@ -120,19 +125,20 @@ public final class Placeholders {
     /** The value with each placeholder replaced by the address or folder that this node uses. */
     public String resolve(String key, String portable) {
         String value = portable;
-        for (Map.Entry<String, String> placeholder : values.entrySet()) {
+        for (Map.Entry<String, String> placeholder : valueByPlaceholder.entrySet()) {
             value = value.replace(placeholder.getKey(), placeholder.getValue());
         }
-        boolean lacksBrokers = key.equals(ADVERTISED) && value.contains("CLIENT://") && !value.contains("BROKERS://");
-        return lacksBrokers && brokersListener.isPresent() ? value + "," + brokersListener.get() : value;
+        boolean lacksBrokersListener =
+                key.equals(ADVERTISED) && value.contains("CLIENT://") && !value.contains("BROKERS://");
+        return lacksBrokersListener && brokersListener.isPresent() ? value + "," + brokersListener.get() : value;
     }
 
     /** Whether the nodes reach each other through proxies, which shows as different addresses for one ZooKeeper server. */
     public boolean hasProxies() {
-        return peers.values().stream().distinct().count() < peers.size();
+        return placeholderByQuorumAddress.values().stream().distinct().count() < placeholderByQuorumAddress.size();
     }
 
-    private static String clientOf(String peer) {
+    private static String clientPlaceholderOf(String peer) {
         return peer.replace("}", ".client}");
     }
 

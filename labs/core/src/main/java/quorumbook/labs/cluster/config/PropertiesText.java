@@ -18,10 +18,10 @@ record PropertiesText(String text) {
         if (settings.isEmpty()) {
             return this;
         }
-        String kept = text.lines()
+        String remainingLines = text.lines()
                 .filter(line -> !settings.containsKey(line.split("=", 2)[0]))
                 .collect(Collectors.joining("\n", "", "\n"));
-        PropertiesText all = new PropertiesText(kept).comment("this exercise");
+        PropertiesText all = new PropertiesText(remainingLines).comment("this exercise");
         for (Map.Entry<String, String> setting : settings.entrySet()) {
             all = all.with(setting.getKey(), setting.getValue());
         }

@@ -32,14 +32,14 @@ record ZooKeeperConfig(Ensemble ensemble) {
     }
 
     private static PropertiesText withStandaloneSettings(PropertiesText text, Layout layout) {
-        Endpoint client = layout.binds().client();
+        Endpoint client = layout.bindAddresses().client();
         PropertiesText withPort = text.with("clientPort", client.port());
         return client.host().isEmpty() ? withPort : withPort.with("clientPortAddress", client.host());
     }
 
     private PropertiesText withEnsembleSettings(PropertiesText text, NodeSpec self, Layout layout) {
         PropertiesText servers = text.with("standaloneEnabled", false);
-        if (layout.binds().peers().host().isEmpty()) {
+        if (layout.bindAddresses().peers().host().isEmpty()) {
             servers = servers.with("quorumListenOnAllIPs", true);
         }
         if (self.duty() == Duty.OBSERVER) {
@@ -51,18 +51,19 @@ record ZooKeeperConfig(Ensemble ensemble) {
         servers = servers.comment("host:quorum port:election port:duty;client port");
         // A spare (not yet a member) is listed only in its own file, so that spare servers cannot form a majority of
         // their own.
-        List<NodeSpec> listed = ensemble.nodes().stream()
+        List<NodeSpec> listedServers = ensemble.nodes().stream()
                 .filter(peer -> peer.equals(self) || !ensemble.isSpare(peer.id()))
                 .toList();
-        for (NodeSpec peer : listed) {
+        for (NodeSpec peer : listedServers) {
             NodeAddresses addresses = layout.addressOf(peer.id());
-            Endpoint client = peer.id().equals(self.id()) ? layout.binds().client() : addresses.client();
-            servers = servers.with("server." + peer.serverId(), server(peer, addresses, client));
+            Endpoint client =
+                    peer.id().equals(self.id()) ? layout.bindAddresses().client() : addresses.client();
+            servers = servers.with("server." + peer.serverId(), serverEntry(peer, addresses, client));
         }
         return servers;
     }
 
-    private static String server(NodeSpec peer, NodeAddresses addresses, Endpoint client) {
+    private static String serverEntry(NodeSpec peer, NodeAddresses addresses, Endpoint client) {
         String duty = peer.duty() == Duty.OBSERVER ? "observer" : "participant";
         String clientAddress = client.host().isEmpty() ? String.valueOf(client.port()) : Layout.format(client);
         return addresses.peers() + ":" + addresses.votes().port() + ":" + duty + ";" + clientAddress;

@@ -32,7 +32,7 @@ record CheckpointCache(Engine engine, Labels labels, ImageInfoCache cache) {
     }
 
     private byte[] make(ImageStore.LocalImage image) {
-        String settings = KRaftIdentity.formatConfiguration(FOLDER);
+        String settings = KRaftIdentity.storageToolConfiguration(FOLDER);
         return OneShotContainer.run(
                         engine,
                         Texts.of("formatting with {0}", image.name()),
@@ -49,7 +49,7 @@ record CheckpointCache(Engine engine, Labels labels, ImageInfoCache cache) {
     }
 
     private static List<String> arguments() {
-        List<String> arguments = new ArrayList<>(JvmFlags.tuned(Software.KAFKA));
+        List<String> arguments = new ArrayList<>(JvmFlags.tuningOptions(Software.KAFKA));
         arguments.addAll(
                 List.of("-cp", ImageLayout.of(Software.KAFKA).libraries(), "kafka.tools.StorageTool", "format"));
         arguments.addAll(List.of("-t", "MkU3OEVBNTcwNTJENDM2Qg", "-c", SETTINGS));

@@ -58,7 +58,7 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
         NodeFiles freshFiles = node.containerSpec().freshFiles().get();
         node.put(node.containerSpec().dataFiles(freshFiles));
         return EffectVerifier.wiped(
-                node, freshFiles.data().keySet().stream().sorted().toList());
+                node, freshFiles.dataFiles().keySet().stream().sorted().toList());
     }
 
     @Override

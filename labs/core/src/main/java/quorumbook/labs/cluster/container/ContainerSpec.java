@@ -74,7 +74,7 @@ record ContainerSpec(
     }
 
     String configurationFile() {
-        return ImageLayout.CONFIG + "/" + files.name();
+        return ImageLayout.CONFIG + "/" + files.configName();
     }
 
     /** The user to run as, or empty for the image's default. Writing an archive needs root, because only root may write to a new volume. */
@@ -84,9 +84,9 @@ record ContainerSpec(
 
     /** The arguments of {@code java}. The class path must contain no folder, because the CDS archive would not match it. */
     List<String> arguments() {
-        List<String> arguments = new ArrayList<>(JvmFlags.tuned(node.software()));
+        List<String> arguments = new ArrayList<>(JvmFlags.tuningOptions(node.software()));
         arguments.addAll(archive.flags());
-        arguments.addAll(JvmFlags.properties(node.software(), ImageLayout.CONFIG + "/" + files.logName()));
+        arguments.addAll(JvmFlags.properties(node.software(), ImageLayout.CONFIG + "/" + files.logConfigName()));
         arguments.addAll(files.jvmOptions());
         arguments.addAll(List.of("-cp", layout().libraries(), JvmFlags.mainClass(node.software())));
         arguments.add(configurationFile());
@@ -98,15 +98,17 @@ record ContainerSpec(
         Map<String, byte[]> all = new TreeMap<>(dataFiles(files));
         // The server owns the folder, because dynamic reconfiguration writes files next to zoo.cfg.
         all.put(ImageLayout.CONFIG + "/", new byte[0]);
-        all.put(configurationFile(), files.text().getBytes(UTF_8));
-        all.put(ImageLayout.CONFIG + "/" + files.logName(), files.logText().getBytes(UTF_8));
+        all.put(configurationFile(), files.configText().getBytes(UTF_8));
+        all.put(
+                ImageLayout.CONFIG + "/" + files.logConfigName(),
+                files.logConfigText().getBytes(UTF_8));
         return all;
     }
 
     /** The initial contents of the data folder, by absolute path. */
     Map<String, byte[]> dataFiles(NodeFiles files) {
         Map<String, byte[]> data = new TreeMap<>();
-        files.data().forEach((name, content) -> {
+        files.dataFiles().forEach((name, content) -> {
             data.put(layout().data() + "/" + name, content);
             if (name.contains("/")) {
                 // Add the subfolder explicitly. Otherwise Docker would make root its owner, and the server could not

@@ -31,7 +31,8 @@ final class ControllerStorage {
         for (NodeSpec other : driver.spec().nodes()) {
             Optional<String> clusterId = clusterId(driver, other.id());
             if (clusterId.isPresent()) {
-                driver.files(id).write(KRaftIdentity.META, KRaftIdentity.meta(clusterId.get(), node));
+                driver.files(id)
+                        .write(KRaftIdentity.META_PROPERTIES, KRaftIdentity.metaProperties(clusterId.get(), node));
                 return List.of(Texts.of("formatted with the cluster id {0}", clusterId.get()));
             }
         }
@@ -41,7 +42,7 @@ final class ControllerStorage {
 
     private static Optional<String> clusterId(ClusterDriver driver, NodeId id) throws IOException {
         return driver.files(id)
-                .read(KRaftIdentity.META, Integer.MAX_VALUE)
+                .read(KRaftIdentity.META_PROPERTIES, Integer.MAX_VALUE)
                 .flatMap(bytes -> new ConfigFile(new String(bytes, UTF_8)).get("cluster.id"));
     }
 }

@@ -261,14 +261,14 @@ public final class DriverCluster implements Cluster {
 
     @Override
     public String originalConfiguration(NodeId node) {
-        return files(node).original().text();
+        return files(node).original().configText();
     }
 
     @Override
     public Proof configure(NodeId node, String text) {
         return operations.run(Texts.of("configured"), node, IN_ANY_CONDITION, id -> {
             files(id).configure(text);
-            return List.of(Texts.of("{0} was written", files(id).original().name()));
+            return List.of(Texts.of("{0} was written", files(id).original().configName()));
         });
     }
 

@@ -34,8 +34,8 @@ final class BrokerProcess implements StandaloneBroker {
     }
 
     static BrokerProcess prepare(Path folder, NodeFiles files, List<String> command, PidFiles pids) throws IOException {
-        Files.writeString(folder.resolve(files.name()), files.text());
-        Files.writeString(folder.resolve(files.logName()), files.logText());
+        Files.writeString(folder.resolve(files.configName()), files.configText());
+        Files.writeString(folder.resolve(files.logConfigName()), files.logConfigText());
         new ServerStorage.Managed(folder.resolve(StandaloneFiles.DATA)).initialize(files);
         return new BrokerProcess(folder, command, pids);
     }

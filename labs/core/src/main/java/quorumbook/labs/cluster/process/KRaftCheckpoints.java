@@ -48,9 +48,9 @@ final class KRaftCheckpoints {
         Path config = scratch.resolve("format.properties");
         Path console = scratch.resolve("format.log");
         Files.createDirectories(data);
-        Files.writeString(config, KRaftIdentity.formatConfiguration("./data"));
+        Files.writeString(config, KRaftIdentity.storageToolConfiguration("./data"));
         List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
-        command.addAll(JvmFlags.tuned(Software.KAFKA));
+        command.addAll(JvmFlags.tuningOptions(Software.KAFKA));
         command.addAll(OwnNameLookup.options());
         command.addAll(List.of("-cp", classPath.text(Software.KAFKA), "kafka.tools.StorageTool", "format"));
         command.addAll(List.of(

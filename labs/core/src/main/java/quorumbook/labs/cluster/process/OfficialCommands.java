@@ -58,7 +58,7 @@ final class OfficialCommands implements ServerCommands {
                 node,
                 files,
                 flags(node.software()),
-                List.of(Guard.class.getName(), JvmFlags.mainClass(node.software()), "./" + files.name()));
+                List.of(Guard.class.getName(), JvmFlags.mainClass(node.software()), "./" + files.configName()));
         return CtrlCProtection.forThisSystem()
                 .command(node.software() == Software.KAFKA ? afterFormat(node, files, server) : server);
     }
@@ -68,7 +68,7 @@ final class OfficialCommands implements ServerCommands {
                 node,
                 files,
                 joined(KAFKA_TOOL_HEAP, KAFKA),
-                List.of("kafka.tools.StorageTool", "format", "-t", clusterId, "-c", "./" + files.name()));
+                List.of("kafka.tools.StorageTool", "format", "-t", clusterId, "-c", "./" + files.configName()));
         return List.of("sh", "-c", shell(format) + " && exec " + shell(server));
     }
 
@@ -77,7 +77,7 @@ final class OfficialCommands implements ServerCommands {
                 new ArrayList<>(List.of(ServerProcess.java(), PidFiles.marker(run), "-Dquorumbook.node=" + node.id()));
         java.addAll(flags);
         java.addAll(FixedLocale.OPTIONS);
-        java.addAll(JvmFlags.properties(node.software(), "./" + files.logName()));
+        java.addAll(JvmFlags.properties(node.software(), "./" + files.logConfigName()));
         java.addAll(List.of("-cp", classPath.text(node.software())));
         java.addAll(main);
         return java;

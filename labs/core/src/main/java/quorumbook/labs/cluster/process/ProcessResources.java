@@ -132,13 +132,13 @@ final class ProcessResources {
     }
 
     String configuration(ServerNode node) throws IOException {
-        return spec instanceof HandInstalled ? files(node).text() : Files.readString(configurationFile(node));
+        return spec instanceof HandInstalled ? files(node).configText() : Files.readString(configurationFile(node));
     }
 
     Path configurationFile(ServerNode node) {
         return spec instanceof HandInstalled installed
                 ? installed.configuration(node.id())
-                : folder.resolve(node.id().toString()).resolve(files(node).name());
+                : folder.resolve(node.id().toString()).resolve(files(node).configName());
     }
 
     private Map<NodeId, NodeAddresses> addressesSeenBy(ServerNode viewer) {

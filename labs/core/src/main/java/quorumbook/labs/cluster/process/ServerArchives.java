@@ -114,7 +114,7 @@ final class ServerArchives {
     }
 
     private int contentHash(Software software) {
-        StringBuilder all = new StringBuilder().append(JvmFlags.tuned(software));
+        StringBuilder all = new StringBuilder().append(JvmFlags.tuningOptions(software));
         for (Path jar : classPath.jars(software)) {
             all.append('\n').append(jar).append(' ').append(jar.toFile().length());
             all.append(' ').append(jar.toFile().lastModified());

@@ -91,16 +91,16 @@ final class ServerNode {
     /** Writes the server's configuration files and its initial data. */
     void writeFiles(NodeFiles files) throws IOException {
         Files.createDirectories(folder);
-        Files.writeString(folder.resolve(files.name()), files.text());
-        Files.writeString(folder.resolve(files.logName()), files.logText());
+        Files.writeString(folder.resolve(files.configName()), files.configText());
+        Files.writeString(folder.resolve(files.logConfigName()), files.logConfigText());
         storage.initialize(files);
     }
 
     /** Copies the learner's configuration file unchanged into the node's folder, and writes the log configuration next to it. */
     void writeFiles(Path configuration, NodeFiles files) throws IOException {
         Files.createDirectories(folder);
-        Files.copy(configuration, folder.resolve(files.name()), StandardCopyOption.REPLACE_EXISTING);
-        Files.writeString(folder.resolve(files.logName()), files.logText());
+        Files.copy(configuration, folder.resolve(files.configName()), StandardCopyOption.REPLACE_EXISTING);
+        Files.writeString(folder.resolve(files.logConfigName()), files.logConfigText());
     }
 
     List<String> start(List<String> command) throws IOException, InterruptedException {

@@ -33,7 +33,7 @@ sealed interface ServerStorage {
         @Override
         public void initialize(NodeFiles files) throws IOException {
             Files.createDirectories(data);
-            for (Map.Entry<String, byte[]> file : files.data().entrySet()) {
+            for (Map.Entry<String, byte[]> file : files.dataFiles().entrySet()) {
                 Path path = data.resolve(file.getKey());
                 Files.createDirectories(path.getParent());
                 Files.write(path, file.getValue());
@@ -54,11 +54,11 @@ sealed interface ServerStorage {
         public String describeWiped(NodeFiles files) {
             return Texts.of(
                     "the data folder holds nothing but {0}",
-                    files.data().isEmpty()
+                    files.dataFiles().isEmpty()
                             ? "its name"
                             : String.join(
                                     ", ",
-                                    files.data().keySet().stream().sorted().toList()));
+                                    files.dataFiles().keySet().stream().sorted().toList()));
         }
     }
 

@@ -46,17 +46,17 @@ final class TunedCommands implements ServerCommands {
         java.add(ServerProcess.java());
         java.add(PidFiles.marker(run));
         java.add("-Dquorumbook.node=" + node.id());
-        java.addAll(JvmFlags.tuned(software));
+        java.addAll(JvmFlags.tuningOptions(software));
         java.addAll(NativeCodecs.options());
         java.addAll(OwnNameLookup.options());
         java.addAll(archive(node));
-        java.addAll(JvmFlags.properties(software, "./" + files.logName()));
+        java.addAll(JvmFlags.properties(software, "./" + files.logConfigName()));
         java.addAll(files.jvmOptions());
         java.add("-cp");
         java.add(classPath.text(software));
         java.add(Guard.class.getName());
         java.add(JvmFlags.mainClass(software));
-        java.add("./" + files.name());
+        java.add("./" + files.configName());
         CtrlCProtection protection = CtrlCProtection.forThisSystem();
         return training.isPresent() ? protection.lowPriorityCommand(java) : protection.command(java);
     }

@@ -23,7 +23,7 @@ class ConfigWriterTest {
 
     @Test
     void aStandaloneServerNamesNoServers() {
-        assertThat(files(Ensemble.standalone(), zk(1)).text()).isEqualTo("""
+        assertThat(files(Ensemble.standalone(), zk(1)).configText()).isEqualTo("""
                 dataDir=./data
                 tickTime=500
                 initLimit=10
@@ -39,12 +39,12 @@ class ConfigWriterTest {
     @Test
     void anObserverKnowsItselfAndItsPeersAsThoseSeeThem() {
         NodeFiles observer = files(Ensemble.of(3).withObservers(1), zk(4));
-        assertThat(observer.text())
+        assertThat(observer.configText())
                 .contains("peerType=observer\n")
                 .contains("server.1=127.0.0.1:22011:23011:participant;127.0.0.1:21011\n")
                 .contains("server.4=127.0.0.1:22014:23014:observer;127.0.0.1:21014\n")
                 .doesNotContain("quorumListenOnAllIPs");
-        assertThat(observer.data().get("myid")).asString(UTF_8).isEqualTo("4\n");
+        assertThat(observer.dataFiles().get("myid")).asString(UTF_8).isEqualTo("4\n");
     }
 
     @Test
@@ -53,22 +53,22 @@ class ConfigWriterTest {
         NodeAddresses told =
                 new NodeAddresses(new Endpoint("", 2181), new Endpoint("zk1", 2888), new Endpoint("zk1", 3888));
         Layout layout = new Layout("/data", "", open, Map.of(zk(1), told, zk(2), told, zk(3), told));
-        String text = writer(Ensemble.of(3)).files(zk(2), layout).text();
+        String text = writer(Ensemble.of(3)).files(zk(2), layout).configText();
         assertThat(text).contains("quorumListenOnAllIPs=true\n").contains("server.1=zk1:2888:3888:participant;2181\n");
     }
 
     @Test
     void aCombinedNodeVotesAndServes() {
         NodeFiles node = files(KRaft.combined(3), kafka(2));
-        assertThat(node.text())
+        assertThat(node.configText())
                 .contains("process.roles=broker,controller\n")
                 .contains("controller.quorum.voters=1@127.0.0.1:23021,2@127.0.0.1:23022,3@127.0.0.1:23023\n")
                 .contains("listeners=CLIENT://127.0.0.1:21022,BROKERS://127.0.0.1:22022,CONTROLLER://127.0.0.1:23022\n")
                 .contains("inter.broker.listener.name=BROKERS\n")
                 .contains("offsets.topic.replication.factor=3\n");
-        assertThat(node.data().get("__cluster_metadata-0/00000000000000000000-0000000000.checkpoint"))
+        assertThat(node.dataFiles().get("__cluster_metadata-0/00000000000000000000-0000000000.checkpoint"))
                 .isEqualTo(CHECKPOINT);
-        assertThat(node.data().get("meta.properties"))
+        assertThat(node.dataFiles().get("meta.properties"))
                 .asString(UTF_8)
                 .contains("node.id=2\n")
                 .contains("cluster.id=")
@@ -77,25 +77,25 @@ class ConfigWriterTest {
 
     @Test
     void onlyAControllerGetsTheFirstSnapshotOfTheMetadata() {
-        assertThat(files(KRaft.separate(1, 1), controller(1)).data()).containsKey(KRaftIdentity.CHECKPOINT);
-        assertThat(files(KRaft.separate(1, 1), kafka(1)).data()).containsOnlyKeys(KRaftIdentity.META);
+        assertThat(files(KRaft.separate(1, 1), controller(1)).dataFiles()).containsKey(KRaftIdentity.CHECKPOINT);
+        assertThat(files(KRaft.separate(1, 1), kafka(1)).dataFiles()).containsOnlyKeys(KRaftIdentity.META_PROPERTIES);
     }
 
     @Test
     void aSeparateControllerAdvertisesNothingToClients() {
-        assertThat(files(KRaft.separate(1, 1), controller(1)).text())
+        assertThat(files(KRaft.separate(1, 1), controller(1)).configText())
                 .contains("process.roles=controller\n")
                 .contains("node.id=101\n")
                 .contains("listeners=CONTROLLER://127.0.0.1:23031\n")
                 .doesNotContain("advertised.listeners");
-        assertThat(files(KRaft.separate(1, 1), kafka(1)).text())
+        assertThat(files(KRaft.separate(1, 1), kafka(1)).configText())
                 .contains("controller.quorum.voters=101@127.0.0.1:23031\n")
                 .contains("offsets.topic.replication.factor=1\n");
     }
 
     @Test
     void aBrokerOnZooKeeperKnowsNothingOfControllers() {
-        assertThat(files(new KafkaOnZooKeeper(1, Ensemble.of(3)), kafka(1)).text())
+        assertThat(files(new KafkaOnZooKeeper(1, Ensemble.of(3)), kafka(1)).configText())
                 .contains("broker.id=1\n")
                 .contains("zookeeper.connect=127.0.0.1:21011,127.0.0.1:21012,127.0.0.1:21013\n")
                 .doesNotContain("CONTROLLER")
@@ -115,11 +115,11 @@ class ConfigWriterTest {
     @Test
     void aLogGoesToTheFileOrToStandardOutput() {
         Layout layout = layout(Ensemble.standalone(), zk(1));
-        assertThat(writer(Ensemble.standalone()).files(zk(1), layout).logText())
+        assertThat(writer(Ensemble.standalone()).files(zk(1), layout).logConfigText())
                 .contains("<appender-ref ref=\"file\"/>")
                 .contains("<file>./server.log</file>");
-        Layout console = new Layout("./data", "", layout.binds(), layout.addresses());
-        assertThat(writer(Ensemble.standalone()).files(zk(1), console).logText())
+        Layout console = new Layout("./data", "", layout.bindAddresses(), layout.addresses());
+        assertThat(writer(Ensemble.standalone()).files(zk(1), console).logConfigText())
                 .contains("<appender-ref ref=\"console\"/>");
     }
 
@@ -152,7 +152,7 @@ class ConfigWriterTest {
 
     private static String meta(ConfigWriter writer, NodeId node) {
         return new String(
-                writer.files(node, layout(KRaft.combined(3), node)).data().get("meta.properties"), UTF_8);
+                writer.files(node, layout(KRaft.combined(3), node)).dataFiles().get("meta.properties"), UTF_8);
     }
 
     private static String line(String text, String key) {

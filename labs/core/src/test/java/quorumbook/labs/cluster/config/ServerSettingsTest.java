@@ -44,7 +44,7 @@ class ServerSettingsTest {
                 .with(ServerSettings.DEFAULT.with("syncLimit", 20))
                 .stopped();
 
-        assertThat(files(spec, NodeId.zk(1)).text().lines().filter(line -> line.startsWith("syncLimit")))
+        assertThat(files(spec, NodeId.zk(1)).configText().lines().filter(line -> line.startsWith("syncLimit")))
                 .containsExactly("syncLimit=20");
     }
 
@@ -70,7 +70,7 @@ class ServerSettingsTest {
 
         assertThat(spec.nodes().stream().map(NodeSpec::id).filter(node -> !spec.runsAtFirst(node)))
                 .containsExactly(NodeId.kafka(4));
-        assertThat(files(spec, NodeId.kafka(4)).text())
+        assertThat(files(spec, NodeId.kafka(4)).configText())
                 .contains("process.roles=broker\n")
                 .doesNotContain("4@");
     }
@@ -82,7 +82,7 @@ class ServerSettingsTest {
 
         assertThat(files.jvmOptions()).contains("-javaagent:./data/metrics-agent.jar=a:*;b:*");
         try (JarInputStream jar =
-                new JarInputStream(new ByteArrayInputStream(files.data().get("metrics-agent.jar")))) {
+                new JarInputStream(new ByteArrayInputStream(files.dataFiles().get("metrics-agent.jar")))) {
             assertThat(jar.getManifest().getMainAttributes().getValue("Premain-Class"))
                     .isEqualTo(MetricsAgent.class.getName());
         }
