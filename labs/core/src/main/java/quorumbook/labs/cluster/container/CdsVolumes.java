@@ -27,7 +27,7 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
     private static final Logger LOG = LoggerFactory.getLogger(CdsVolumes.class);
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     /** The timeout for stopping a server is long, because its JVM writes the archive while it exits. */
-    private static final int WRITING_SECONDS = 120;
+    private static final int STOP_TIMEOUT_SECONDS = 120;
 
     /** The archive for a node on this image, if one has been created. */
     ContainerSpec.Archive of(ImageStore.LocalImage image) {
@@ -48,7 +48,7 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
     }
 
     /** The node of the training cluster that writes the archive. */
-    private static NodeSpec writer(Software software) {
+    private static NodeSpec writingNode(Software software) {
         return trainingSpec(software).nodes().stream()
                 .filter(node -> node.software() == software)
                 .reduce((first, second) -> second)
@@ -56,9 +56,9 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
     }
 
     /** Chooses the archives for a training run: one node writes the archive for this software, and other nodes read existing archives. */
-    ContainerLaunch.Archives writing(Software software) {
+    ContainerLaunch.Archives archivesForTraining(Software software) {
         return (node, image) ->
-                node.equals(writer(software)) ? new ContainerSpec.Archive.Write(volume(image)) : of(image);
+                node.equals(writingNode(software)) ? new ContainerSpec.Archive.Write(volume(image)) : of(image);
     }
 
     /** Does the training run: starts the cluster, waits until it is ready, and gracefully stops the node that writes the archive. */
@@ -68,19 +68,19 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
                 "creating a volume",
                 docker -> docker.createVolumeCmd()
                         .withName(volume(image))
-                        .withLabels(labels.ofHome())
+                        .withLabels(labels.ofOwner())
                         .exec());
         try (ContainerDriver driver = launch.begin(ClientPorts.RANDOM)) {
             new DriverCluster(driver).awaitReady(READY_TIMEOUT, Progress.silent());
-            driver.end(writer(software).id(), node -> node.stop(WRITING_SECONDS));
+            driver.stopWith(writingNode(software).id(), node -> node.stop(STOP_TIMEOUT_SECONDS));
         }
         cache.write(markerName(image), new byte[0]);
         LOG.info("made the class-data archive of {}", image.name());
     }
 
     /** Removes the archives of images that are no longer used. */
-    void removeUnused(Set<ImageStore.LocalImage> used) {
-        List<String> names = used.stream().map(this::volume).toList();
+    void removeUnused(Set<ImageStore.LocalImage> usedImages) {
+        List<String> names = usedImages.stream().map(this::volume).toList();
         Optional.ofNullable(engine.call(
                                 "looking for old volumes",
                                 docker -> docker.listVolumesCmd()
@@ -116,7 +116,7 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
     }
 
     private String volume(ImageStore.LocalImage image) {
-        return "quorumbook-classes-" + labels.home().substring(0, 8) + "-" + image.shortId();
+        return "quorumbook-classes-" + labels.ownerId().substring(0, 8) + "-" + image.shortId();
     }
 
     private static String markerName(ImageStore.LocalImage image) {

@@ -49,7 +49,7 @@ public final class ContainerBackend implements Backend {
     /** The kinds of server that have already started on this engine and answered on their ports. */
     private final Set<Software> verifiedSoftware = ConcurrentHashMap.newKeySet();
 
-    private Optional<Engine> connected = Optional.empty();
+    private Optional<Engine> connectedEngine = Optional.empty();
 
     /** Configured by this program's environment and system properties. */
     public ContainerBackend() {
@@ -137,10 +137,11 @@ public final class ContainerBackend implements Backend {
 
     /** If the servers are stopped at first, a broken image would be noticed too late, so a temporary cluster tests each image first. */
     @Override
-    public Cluster bringUp(ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> launched) {
+    public Cluster bringUp(
+            ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> onLaunched) {
         Set<Software> software = spec.software();
         if (spec.initially() == Initially.RUNNING) {
-            Cluster cluster = Backend.super.bringUp(spec, run, timeout, progress, launched);
+            Cluster cluster = Backend.super.bringUp(spec, run, timeout, progress, onLaunched);
             verifiedSoftware.addAll(software);
             return cluster;
         }
@@ -151,7 +152,7 @@ public final class ContainerBackend implements Backend {
                 bringUp(smallest, run, timeout, progress, temporary -> {}).close();
             }
         }
-        return Backend.super.bringUp(spec, run, timeout, progress, launched);
+        return Backend.super.bringUp(spec, run, timeout, progress, onLaunched);
     }
 
     /**
@@ -167,26 +168,26 @@ public final class ContainerBackend implements Backend {
     private ContainerLaunch launch(ClusterSpec spec, Run run, Progress progress, ContainerLaunch.Archives archives) {
         Engine engine = engine();
         Labels labels = Labels.of(run);
-        Map<Software, ImageStore.LocalImage> found = requireImage(spec, progress);
+        Map<Software, ImageStore.LocalImage> localImages = requireImage(spec, progress);
         KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec)
                 ? KRaftIdentity.fresh(new CheckpointCache(engine, labels, ImageInfoCache.of(run))
-                        .of(Objects.requireNonNull(found.get(Software.KAFKA)), progress))
+                        .of(Objects.requireNonNull(localImages.get(Software.KAFKA)), progress))
                 : KRaftIdentity.none();
         return new ContainerLaunch(
-                engine, run, spec, capabilities(spec), found, archives, identity, ipToolImage(), progress);
+                engine, run, spec, capabilities(spec), localImages, archives, identity, ipToolImage(), progress);
     }
 
     private Map<Software, ImageStore.LocalImage> requireImage(ClusterSpec spec, Progress progress) {
-        Map<Software, ImageStore.LocalImage> found = new EnumMap<>(Software.class);
+        Map<Software, ImageStore.LocalImage> localImages = new EnumMap<>(Software.class);
         for (NodeSpec node : spec.nodes()) {
-            found.computeIfAbsent(node.software(), software -> requireImage(software, progress));
+            localImages.computeIfAbsent(node.software(), software -> requireImage(software, progress));
         }
-        return found;
+        return localImages;
     }
 
     private ImageStore.LocalImage requireImage(Software software, Progress progress) {
         ImageStore.LocalImage image =
-                new ImageStore(engine()).require(images().of(software), Images.variable(software), progress);
+                new ImageStore(engine()).require(images().of(software), Images.environmentVariable(software), progress);
         ImageLayout.check(software, image);
         return image;
     }
@@ -219,7 +220,7 @@ public final class ContainerBackend implements Backend {
         try {
             // Do not call engine(): it would start Ryuk (Testcontainers' clean-up container), although this run may use
             // no containers.
-            return new ContainerLeftovers(Engine.connect(address), labels, run).removeOfDeadRuns();
+            return new ContainerLeftovers(Engine.connect(address), labels, run).removeLeftoversOfDeadRuns();
         } catch (DockerException e) {
             throw new ClusterException(
                     Texts.of("The Docker engine keeps containers of a workbook that died ({0}).", e.getMessage()), e);
@@ -234,20 +235,21 @@ public final class ContainerBackend implements Backend {
     @Override
     public void warm(Run run, Set<Software> software) {
         try {
-            software.forEach(each -> train(run, each));
+            software.forEach(each -> createArchiveIfMissing(run, each));
             archives(run).removeUnused(localImages());
         } catch (RuntimeException e) {
             LOG.info("not every class-data archive was made; servers start without", e);
         }
     }
 
-    private void train(Run run, Software software) {
+    private void createArchiveIfMissing(Run run, Software software) {
         CdsVolumes archives = archives(run);
         findImage(software)
                 .filter(image -> !archives.exists(image))
                 .ifPresent(image -> ImageInfoCache.of(run).runExclusively("archive-" + image.shortId(), () -> {
                     ClusterSpec trainingSpec = CdsVolumes.trainingSpec(software);
-                    ContainerLaunch launch = launch(trainingSpec, run, Progress.silent(), archives.writing(software));
+                    ContainerLaunch launch =
+                            launch(trainingSpec, run, Progress.silent(), archives.archivesForTraining(software));
                     archives.create(software, image, launch);
                 }));
     }
@@ -275,13 +277,13 @@ public final class ContainerBackend implements Backend {
     }
 
     private synchronized Engine engine() {
-        if (connected.isEmpty()) {
+        if (connectedEngine.isEmpty()) {
             EngineAddress address = address();
-            connected = Optional.of(Engine.connect(address));
+            connectedEngine = Optional.of(Engine.connect(address));
             if (RYUK_REQUESTED.compareAndSet(false, true)) {
-                RyukStarter.startInBackground(new ImageStore(connected.orElseThrow()), environment);
+                RyukStarter.startInBackground(new ImageStore(connectedEngine.orElseThrow()), environment);
             }
         }
-        return connected.orElseThrow();
+        return connectedEngine.orElseThrow();
     }
 }

@@ -14,7 +14,7 @@ final class ContainerConditions {
     private final Collection<ContainerNode> nodes;
     private final ContainerStateCache stateCache;
     /** The nodes that are down on purpose: an action has stopped them, or they have not been started yet. */
-    private final Set<NodeId> down = ConcurrentHashMap.newKeySet();
+    private final Set<NodeId> expectedDownNodes = ConcurrentHashMap.newKeySet();
 
     /** @param nodes containers that have been created but not started */
     ContainerConditions(Engine engine, Collection<ContainerNode> nodes) {
@@ -24,11 +24,11 @@ final class ContainerConditions {
     }
 
     void expectDown(ContainerNode node) {
-        down.add(node.id());
+        expectedDownNodes.add(node.id());
     }
 
     void expectUp(ContainerNode node) {
-        down.remove(node.id());
+        expectedDownNodes.remove(node.id());
     }
 
     /** Must be called after each action, even a failed one, so that the next query does not return cached states. */
@@ -44,19 +44,19 @@ final class ContainerConditions {
         if (Boolean.TRUE.equals(state.getRunning())) {
             return Condition.RUNNING;
         }
-        return down.contains(node.id()) ? Condition.STOPPED : Condition.DIED;
+        return expectedDownNodes.contains(node.id()) ? Condition.STOPPED : Condition.DIED;
     }
 
     Map<NodeId, Condition> ofAll() {
         Map<String, String> states = stateCache.states();
         return nodes.stream()
                 .collect(Collectors.toMap(
-                        ContainerNode::id, node -> listed(node, states.getOrDefault(node.container(), ""))));
+                        ContainerNode::id, node -> fromListedState(node, states.getOrDefault(node.containerId(), ""))));
     }
 
     /** Converts a state from Docker's container list. That list lags, so an unexpected state is checked by inspecting the container. */
-    private Condition listed(ContainerNode node, String state) {
-        boolean expectedDown = down.contains(node.id());
+    private Condition fromListedState(ContainerNode node, String state) {
+        boolean expectedDown = expectedDownNodes.contains(node.id());
         return switch (state) {
             case "running" -> expectedDown ? of(node) : Condition.RUNNING;
             case "created", "exited" -> expectedDown ? Condition.STOPPED : of(node);

@@ -88,22 +88,22 @@ final class ContainerDriver implements ClusterDriver {
         ContainerNode node = resources.node(id);
         node.start();
         conditions.expectUp(node);
-        links.restore(id);
-        return EffectVerifier.started(node);
+        links.reapplyCuts(id);
+        return EffectVerifier.verifyStarted(node);
     }
 
     @Override
     public List<String> stop(NodeId id) {
-        return EffectVerifier.ended(end(id, ContainerNode::stop), "stopped");
+        return EffectVerifier.verifyExited(stopWith(id, ContainerNode::stop), "stopped");
     }
 
     @Override
     public List<String> kill(NodeId id) {
-        return EffectVerifier.ended(end(id, ContainerNode::kill), "killed");
+        return EffectVerifier.verifyExited(stopWith(id, ContainerNode::kill), "killed");
     }
 
     /** Stops or kills the node with the given action, without verifying the effect. */
-    ContainerNode end(NodeId id, Consumer<ContainerNode> action) {
+    ContainerNode stopWith(NodeId id, Consumer<ContainerNode> action) {
         ContainerNode node = resources.node(id);
         // Mark the node first, so that a concurrent query does not report the exit as a crash.
         conditions.expectDown(node);
@@ -115,14 +115,14 @@ final class ContainerDriver implements ClusterDriver {
     public List<String> pause(NodeId id) {
         ContainerNode node = resources.node(id);
         node.pause();
-        return EffectVerifier.paused(node);
+        return EffectVerifier.verifyPaused(node);
     }
 
     @Override
     public List<String> resume(NodeId id) {
         ContainerNode node = resources.node(id);
         node.resume();
-        return EffectVerifier.running(node, "resumed");
+        return EffectVerifier.verifyRunning(node, "resumed");
     }
 
     @Override
@@ -158,7 +158,7 @@ final class ContainerDriver implements ClusterDriver {
 
     @Override
     public Path copyFolder() {
-        return resources.copyFolder();
+        return resources.backupFolder();
     }
 
     @Override

@@ -34,47 +34,47 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
 
     @Override
     public void configure(String text) {
-        node.put(Map.of(node.containerSpec().configurationFile(), text.getBytes(StandardCharsets.UTF_8)));
+        node.copyFilesIn(Map.of(node.containerSpec().configurationFile(), text.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
     public Optional<byte[]> read(String path, int maxBytes) {
-        return node.reader().file(data() + "/" + path, maxBytes);
+        return node.reader().file(dataFolder() + "/" + path, maxBytes);
     }
 
     @Override
     public Map<String, Long> list(String folder) {
-        return node.reader().sizes(data() + (folder.isEmpty() ? "" : "/" + folder));
+        return node.reader().sizes(dataFolder() + (folder.isEmpty() ? "" : "/" + folder));
     }
 
     @Override
     public void write(String path, byte[] content) {
-        node.put(Map.of(data() + "/" + path, content));
+        node.copyFilesIn(Map.of(dataFolder() + "/" + path, content));
     }
 
     @Override
     public List<String> wipe() {
         emptyDataFolder();
         NodeFiles freshFiles = node.containerSpec().freshFiles().get();
-        node.put(node.containerSpec().dataFiles(freshFiles));
-        return EffectVerifier.wiped(
+        node.copyFilesIn(node.containerSpec().dataFiles(freshFiles));
+        return EffectVerifier.wipeEvidence(
                 node, freshFiles.dataFiles().keySet().stream().sorted().toList());
     }
 
     @Override
-    public void copyTo(Path copy) {
-        readDataFolder(archive -> Files.copy(archive, copy));
+    public void copyTo(Path backup) {
+        readDataFolder(archive -> Files.copy(archive, backup));
     }
 
     @Override
-    public void restoreFrom(Path copy) throws IOException {
+    public void restoreFrom(Path backup) throws IOException {
         // The archive's paths begin with the data folder's own name, so it is extracted into the parent folder.
-        String parentFolder = data().substring(0, Math.max(1, data().lastIndexOf('/')));
-        try (InputStream archive = Files.newInputStream(copy)) {
+        String parentFolder = dataFolder().substring(0, Math.max(1, dataFolder().lastIndexOf('/')));
+        try (InputStream archive = Files.newInputStream(backup)) {
             emptyDataFolder();
             node.execute(
                     "setting back",
-                    docker -> docker.copyArchiveToContainerCmd(node.container())
+                    docker -> docker.copyArchiveToContainerCmd(node.containerId())
                             .withRemotePath(parentFolder)
                             .withTarInputStream(archive)
                             .exec());
@@ -87,8 +87,8 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
     }
 
     @Override
-    public DataSum sumOf(Path copy) throws IOException {
-        try (InputStream archive = Files.newInputStream(copy)) {
+    public DataSum sumOf(Path backup) throws IOException {
+        try (InputStream archive = Files.newInputStream(backup)) {
             return Tar.sum(archive);
         }
     }
@@ -100,8 +100,8 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
 
     private <T> T readDataFolder(ArchiveReader<T> reader) {
         return node.engine().call(Texts.of("reading the data folder of {0}", node.id()), docker -> {
-            try (InputStream archive =
-                    docker.copyArchiveFromContainerCmd(node.container(), data()).exec()) {
+            try (InputStream archive = docker.copyArchiveFromContainerCmd(node.containerId(), dataFolder())
+                    .exec()) {
                 return reader.read(archive);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -110,7 +110,7 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
     }
 
     private void emptyDataFolder() {
-        String data = data();
+        String data = dataFolder();
         List<String> remaining = OneShotContainer.run(
                         node.engine(),
                         Texts.of("wiping {0}", node.id()),
@@ -124,7 +124,7 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
                                 .withLabels(node.labels().ofRun())
                                 .withHostConfig(HostConfig.newHostConfig()
                                         .withNetworkMode("none")
-                                        .withVolumesFrom(new VolumesFrom(node.container()))))
+                                        .withVolumesFrom(new VolumesFrom(node.containerId()))))
                 .output();
         if (!remaining.isEmpty()) {
             throw new ClusterException(
@@ -132,7 +132,7 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
         }
     }
 
-    private String data() {
-        return node.containerSpec().layout().data();
+    private String dataFolder() {
+        return node.containerSpec().layout().dataFolder();
     }
 }

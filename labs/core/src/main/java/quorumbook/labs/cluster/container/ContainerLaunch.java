@@ -32,7 +32,7 @@ import quorumbook.labs.text.Texts;
 /** Creates and starts the containers of one cluster. If that fails, it removes everything that it has created. */
 final class ContainerLaunch {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerLaunch.class);
-    private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static final AtomicInteger CLUSTER_COUNTER = new AtomicInteger();
     private static final int ATTEMPTS = 5;
 
     private final Engine engine;
@@ -80,8 +80,8 @@ final class ContainerLaunch {
         for (int attempt = 1; ; attempt++) {
             // Retry on random ports, because Docker may refuse a standard port every time, although it appears free to
             // this JVM.
-            ClientPorts wanted = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
-            ContainerDriver driver = ShutdownGuard.runProtected(() -> create(wanted));
+            ClientPorts portChoice = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
+            ContainerDriver driver = ShutdownGuard.runProtected(() -> create(portChoice));
             try {
                 if (spec.initially() == Initially.RUNNING) {
                     progress.phase(Texts.of("starting {0}", spec.describe()));
@@ -94,7 +94,7 @@ final class ContainerLaunch {
             } catch (DockerException e) {
                 driver.close();
                 if (attempt == ATTEMPTS || !isPortTaken(e)) {
-                    throw refused(e);
+                    throw startFailure(e);
                 }
                 LOG.info("a port was taken meanwhile, choosing others", e);
             } catch (RuntimeException e) {
@@ -106,7 +106,7 @@ final class ContainerLaunch {
 
     private ContainerDriver create(ClientPorts clientPorts) {
         progress.phase(Texts.of("creating {0}", spec.describe()));
-        String name = "quorumbook-" + labels.run() + "-" + NUMBER.incrementAndGet();
+        String name = "quorumbook-" + labels.run() + "-" + CLUSTER_COUNTER.incrementAndGet();
         List<NodeSpec> specs = spec.nodes();
         List<NodeId> ids = specs.stream().map(NodeSpec::id).toList();
         LoopbackPorts ports = LoopbackPorts.choose(ids, clientPorts);
@@ -125,7 +125,7 @@ final class ContainerLaunch {
         } catch (RuntimeException e) {
             removeAll(name, networks);
             ports.close();
-            throw e instanceof DockerException refusal ? refused(refusal) : e;
+            throw e instanceof DockerException refusal ? startFailure(refusal) : e;
         }
     }
 
@@ -160,7 +160,7 @@ final class ContainerLaunch {
                 .anyMatch(message::contains);
     }
 
-    private ClusterException refused(DockerException e) {
+    private ClusterException startFailure(DockerException e) {
         return new ClusterException(
                 Texts.of(
                         "The Docker engine refused to start {0} ({1}). --runtime processes needs no containers.",

@@ -43,11 +43,11 @@ public record ContainerLeftovers(Engine engine, Labels labels, Run run) {
     }
 
     /** Removes the leftovers, and returns sentences that say what was removed. */
-    public List<String> removeOfDeadRuns() {
+    public List<String> removeLeftoversOfDeadRuns() {
         return remove(id -> !run.isAlive(id));
     }
 
-    private List<String> remove(Predicate<String> ofRun) {
+    private List<String> remove(Predicate<String> runIdMatches) {
         List<String> filter = labels.filter();
         List<Container> containers = engine
                 .call(
@@ -57,7 +57,7 @@ public record ContainerLeftovers(Engine engine, Labels labels, Run run) {
                                 .withFilter("label", filter)
                                 .exec())
                 .stream()
-                .filter(container -> isOf(container.getLabels(), ofRun))
+                .filter(container -> belongsToMatchingRun(container.getLabels(), runIdMatches))
                 .toList();
         List<Network> networks = engine
                 .call(
@@ -66,13 +66,13 @@ public record ContainerLeftovers(Engine engine, Labels labels, Run run) {
                                 .withFilter("label", filter)
                                 .exec())
                 .stream()
-                .filter(network -> isOf(network.getLabels(), ofRun))
+                .filter(network -> belongsToMatchingRun(network.getLabels(), runIdMatches))
                 .toList();
         List<String> removed = new ArrayList<>(Together.map(containers, container -> {
             ContainerNode.remove(engine, container.getId());
             return Texts.of("Removed the container {0} of a workbook that died.", container.getNames()[0].substring(1));
         }));
-        networks.forEach(this::removeUnused);
+        networks.forEach(this::removeIfUnused);
         if (!networks.isEmpty()) {
             removed.add(Texts.of("Removed {0} container networks of a workbook that died.", networks.size()));
         }
@@ -80,7 +80,7 @@ public record ContainerLeftovers(Engine engine, Labels labels, Run run) {
     }
 
     /** Removes the network unless it still has containers. In that case another process is removing them, and then the network. */
-    private void removeUnused(Network network) {
+    private void removeIfUnused(Network network) {
         try {
             Networks.remove(engine, network.getId());
         } catch (DockerException e) {
@@ -90,9 +90,9 @@ public record ContainerLeftovers(Engine engine, Labels labels, Run run) {
         }
     }
 
-    private static boolean isOf(Map<String, String> resourceLabels, Predicate<String> ofRun) {
+    private static boolean belongsToMatchingRun(Map<String, String> resourceLabels, Predicate<String> runIdMatches) {
         return resourceLabels != null
                 && resourceLabels.containsKey(Labels.RUN)
-                && ofRun.test(resourceLabels.get(Labels.RUN));
+                && runIdMatches.test(resourceLabels.get(Labels.RUN));
     }
 }

@@ -42,8 +42,8 @@ final class ContainerLinks implements LinkDriver {
     @Override
     public List<String> isolate(NodeId id) {
         ContainerNode node = resources.node(id);
-        resources.networks().leave(id, node.container());
-        return EffectVerifier.isolated(node, resources.networks());
+        resources.networks().leave(id, node.containerId());
+        return EffectVerifier.verifyIsolated(node, resources.networks());
     }
 
     @Override
@@ -67,7 +67,7 @@ final class ContainerLinks implements LinkDriver {
         cuts.put(Set.of(one, other), blackholes);
         return Together.map(List.of(List.of(one, other), List.of(other, one)), ends -> {
             String address = address(resources.node(ends.get(1)));
-            route("add", resources.node(ends.get(0)), address);
+            changeBlackholeRoute("add", resources.node(ends.get(0)), address);
             blackholes.put(ends.get(0), address);
             return Texts.of("{0} drops everything for {1} ({2})", ends.get(0), ends.get(1), address);
         });
@@ -91,43 +91,43 @@ final class ContainerLinks implements LinkDriver {
     @Override
     public List<String> rejoin(NodeId id, Set<NodeId> isolated) {
         ContainerNode node = resources.node(id);
-        List<String> healed = heal(id);
+        List<String> evidence = heal(id);
         if (isolated.contains(id)) {
-            resources.networks().join(id, node.container());
-            healed.add(Texts.of("{0} is on the network of its peers again", id));
+            resources.networks().join(id, node.containerId());
+            evidence.add(Texts.of("{0} is on the network of its peers again", id));
         }
-        return EffectVerifier.rejoined(node, resources.networks(), healed);
+        return EffectVerifier.verifyRejoined(node, resources.networks(), evidence);
     }
 
     /** Heals every cut link of the node, and returns a sentence for each. */
     private List<String> heal(NodeId node) {
-        List<String> healed = new ArrayList<>();
+        List<String> evidence = new ArrayList<>();
         for (Set<NodeId> pair : List.copyOf(cuts.keySet())) {
             if (pair.contains(node)) {
                 removeBlackholes(cuts.getOrDefault(pair, Map.of()));
                 cuts.remove(pair);
-                healed.add(Texts.of(
+                evidence.add(Texts.of(
                         "the link between {0} is whole",
                         Texts.join(
                                 " and ",
                                 pair.stream().sorted().map(NodeId::toString).toList())));
             }
         }
-        return healed;
+        return evidence;
     }
 
     /** Cuts a restarted node's links again, because its container has a new network stack and perhaps another address. */
-    void restore(NodeId started) {
+    void reapplyCuts(NodeId startedNode) {
         for (Set<NodeId> pair : List.copyOf(cuts.keySet())) {
             NodeId peer = pair.stream()
-                    .filter(node -> !node.equals(started))
+                    .filter(node -> !node.equals(startedNode))
                     .findFirst()
                     .orElseThrow();
-            if (pair.contains(started) && resources.node(peer).isRunning()) {
-                Map<NodeId, String> before = new HashMap<>(cuts.getOrDefault(pair, Map.of()));
-                before.remove(started);
-                removeBlackholes(before);
-                addBlackholes(started, peer);
+            if (pair.contains(startedNode) && resources.node(peer).isRunning()) {
+                Map<NodeId, String> peerBlackholes = new HashMap<>(cuts.getOrDefault(pair, Map.of()));
+                peerBlackholes.remove(startedNode);
+                removeBlackholes(peerBlackholes);
+                addBlackholes(startedNode, peer);
             }
         }
     }
@@ -136,21 +136,21 @@ final class ContainerLinks implements LinkDriver {
         Together.map(List.copyOf(blackholes.entrySet()), end -> {
             ContainerNode node = resources.node(end.getKey());
             if (node.isRunning()) {
-                route("del", node, end.getValue());
+                changeBlackholeRoute("del", node, end.getValue());
             }
             return end;
         });
     }
 
     private String address(ContainerNode node) {
-        Optional<String> address = resources.networks().addressAmongPeers(node.id(), node.container());
+        Optional<String> address = resources.networks().addressAmongPeers(node.id(), node.containerId());
         return address.orElseThrow(() -> new ClusterException(Texts.of(
                 "cannot cut a link of {0}: it has no address among its peers, it is isolated or down", node.id())));
     }
 
-    private void route(String change, ContainerNode node, String address) {
-        HostConfig shared = HostConfig.newHostConfig()
-                .withNetworkMode("container:" + node.container())
+    private void changeBlackholeRoute(String routeCommand, ContainerNode node, String address) {
+        HostConfig hostConfig = HostConfig.newHostConfig()
+                .withNetworkMode("container:" + node.containerId())
                 .withCapAdd(Capability.NET_ADMIN);
         OneShotContainer.run(
                 engine,
@@ -159,9 +159,9 @@ final class ContainerLinks implements LinkDriver {
                 Map.of(),
                 docker -> docker.createContainerCmd(ipToolImage)
                         .withEntrypoint("ip")
-                        .withCmd("route", change, "blackhole", address + "/32")
+                        .withCmd("route", routeCommand, "blackhole", address + "/32")
                         .withUser("0:0")
                         .withLabels(labels.ofRun())
-                        .withHostConfig(shared));
+                        .withHostConfig(hostConfig));
     }
 }

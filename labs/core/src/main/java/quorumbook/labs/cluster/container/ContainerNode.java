@@ -22,22 +22,23 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
 /** One server's container, with the Docker operations on it. The callers decide whether an operation is allowed. */
-public record ContainerNode(Engine engine, Labels labels, ContainerSpec containerSpec, String name, String container) {
-    private static final int TERM_SECONDS = 10;
+public record ContainerNode(
+        Engine engine, Labels labels, ContainerSpec containerSpec, String name, String containerId) {
+    private static final int STOP_TIMEOUT_SECONDS = 10;
     private static final Map<String, String> BOUNDED_LOG = Map.of("max-size", "8m", "max-file", "2");
 
     /** Creates the container, connects it to the networks for clients and for peers, and copies its files in. Does not start it. */
     static ContainerNode create(
             Engine engine, ContainerSpec containerSpec, String name, Networks networks, Labels labels) {
         NodeId id = containerSpec.node().id();
-        String container = engine.call(
+        String containerId = engine.call(
                 Texts.of("creating {0}", id),
                 docker -> command(docker, containerSpec, name, networks, labels)
                         .exec()
                         .getId());
-        ContainerNode node = new ContainerNode(engine, labels, containerSpec, name, container);
-        networks.join(id, container);
-        node.put(containerSpec.allFiles());
+        ContainerNode node = new ContainerNode(engine, labels, containerSpec, name, containerId);
+        networks.join(id, containerId);
+        node.copyFilesIn(containerSpec.allFiles());
         return node;
     }
 
@@ -55,7 +56,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
                 .withPortBindings(
                         new PortBinding(Ports.Binding.bindIpAndPort("127.0.0.1", containerSpec.port()), containerPort))
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE, BOUNDED_LOG));
-        containerSpec.archive().volume().ifPresent(volume -> host.withBinds(Bind.parse(volume)));
+        containerSpec.archive().volumeMount().ifPresent(volume -> host.withBinds(Bind.parse(volume)));
         CreateContainerCmd command = docker.createContainerCmd(
                         containerSpec.image().name())
                 .withName(name)
@@ -106,7 +107,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         try {
             return query(
                     "looking at",
-                    docker -> docker.inspectContainerCmd(container).exec().getState());
+                    docker -> docker.inspectContainerCmd(containerId).exec().getState());
         } catch (NotFoundException e) {
             throw new ClusterException(
                     Texts.of("The container {0} of {1} was removed by somebody else. Begin the lab anew.", name, id()),
@@ -119,12 +120,12 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
     }
 
     void start() {
-        execute("starting", docker -> docker.startContainerCmd(container).exec());
+        execute("starting", docker -> docker.startContainerCmd(containerId).exec());
     }
 
     /** Sends SIGTERM, and SIGKILL if the server does not exit in time. */
     void stop() {
-        stop(TERM_SECONDS);
+        stop(STOP_TIMEOUT_SECONDS);
     }
 
     /** Sends SIGTERM, and SIGKILL if the server does not exit within this many seconds. */
@@ -133,27 +134,28 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         execute(
                 "stopping",
                 timeout,
-                docker ->
-                        docker.stopContainerCmd(container).withTimeout(seconds).exec());
+                docker -> docker.stopContainerCmd(containerId)
+                        .withTimeout(seconds)
+                        .exec());
     }
 
     void kill() {
-        execute("killing", docker -> docker.killContainerCmd(container).exec());
+        execute("killing", docker -> docker.killContainerCmd(containerId).exec());
     }
 
     void pause() {
-        execute("pausing", docker -> docker.pauseContainerCmd(container).exec());
+        execute("pausing", docker -> docker.pauseContainerCmd(containerId).exec());
     }
 
     void resume() {
-        execute("resuming", docker -> docker.unpauseContainerCmd(container).exec());
+        execute("resuming", docker -> docker.unpauseContainerCmd(containerId).exec());
     }
 
-    void put(Map<String, byte[]> files) {
+    void copyFilesIn(Map<String, byte[]> files) {
         if (!files.isEmpty()) {
             execute(
                     "copying files to",
-                    docker -> docker.copyArchiveToContainerCmd(container)
+                    docker -> docker.copyArchiveToContainerCmd(containerId)
                             .withRemotePath("/")
                             .withTarInputStream(Tar.of(files))
                             .exec());
@@ -161,19 +163,19 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
     }
 
     ContainerReader reader() {
-        return new ContainerReader(engine, container, id().toString());
+        return new ContainerReader(engine, containerId, id().toString());
     }
 
     /** Removes the container and its volumes, running or not. */
     void remove() {
-        remove(engine, container);
+        remove(engine, containerId);
     }
 
-    public static void remove(Engine engine, String container) {
+    public static void remove(Engine engine, String containerId) {
         try {
             engine.call(
                     "removing a container",
-                    docker -> docker.removeContainerCmd(container)
+                    docker -> docker.removeContainerCmd(containerId)
                             .withForce(true)
                             .withRemoveVolumes(true)
                             .exec());

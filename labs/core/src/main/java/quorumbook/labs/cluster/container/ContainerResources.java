@@ -21,7 +21,7 @@ final class ContainerResources {
     private final Networks networks;
     private final LoopbackPorts ports;
     private final Map<NodeId, ContainerNode> nodes;
-    private final Path copyFolder;
+    private final Path backupFolder;
     private final Thread hook = new Thread(this::removeAll, "remove-containers");
     private volatile boolean cleared;
 
@@ -30,12 +30,12 @@ final class ContainerResources {
             Networks networks,
             LoopbackPorts ports,
             Map<NodeId, ContainerNode> nodes,
-            Path copyFolder) {
+            Path backupFolder) {
         this.spec = spec;
         this.networks = networks;
         this.ports = ports;
         this.nodes = Map.copyOf(nodes);
-        this.copyFolder = copyFolder;
+        this.backupFolder = backupFolder;
     }
 
     /** Registers a shutdown hook that removes these resources if the JVM exits before {@link #clear} is called. */
@@ -60,8 +60,8 @@ final class ContainerResources {
         return networks;
     }
 
-    Path copyFolder() {
-        return copyFolder;
+    Path backupFolder() {
+        return backupFolder;
     }
 
     boolean isCleared() {
@@ -98,7 +98,7 @@ final class ContainerResources {
             });
             networks.remove();
             ports.close();
-            Folders.delete(copyFolder);
+            Folders.delete(backupFolder);
         } catch (IOException | RuntimeException e) {
             // Only log the error. If Docker has stopped, so have the servers, and a later run removes the leftovers.
             LOG.warn("closing {} was not complete", spec.describe(), e);

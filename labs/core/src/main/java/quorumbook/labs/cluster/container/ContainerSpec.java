@@ -28,13 +28,13 @@ record ContainerSpec(
         Archive archive) {
     /** How the container uses the class data sharing (CDS) archive of its image: not at all, for reading, or for writing. */
     sealed interface Archive {
-        Optional<String> volume();
+        Optional<String> volumeMount();
 
         List<String> flags();
 
         record None() implements Archive {
             @Override
-            public Optional<String> volume() {
+            public Optional<String> volumeMount() {
                 return Optional.empty();
             }
 
@@ -46,7 +46,7 @@ record ContainerSpec(
 
         record Read(String name) implements Archive {
             @Override
-            public Optional<String> volume() {
+            public Optional<String> volumeMount() {
                 return Optional.of(name + ":" + ImageLayout.ARCHIVE_FOLDER + ":ro");
             }
 
@@ -58,7 +58,7 @@ record ContainerSpec(
 
         record Write(String name) implements Archive {
             @Override
-            public Optional<String> volume() {
+            public Optional<String> volumeMount() {
                 return Optional.of(name + ":" + ImageLayout.ARCHIVE_FOLDER);
             }
 
@@ -74,7 +74,7 @@ record ContainerSpec(
     }
 
     String configurationFile() {
-        return ImageLayout.CONFIG + "/" + files.configName();
+        return ImageLayout.CONFIG_FOLDER + "/" + files.configName();
     }
 
     /** The user to run as, or empty for the image's default. Writing an archive needs root, because only root may write to a new volume. */
@@ -86,7 +86,7 @@ record ContainerSpec(
     List<String> arguments() {
         List<String> arguments = new ArrayList<>(JvmFlags.tuningOptions(node.software()));
         arguments.addAll(archive.flags());
-        arguments.addAll(JvmFlags.properties(node.software(), ImageLayout.CONFIG + "/" + files.logConfigName()));
+        arguments.addAll(JvmFlags.properties(node.software(), ImageLayout.CONFIG_FOLDER + "/" + files.logConfigName()));
         arguments.addAll(files.jvmOptions());
         arguments.addAll(List.of("-cp", layout().libraries(), JvmFlags.mainClass(node.software())));
         arguments.add(configurationFile());
@@ -97,10 +97,10 @@ record ContainerSpec(
     Map<String, byte[]> allFiles() {
         Map<String, byte[]> all = new TreeMap<>(dataFiles(files));
         // The server owns the folder, because dynamic reconfiguration writes files next to zoo.cfg.
-        all.put(ImageLayout.CONFIG + "/", new byte[0]);
+        all.put(ImageLayout.CONFIG_FOLDER + "/", new byte[0]);
         all.put(configurationFile(), files.configText().getBytes(UTF_8));
         all.put(
-                ImageLayout.CONFIG + "/" + files.logConfigName(),
+                ImageLayout.CONFIG_FOLDER + "/" + files.logConfigName(),
                 files.logConfigText().getBytes(UTF_8));
         return all;
     }
@@ -109,11 +109,11 @@ record ContainerSpec(
     Map<String, byte[]> dataFiles(NodeFiles files) {
         Map<String, byte[]> data = new TreeMap<>();
         files.dataFiles().forEach((name, content) -> {
-            data.put(layout().data() + "/" + name, content);
+            data.put(layout().dataFolder() + "/" + name, content);
             if (name.contains("/")) {
                 // Add the subfolder explicitly. Otherwise Docker would make root its owner, and the server could not
                 // write there.
-                data.put(layout().data() + "/" + name.substring(0, name.lastIndexOf('/') + 1), new byte[0]);
+                data.put(layout().dataFolder() + "/" + name.substring(0, name.lastIndexOf('/') + 1), new byte[0]);
             }
         });
         return data;

@@ -21,18 +21,18 @@ final class ContainerStateCache {
 
     private final Supplier<Map<String, String>> query;
     private final LongSupplier nanoTime;
-    private final AtomicReference<CachedStates> last;
+    private final AtomicReference<CachedStates> cache;
 
     private record CachedStates(Map<String, String> states, long validUntil) {}
 
     ContainerStateCache(Supplier<Map<String, String>> query, LongSupplier nanoTime) {
         this.query = query;
         this.nanoTime = nanoTime;
-        this.last = new AtomicReference<>(new CachedStates(Map.of(), nanoTime.getAsLong()));
+        this.cache = new AtomicReference<>(new CachedStates(Map.of(), nanoTime.getAsLong()));
     }
 
     static ContainerStateCache of(Engine engine, Collection<ContainerNode> nodes) {
-        List<String> containers = nodes.stream().map(ContainerNode::container).toList();
+        List<String> containers = nodes.stream().map(ContainerNode::containerId).toList();
         return new ContainerStateCache(() -> listStates(engine, containers), System::nanoTime);
     }
 
@@ -48,18 +48,18 @@ final class ContainerStateCache {
 
     /** The states by container id. A removed container has no entry. */
     Map<String, String> states() {
-        CachedStates before = Objects.requireNonNull(last.get());
+        CachedStates cachedStates = Objects.requireNonNull(cache.get());
         long now = nanoTime.getAsLong();
-        if (now - before.validUntil() < 0) {
-            return before.states();
+        if (now - cachedStates.validUntil() < 0) {
+            return cachedStates.states();
         }
         CachedStates fresh = new CachedStates(query.get(), now + MAX_AGE.toNanos());
         // Do not cache the result if the cache was invalidated during the request.
-        last.compareAndSet(before, fresh);
+        cache.compareAndSet(cachedStates, fresh);
         return fresh.states();
     }
 
     void invalidate() {
-        last.set(new CachedStates(Map.of(), nanoTime.getAsLong()));
+        cache.set(new CachedStates(Map.of(), nanoTime.getAsLong()));
     }
 }

@@ -24,14 +24,14 @@ final class EffectVerifier {
 
     private EffectVerifier() {}
 
-    static List<String> running(ContainerNode node, String verb) {
+    static List<String> verifyRunning(ContainerNode node, String verb) {
         ContainerState state = awaitState(
                 node, verb, seen -> Boolean.TRUE.equals(seen.getRunning()) && !Boolean.TRUE.equals(seen.getPaused()));
         return List.of(Texts.of("container {0} runs as process {1}", node.name(), state.getPidLong()));
     }
 
     /** Also accepts an exited container, because a server with a bad configuration may exit before the first poll. */
-    static List<String> started(ContainerNode node) {
+    static List<String> verifyStarted(ContainerNode node) {
         ContainerState state = awaitState(
                 node, "started", seen -> Boolean.TRUE.equals(seen.getRunning()) || "exited".equals(seen.getStatus()));
         return List.of(
@@ -42,54 +42,54 @@ final class EffectVerifier {
                                 node.name(), state.getExitCodeLong()));
     }
 
-    static List<String> ended(ContainerNode node, String verb) {
+    static List<String> verifyExited(ContainerNode node, String verb) {
         ContainerState state = awaitState(node, verb, seen -> !Boolean.TRUE.equals(seen.getRunning()));
         long code = Optional.ofNullable(state.getExitCodeLong()).orElse(-1L);
-        String how =
+        String forcedKillNote =
                 "stopped".equals(verb) && code == SIGKILL_EXIT_CODE ? ", killed because it did not end when asked" : "";
         List<String> evidence = new ArrayList<>();
-        evidence.add(Texts.of("container {0} has exited with code {1}{2}", node.name(), code, how));
+        evidence.add(Texts.of("container {0} has exited with code {1}{2}", node.name(), code, forcedKillNote));
         if (!acceptsConnections(node)) {
-            evidence.add(Texts.of(Proof.PORT_IS_CLOSED, address(node)));
+            evidence.add(Texts.of(Proof.PORT_IS_CLOSED, clientAddress(node)));
         }
         return evidence;
     }
 
-    static List<String> paused(ContainerNode node) {
+    static List<String> verifyPaused(ContainerNode node) {
         awaitState(node, "paused", seen -> Boolean.TRUE.equals(seen.getPaused()));
         return List.of(Texts.of("container {0} is frozen", node.name()));
     }
 
-    static List<String> wiped(ContainerNode node, List<String> remainingFiles) {
-        String what = remainingFiles.isEmpty()
+    static List<String> wipeEvidence(ContainerNode node, List<String> remainingFiles) {
+        String contents = remainingFiles.isEmpty()
                 ? "is empty"
                 : Texts.of("holds {0} and nothing else", String.join(", ", remainingFiles));
-        return List.of(Texts.of("the data folder of {0} {1}", node.id(), what));
+        return List.of(Texts.of("the data folder of {0} {1}", node.id(), contents));
     }
 
-    static List<String> isolated(ContainerNode node, Networks networks) {
-        await(node, "isolated", () -> address(node, networks).isEmpty());
+    static List<String> verifyIsolated(ContainerNode node, Networks networks) {
+        await(node, "isolated", () -> peerAddress(node, networks).isEmpty());
         List<String> evidence = new ArrayList<>();
         evidence.add(Texts.of("{0} has no address any more on the network of its peers", node.id()));
         if (acceptsConnections(node)) {
-            evidence.add(Texts.of("{0} still accepts clients", address(node)));
+            evidence.add(Texts.of("{0} still accepts clients", clientAddress(node)));
         }
         return evidence;
     }
 
     /** The evidence for a rejoin: the links that were healed, and the node's address if it is running. */
-    static List<String> rejoined(ContainerNode node, Networks networks, List<String> healed) {
-        List<String> evidence = new ArrayList<>(healed);
+    static List<String> verifyRejoined(ContainerNode node, Networks networks, List<String> healEvidence) {
+        List<String> evidence = new ArrayList<>(healEvidence);
         if (node.isRunning()) {
-            await(node, "rejoined", () -> address(node, networks).isPresent());
-            address(node, networks)
+            await(node, "rejoined", () -> peerAddress(node, networks).isPresent());
+            peerAddress(node, networks)
                     .ifPresent(address -> evidence.add(Texts.of("{0} has the address {1}", node.id(), address)));
         }
         return evidence;
     }
 
-    private static Optional<String> address(ContainerNode node, Networks networks) {
-        return networks.addressAmongPeers(node.id(), node.container());
+    private static Optional<String> peerAddress(ContainerNode node, Networks networks) {
+        return networks.addressAmongPeers(node.id(), node.containerId());
     }
 
     private static ContainerState awaitState(ContainerNode node, String verb, Predicate<ContainerState> effect) {
@@ -132,7 +132,7 @@ final class EffectVerifier {
         }
     }
 
-    private static String address(ContainerNode node) {
+    private static String clientAddress(ContainerNode node) {
         return "127.0.0.1:" + node.containerSpec().port();
     }
 }

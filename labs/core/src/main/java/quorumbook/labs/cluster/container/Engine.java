@@ -30,7 +30,7 @@ public final class Engine {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final EngineAddress address;
-    private final ExecutorService calls = Executors.newCachedThreadPool(daemons("docker-call"));
+    private final ExecutorService calls = Executors.newCachedThreadPool(daemonThreadFactory("docker-call"));
     private volatile Optional<DockerClient> client = Optional.empty();
 
     private Engine(EngineAddress address) {
@@ -50,9 +50,9 @@ public final class Engine {
      * client is cached only after the engine has answered its ping.
      */
     private DockerClient client() throws IOException {
-        Optional<DockerClient> known = client;
-        if (known.isPresent()) {
-            return known.get();
+        Optional<DockerClient> cachedClient = client;
+        if (cachedClient.isPresent()) {
+            return cachedClient.get();
         }
         DockerClient fresh = DockerClientProviderStrategy.getClientForConfig(transport(address));
         try {
@@ -117,12 +117,12 @@ public final class Engine {
         return unreachable(Texts.of("does not answer ({0})", rootMessage(cause)), activity, cause);
     }
 
-    private static ClusterException unreachable(String how, String activity, Throwable cause) {
+    private static ClusterException unreachable(String problem, String activity, Throwable cause) {
         return new ClusterException(
                 Texts.of(
                         "The Docker engine {0} while {1}. Start it again, then begin the lab anew; or use --runtime"
                                 + " processes.",
-                        how, activity),
+                        problem, activity),
                 cause);
     }
 
@@ -157,7 +157,7 @@ public final class Engine {
         return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
     }
 
-    static ThreadFactory daemons(String name) {
+    static ThreadFactory daemonThreadFactory(String name) {
         AtomicInteger number = new AtomicInteger();
         return work -> DaemonThreads.unstarted(name + "-" + number.incrementAndGet(), work);
     }

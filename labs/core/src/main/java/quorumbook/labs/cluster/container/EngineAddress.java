@@ -46,18 +46,18 @@ public sealed interface EngineAddress {
      * first of the usual sockets that exists.
      */
     static EngineAddress find(Map<String, String> environment) {
-        String named = environment.getOrDefault("DOCKER_HOST", "");
-        if (!named.isBlank()) {
-            return parse(named.strip(), environment.containsKey("DOCKER_TLS_VERIFY"));
+        String dockerHost = environment.getOrDefault("DOCKER_HOST", "");
+        if (!dockerHost.isBlank()) {
+            return parse(dockerHost.strip(), environment.containsKey("DOCKER_TLS_VERIFY"));
         }
         Path userHome = Path.of(System.getProperty("user.home"));
-        List<String> usual = List.of(
+        List<String> usualAddresses = List.of(
                 "npipe:////./pipe/docker_engine",
                 "unix:///var/run/docker.sock",
                 "unix://" + environment.getOrDefault("XDG_RUNTIME_DIR", "/var/run") + "/docker.sock",
                 "unix://" + userHome.resolve(".docker/run/docker.sock"),
                 "unix://" + userHome.resolve(".docker/desktop/docker.sock"));
-        return Stream.concat(DockerContext.host(environment, userHome).stream(), usual.stream())
+        return Stream.concat(DockerContext.host(environment, userHome).stream(), usualAddresses.stream())
                 .filter(EngineAddress::existsHere)
                 .findFirst()
                 .map(host -> parse(host, false))
@@ -68,12 +68,12 @@ public sealed interface EngineAddress {
         return host.matches("(unix|npipe)://.+") && new File(host.substring(host.indexOf("://") + 3)).exists();
     }
 
-    private static EngineAddress parse(String named, boolean tls) {
+    private static EngineAddress parse(String dockerHost, boolean tls) {
         // Do not parse it as a URI: Docker takes the rest as a path, which may have spaces.
-        if (named.startsWith("unix://")) {
-            return new UnixSocket(Path.of(named.substring("unix://".length())));
+        if (dockerHost.startsWith("unix://")) {
+            return new UnixSocket(Path.of(dockerHost.substring("unix://".length())));
         }
-        URI uri = URI.create(named);
+        URI uri = URI.create(dockerHost);
         return "tcp".equals(uri.getScheme()) && !tls && uri.getPort() > 0
                 ? new Tcp(uri.getHost(), uri.getPort())
                 : new TlsOrPipe(uri);

@@ -46,7 +46,7 @@ public record EngineCheck(EngineAddress address, Images images) {
 
     /** Why no sandbox can run on this engine, and what to do about it. Empty if a sandbox can run. */
     public Optional<String> sandboxObstacle() {
-        EngineStatus engine = engine();
+        EngineStatus engine = engineStatus();
         if (!engine.isReachable()) {
             return Optional.of(Texts.of(
                     "The sandbox needs containers, but no Docker engine answers at {0} ({1}). Install or start Docker.",
@@ -57,30 +57,30 @@ public record EngineCheck(EngineAddress address, Images images) {
                     Texts.of(
                             "The sandbox does not run on Podman, which may not report that a program has exceeded its memory limit. Such a submission would get no verdict. Set DOCKER_HOST to a Docker engine, or grade on a machine that has one."));
         }
-        return unenforcedLimits()
+        return missingCgroupControllers()
                 .map(limits -> Texts.of(
                         "The Docker engine cannot enforce the limits of the sandbox, because it lacks these cgroup controllers: {0}. {1}",
                         limits, Texts.of(CGROUPS_ADVICE)));
     }
 
     /** The missing cgroup controllers. Without them, Docker only warns and ignores a memory or process limit, and refuses a CPU limit. */
-    private Optional<String> unenforcedLimits() {
+    private Optional<String> missingCgroupControllers() {
         String info = reply("/info");
-        String lacking = Stream.of(
+        String missingControllers = Stream.of(
                         Map.entry("MemoryLimit", "memory"),
                         Map.entry("PidsLimit", "pids"),
                         Map.entry("CpuCfsQuota", "cpu"))
                 .filter(field -> info.contains("\"" + field.getKey() + "\":false"))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.joining(", "));
-        return lacking.isEmpty() ? Optional.empty() : Optional.of(lacking);
+        return missingControllers.isEmpty() ? Optional.empty() : Optional.of(missingControllers);
     }
 
     Availability availability() {
         if (!address.isLocal()) {
             return new Unavailable(remoteEngineMessage(), Texts.of("Unset DOCKER_HOST, {0}.", ALTERNATIVE_ADVICE));
         }
-        EngineStatus engine = engine();
+        EngineStatus engine = engineStatus();
         if (!engine.isReachable()) {
             return new Unavailable(
                     Texts.of("no Docker engine answers at {0} ({1})", address.uri(), engine.description()),
@@ -109,7 +109,7 @@ public record EngineCheck(EngineAddress address, Images images) {
                     remoteEngineMessage(),
                     Texts.of("Unset DOCKER_HOST, {0}.", ALTERNATIVE_ADVICE)));
         }
-        EngineStatus engine = engine();
+        EngineStatus engine = engineStatus();
         if (!engine.isReachable()) {
             return List.of(new Finding(
                     Level.BAD,
@@ -120,13 +120,13 @@ public record EngineCheck(EngineAddress address, Images images) {
         List<Finding> findings = new ArrayList<>();
         findings.add(new Finding(
                 Level.GOOD, "Docker engine", Texts.of("{0} at {1}", engine.description(), address.uri()), ""));
-        unsupportedEngine(engine.isPodman())
+        reasonIfUnsupported(engine.isPodman())
                 .ifPresent(why -> findings.add(new Finding(
                         Level.NOTE,
                         "Docker engine",
                         why,
                         "Servers run as processes unless you give --runtime containers.")));
-        memory().ifPresent(findings::add);
+        memoryFinding().ifPresent(findings::add);
         sandboxFinding(engine).ifPresent(findings::add);
         List<String> missing = missingImages();
         for (String image : images.all()) {
@@ -151,7 +151,7 @@ public record EngineCheck(EngineAddress address, Images images) {
                             "grade needs --trust, because Podman may not report that a program has exceeded its memory limit"),
                     Texts.of("Set DOCKER_HOST to a Docker engine, or grade on a machine that has one.")));
         }
-        return unenforcedLimits()
+        return missingCgroupControllers()
                 .map(limits -> new Finding(
                         Level.NOTE,
                         Texts.of("sandbox"),
@@ -164,10 +164,10 @@ public record EngineCheck(EngineAddress address, Images images) {
                 "the Docker engine is on another machine ({0}), whose loopback ports we cannot reach", address.uri());
     }
 
-    private EngineStatus engine() {
+    private EngineStatus engineStatus() {
         try {
             Optional<String> podman =
-                    new EngineProbe(address).get(PING, WAKE_UP_TIMEOUT).podman();
+                    new EngineProbe(address).get(PING, WAKE_UP_TIMEOUT).podmanVersion();
             if (podman.isPresent()) {
                 return new EngineStatus(true, "Podman " + podman.get(), true);
             }
@@ -199,8 +199,10 @@ public record EngineCheck(EngineAddress address, Images images) {
             return Optional.empty();
         }
         try {
-            return unsupportedEngine(
-                    new EngineProbe(address).get(PING, AUTO_TIMEOUT).podman().isPresent());
+            return reasonIfUnsupported(new EngineProbe(address)
+                    .get(PING, AUTO_TIMEOUT)
+                    .podmanVersion()
+                    .isPresent());
         } catch (SocketTimeoutException e) {
             return Optional.of(Texts.of("the Docker engine did not answer within {0} s", AUTO_TIMEOUT.toSeconds()));
         } catch (IOException e) {
@@ -210,7 +212,7 @@ public record EngineCheck(EngineAddress address, Images images) {
     }
 
     /** Why exercises would fail on this engine, or their faults would not work. */
-    private Optional<String> unsupportedEngine(boolean isPodman) {
+    private Optional<String> reasonIfUnsupported(boolean isPodman) {
         if (isPodman) {
             // Podman ignores the network option enable_icc=false, which separates an isolated server from its peers.
             return Optional.of("the engine is Podman, which cannot isolate a server");
@@ -234,14 +236,14 @@ public record EngineCheck(EngineAddress address, Images images) {
         }
     }
 
-    private Optional<Finding> memory() {
+    private Optional<Finding> memoryFinding() {
         return MEMORY.matcher(reply("/info"))
                 .results()
                 .findFirst()
-                .map(total -> memory(Long.parseLong(total.group(1))));
+                .map(total -> memoryFinding(Long.parseLong(total.group(1))));
     }
 
-    private static Finding memory(long bytes) {
+    private static Finding memoryFinding(long bytes) {
         String found = Texts.of("{0} GB for containers", String.format(Locale.ROOT, "%.1f", (double) bytes / GIGABYTE));
         return bytes >= 2 * GIGABYTE
                 ? new Finding(Level.GOOD, "engine's memory", found, "")

@@ -32,8 +32,8 @@ record EngineProbe(EngineAddress address) {
     private static final String PODMAN_HEADER = "Libpod-Api-Version";
     private static final Pattern PODMAN_VERSION = Pattern.compile("(?im)^" + PODMAN_HEADER + ": *(\\S+)");
 
-    /** @param podman the version of Podman, if the engine is Podman */
-    record Reply(int status, String body, Optional<String> podman) {}
+    /** @param podmanVersion the version of Podman, if the engine is Podman */
+    record Reply(int status, String body, Optional<String> podmanVersion) {}
 
     /**
      * Sends a GET request, and returns the reply.
@@ -123,15 +123,18 @@ record EngineProbe(EngineAddress address) {
 
     private static Reply parse(String text) throws IOException {
         int end = text.indexOf("\r\n\r\n");
-        String[] first = text.split(" ", 3);
-        if (end < 0 || first.length < 3 || !first[0].startsWith("HTTP/") || !first[1].matches("[0-9]{3}")) {
+        String[] statusLineParts = text.split(" ", 3);
+        if (end < 0
+                || statusLineParts.length < 3
+                || !statusLineParts[0].startsWith("HTTP/")
+                || !statusLineParts[1].matches("[0-9]{3}")) {
             throw new IOException("what answers there is no Docker engine");
         }
-        Optional<String> podman = PODMAN_VERSION
+        Optional<String> podmanVersion = PODMAN_VERSION
                 .matcher(text.substring(0, end))
                 .results()
                 .map(found -> found.group(1))
                 .findFirst();
-        return new Reply(Integer.parseInt(first[1]), text.substring(end + 4), podman);
+        return new Reply(Integer.parseInt(statusLineParts[1]), text.substring(end + 4), podmanVersion);
     }
 }

@@ -25,10 +25,10 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
     // Used instead of the inherited awaitCompletion(timeout), which closes the stream on a timeout and so cancels the
     // pull.
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final Map<String, String> states = new ConcurrentHashMap<>();
+    private final Map<String, String> statusByLayer = new ConcurrentHashMap<>();
     private final Map<String, Layer> layers = new ConcurrentHashMap<>();
     private volatile Optional<String> error = Optional.empty();
-    private volatile long lastChange = System.nanoTime();
+    private volatile long lastProgressNanos = System.nanoTime();
     private volatile boolean cancelled;
 
     private record Layer(long downloaded, long size) {}
@@ -43,23 +43,23 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
      * @throws ClusterException if the user skips the pull
      */
     Optional<String> await(Duration stallLimit, Progress progress) throws InterruptedException {
-        lastChange = System.nanoTime();
+        lastProgressNanos = System.nanoTime();
         do {
-            progress.skippable(phase(), () -> cancelled = true);
+            progress.skippable(progressText(), () -> cancelled = true);
             // Also give up when the JVM shuts down, because a shutdown hook waits for the cluster that needs this
             // image.
             if (cancelled || JvmShutdown.hasBegun()) {
                 throw new ClusterException(
                         Texts.of("The pull of {0} was skipped. quorumbook doctor --pull fetches all images.", image));
             }
-            if (System.nanoTime() - lastChange > stallLimit.toNanos()) {
+            if (System.nanoTime() - lastProgressNanos > stallLimit.toNanos()) {
                 return Optional.of(Texts.of("no progress for {0} s", stallLimit.toSeconds()));
             }
         } while (!ended.await(POLL_MILLIS, TimeUnit.MILLISECONDS));
         return error;
     }
 
-    private String phase() {
+    private String progressText() {
         long downloaded = layers.values().stream().mapToLong(Layer::downloaded).sum() / MEGABYTE;
         long size = layers.values().stream().mapToLong(Layer::size).sum() / MEGABYTE;
         return size == 0
@@ -83,8 +83,8 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
         long current = detail.map(ResponseItem.ProgressDetail::getCurrent).orElse(0L);
         // An engine may repeat an unchanged state, which does not count as progress.
         String state = item.getStatus() + " " + current;
-        if (!state.equals(states.put(id, state))) {
-            lastChange = System.nanoTime();
+        if (!state.equals(statusByLayer.put(id, state))) {
+            lastProgressNanos = System.nanoTime();
         }
         if ("Downloading".equals(item.getStatus())) {
             layers.put(

@@ -31,10 +31,10 @@ public record ImageStore(Engine engine, Duration stallLimit) {
     /**
      * Returns the image, and pulls it first if necessary.
      *
-     * @param setting the environment variable with which the user can choose another image, for the error message
+     * @param imageVariable the environment variable with which the user can choose another image, for the error message
      * @throws ClusterException if the pull fails or is skipped
      */
-    public LocalImage require(String image, String setting, Progress progress) {
+    public LocalImage require(String image, String imageVariable, Progress progress) {
         Optional<LocalImage> local = find(image);
         if (local.isPresent()) {
             return local.get();
@@ -43,7 +43,7 @@ public record ImageStore(Engine engine, Duration stallLimit) {
         return find(image)
                 .orElseThrow(() -> new ClusterException(Texts.of(
                         "Cannot pull {0} ({1}). Try again with quorumbook doctor --pull, or set {2} to a copy of the image.",
-                        image, failure.orElse("the engine ended the pull early"), setting)));
+                        image, failure.orElse("the engine ended the pull early"), imageVariable)));
     }
 
     Optional<LocalImage> find(String image) {

@@ -20,13 +20,15 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
      */
     public static Images configured(Map<String, String> environment, Function<String, Optional<String>> property) {
         Versions versions = Versions.built();
-        Function<Software, String> named = software -> property.apply(property(software))
-                .or(() -> Optional.ofNullable(environment.get(variable(software))))
+        Function<Software, String> imageFor = software -> property.apply(propertyName(software))
+                .or(() -> Optional.ofNullable(environment.get(environmentVariable(software))))
                 .filter(image -> !image.isBlank())
                 .map(image -> tagged(image.strip()))
-                .orElseGet(() -> substituted(official(software) + ":" + versions.of(software)));
+                .orElseGet(() -> withUserSubstitutions(officialName(software) + ":" + versions.of(software)));
         return new Images(
-                named.apply(Software.ZOOKEEPER), named.apply(Software.KAFKA), named.apply(Software.KAFKA_ON_ZOOKEEPER));
+                imageFor.apply(Software.ZOOKEEPER),
+                imageFor.apply(Software.KAFKA),
+                imageFor.apply(Software.KAFKA_ON_ZOOKEEPER));
     }
 
     public String of(Software software) {
@@ -42,7 +44,7 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
     }
 
     /** The environment variable that overrides the image, such as {@code QUORUMBOOK_IMAGE_ZOOKEEPER}. */
-    static String variable(Software software) {
+    static String environmentVariable(Software software) {
         return switch (software) {
             case ZOOKEEPER -> "QUORUMBOOK_IMAGE_ZOOKEEPER";
             case KAFKA -> "QUORUMBOOK_IMAGE_KAFKA";
@@ -50,7 +52,7 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
         };
     }
 
-    private static String property(Software software) {
+    private static String propertyName(Software software) {
         return switch (software) {
             case ZOOKEEPER -> "quorumbook.image.zookeeper";
             case KAFKA -> "quorumbook.image.kafka";
@@ -59,7 +61,7 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
     }
 
     /** Applies the user's Testcontainers settings, such as {@code hub.image.name.prefix}, to an image name. */
-    static String substituted(String image) {
+    static String withUserSubstitutions(String image) {
         try {
             return ImageNameSubstitutor.instance()
                     .apply(DockerImageName.parse(image))
@@ -72,14 +74,14 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
         }
     }
 
-    private static String official(Software software) {
+    private static String officialName(Software software) {
         return software == Software.ZOOKEEPER ? "zookeeper" : "apache/kafka";
     }
 
     /** Adds {@code :latest} to a name without a tag or digest, because Docker would otherwise pull all tags of the image. */
     public static String tagged(String image) {
-        boolean exact = image.contains("@")
+        boolean hasTagOrDigest = image.contains("@")
                 || image.substring(image.lastIndexOf('/') + 1).contains(":");
-        return exact ? image : image + ":latest";
+        return hasTagOrDigest ? image : image + ":latest";
     }
 }

@@ -68,7 +68,7 @@ final class KafkaContainerBaseline implements Rival {
                     .asSubclass(GenericContainer.class)
                     .getConstructor(DockerImageName.class)
                     .newInstance(DockerImageName.parse(image).asCompatibleSubstituteFor("apache/kafka"));
-            container.withLabels(Labels.of(run).ofHome()).withLabel(Labels.RUN, run.id());
+            container.withLabels(Labels.of(run).ofOwner()).withLabel(Labels.RUN, run.id());
             container.start();
             String servers = (String)
                     container.getClass().getMethod("getBootstrapServers").invoke(container);

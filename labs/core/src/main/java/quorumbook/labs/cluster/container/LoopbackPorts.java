@@ -38,12 +38,13 @@ final class LoopbackPorts implements AutoCloseable {
         return choose(nodes, clientPorts, System.getProperty("os.version", ""));
     }
 
-    static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts, String kernel) {
+    static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts, String kernelVersion) {
         Map<NodeId, Integer> chosen = new HashMap<>();
         List<PortClaim> claims = new ArrayList<>();
         for (NodeId node : nodes) {
             Optional<StandardPort> preferred = clientPorts.preferredFor(node);
-            PortClaim claim = kernel.contains("microsoft-standard") ? claimWithoutBinding(preferred) : claim(preferred);
+            PortClaim claim =
+                    kernelVersion.contains("microsoft-standard") ? claimWithoutBinding(preferred) : claim(preferred);
             claims.add(claim);
             chosen.put(node, claim.port());
         }

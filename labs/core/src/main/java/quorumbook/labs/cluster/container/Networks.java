@@ -42,7 +42,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
             for (int attempt = 1; ; attempt++) {
                 Subnet subnet = freeSubnet(engine, labels, cluster, nodes);
                 try {
-                    return new Networks(engine, access, peers(engine, labels, cluster, subnet), subnet);
+                    return new Networks(engine, access, createPeerNetwork(engine, labels, cluster, subnet), subnet);
                 } catch (ClusterException e) {
                     if (attempt == ATTEMPTS) {
                         throw e;
@@ -93,7 +93,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
      *
      * <p>The option would not add any protection: servers also reach this machine over {@code access}, and the sandbox is on no network.
      */
-    private static String peers(Engine engine, Labels labels, String cluster, Subnet subnet) {
+    private static String createPeerNetwork(Engine engine, Labels labels, String cluster, Subnet subnet) {
         return create(
                 engine,
                 docker -> docker.createNetworkCmd()

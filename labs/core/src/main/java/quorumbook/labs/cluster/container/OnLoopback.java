@@ -20,8 +20,8 @@ public final class OnLoopback implements CreateContainerCmdModifier {
         HostConfig host = Objects.requireNonNull(command.getHostConfig());
         PortBinding[] bindings = host.getPortBindings().getBindings().entrySet().stream()
                 .flatMap(port -> Arrays.stream(port.getValue())
-                        .map(open ->
-                                new PortBinding(new Ports.Binding(ADDRESS, open.getHostPortSpec()), port.getKey())))
+                        .map(binding ->
+                                new PortBinding(new Ports.Binding(ADDRESS, binding.getHostPortSpec()), port.getKey())))
                 .toArray(PortBinding[]::new);
         return command.withHostConfig(host.withPortBindings(bindings));
     }

@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
 /** A container that runs one short command and is then removed. */
 public final class OneShotContainer {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int LINES = 20;
+    private static final int OUTPUT_LINES = 20;
 
     /** The last lines of the command's output, and the requested file if the command has created it. */
     public record Outcome(List<String> output, Optional<byte[]> file) {}
@@ -63,12 +63,12 @@ public final class OneShotContainer {
                         .exec(new WaitContainerResultCallback())
                         .awaitStatusCode(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             });
-            ContainerReader contents = new ContainerReader(engine, container, "a helper container");
-            List<String> output = contents.log(LINES);
+            ContainerReader reader = new ContainerReader(engine, container, "a helper container");
+            List<String> output = reader.log(OUTPUT_LINES);
             if (code != 0) {
                 throw new ClusterException(Texts.of("{0} failed: {1}", activity, String.join(" ", output)));
             }
-            return new Outcome(output, resultFile.isEmpty() ? Optional.empty() : contents.file(resultFile));
+            return new Outcome(output, resultFile.isEmpty() ? Optional.empty() : reader.file(resultFile));
         } catch (DockerClientException e) {
             throw new ClusterException(Texts.of("{0} failed: {1}", activity, e.getMessage()), e);
         } finally {

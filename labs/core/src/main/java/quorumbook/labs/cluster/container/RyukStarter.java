@@ -37,7 +37,7 @@ final class RyukStarter {
     }
 
     static String image() {
-        return Images.substituted(
+        return Images.withUserSubstitutions(
                 TestcontainersConfiguration.getInstance().getEnvVarOrProperty("ryuk.container.image", DEFAULT_IMAGE));
     }
 

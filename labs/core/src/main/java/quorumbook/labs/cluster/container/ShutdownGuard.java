@@ -50,7 +50,7 @@ final class ShutdownGuard {
     /** Runs the work even during shutdown. If the caller is interrupted, it still waits, and its interrupt flag stays set. */
     static <T> T runUninterruptibly(Supplier<T> work) {
         FutureTask<T> task = new FutureTask<>(work::get);
-        Engine.daemons("containers-undisturbed").newThread(task).start();
+        Engine.daemonThreadFactory("containers-undisturbed").newThread(task).start();
         try {
             return Patient.get(task);
         } catch (ExecutionException e) {

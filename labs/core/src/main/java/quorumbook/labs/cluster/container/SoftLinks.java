@@ -20,7 +20,7 @@ record SoftLinks(String folder, Map<String, String> targets) {
     /** Returns the files, plus an entry under the link's path for each file that a link leads to. A link to a link is not followed. */
     Map<String, byte[]> follow(Map<String, byte[]> files) {
         Map<String, byte[]> all = new TreeMap<>(files);
-        targets.forEach((link, target) -> inFolder(link, target)
+        targets.forEach((link, target) -> resolveInFolder(link, target)
                 .ifPresent(resolved -> files.forEach((name, content) -> {
                     boolean isUnderTarget = name.equals(resolved) || name.startsWith(resolved + "/");
                     if (isUnderTarget && link.length() + name.length() <= MAX_NAME_LENGTH) {
@@ -31,7 +31,7 @@ record SoftLinks(String folder, Map<String, String> targets) {
     }
 
     /** The link's target relative to the folder. Empty if the target is outside the folder. */
-    private Optional<String> inFolder(String link, String target) {
+    private Optional<String> resolveInFolder(String link, String target) {
         Deque<String> segments = new ArrayDeque<>();
         String path = target.startsWith("/") ? target : folder + "/" + link + "/../" + target;
         for (String segment : path.split("/")) {

@@ -34,7 +34,7 @@ public final class Tar {
                 TarArchiveEntry entry = new TarArchiveEntry(file.getKey().substring(1));
                 entry.setSize(file.getValue().length);
                 entry.setMode(entry.isDirectory() ? 040755 : 0100644);
-                entry.setIds(ImageLayout.OWNER, ImageLayout.OWNER);
+                entry.setIds(ImageLayout.OWNER_UID, ImageLayout.OWNER_UID);
                 tar.putArchiveEntry(entry);
                 tar.write(file.getValue());
                 tar.closeArchiveEntry();
@@ -87,7 +87,7 @@ public final class Tar {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.isSymbolicLink()) {
-                    links.put(inFolder(entry.getName()), entry.getLinkName());
+                    links.put(pathInFolder(entry.getName()), entry.getLinkName());
                 } else {
                     addIfSmall(entry, tar, files);
                 }
@@ -100,16 +100,17 @@ public final class Tar {
 
     private static void addIfSmall(TarArchiveEntry entry, InputStream content, Map<String, byte[]> files)
             throws IOException {
-        String name = inFolder(entry.getName());
+        String name = pathInFolder(entry.getName());
         if (entry.isLink()) {
             // A hard link is another name for an earlier file in the archive.
-            Optional.ofNullable(files.get(inFolder(entry.getLinkName()))).ifPresent(same -> files.put(name, same));
+            Optional.ofNullable(files.get(pathInFolder(entry.getLinkName())))
+                    .ifPresent(linkedContent -> files.put(name, linkedContent));
         } else if (entry.getLinkFlag() == TarConstants.LF_NORMAL && entry.getSize() <= MAX_SMALL_FILE_BYTES) {
             files.put(name, content.readAllBytes());
         }
     }
 
-    private static String inFolder(String name) {
+    private static String pathInFolder(String name) {
         return name.substring(name.indexOf('/') + 1);
     }
 
@@ -119,7 +120,7 @@ public final class Tar {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.isFile()) {
-                    sum = sum.plus(inFolder(entry.getName()), tar);
+                    sum = sum.plus(pathInFolder(entry.getName()), tar);
                 }
             }
         }
@@ -132,7 +133,7 @@ public final class Tar {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.isFile() && entry.getName().contains("/")) {
-                    sizes.put(inFolder(entry.getName()), entry.getSize());
+                    sizes.put(pathInFolder(entry.getName()), entry.getSize());
                 }
             }
         } catch (IOException e) {

@@ -131,7 +131,9 @@ public final class ContainerSandbox implements SandboxProvider {
             ImageInfoCache cache = ImageInfoCache.of(run);
             // Remove containers left by killed Quorumbook processes: a standalone command, such as "prove", may not
             // have done so.
-            new ContainerLeftovers(engine, labels, run).removeOfDeadRuns().forEach(LOG::info);
+            new ContainerLeftovers(engine, labels, run)
+                    .removeLeftoversOfDeadRuns()
+                    .forEach(LOG::info);
             ImageStore.LocalImage image = new ImageStore(engine).require(imageName(), SETTING, Progress.silent());
             connection =
                     Optional.of(new Connection(engine, labels, cache, new SandboxJars(engine, labels, cache), image));

@@ -53,7 +53,7 @@ final class SandboxJars {
 
     private String createIfMissing(List<Path> jars, String image, NativeLibraries natives) {
         String digest = digest(jars) + "-" + natives.architecture() + (natives.musl() ? "-musl" : "");
-        String volume = "quorumbook-cell-" + labels.home().substring(0, 8) + "-" + digest;
+        String volume = "quorumbook-cell-" + labels.ownerId().substring(0, 8) + "-" + digest;
         String cacheKey = "cell-" + digest;
         if (cache.read(cacheKey).isPresent() && exists(volume)) {
             return volume;
@@ -62,7 +62,7 @@ final class SandboxJars {
                 "creating a volume",
                 docker -> docker.createVolumeCmd()
                         .withName(volume)
-                        .withLabels(Map.of(LABEL, labels.home()))
+                        .withLabels(Map.of(LABEL, labels.ownerId()))
                         .exec());
         fill(volume, jars, image, natives);
         cache.write(cacheKey, new byte[0]);

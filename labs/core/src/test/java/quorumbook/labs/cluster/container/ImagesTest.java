@@ -13,7 +13,7 @@ import quorumbook.labs.cluster.config.Versions;
 
 class ImagesTest {
     /** The user's Testcontainers settings may put the address of a mirror before each default name. */
-    private static final String MIRROR = Images.substituted("any:1").replaceFirst("any:1$", "");
+    private static final String MIRROR = Images.withUserSubstitutions("any:1").replaceFirst("any:1$", "");
 
     @Test
     void areTheOfficialOnesInTheVersionsOfTheJars() {

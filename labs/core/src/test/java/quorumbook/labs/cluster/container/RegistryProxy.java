@@ -36,7 +36,7 @@ final class RegistryProxy implements AutoCloseable {
     }
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-    private final ExecutorService threads = Executors.newCachedThreadPool(Engine.daemons("registry-proxy"));
+    private final ExecutorService threads = Executors.newCachedThreadPool(Engine.daemonThreadFactory("registry-proxy"));
     private final int registryPort;
     private volatile Fault fault = Fault.NONE;
 

@@ -71,7 +71,7 @@ class ContainerSandboxIT {
                                     .withFilter(
                                             "label",
                                             List.of("quorumbook.cell="
-                                                    + Labels.of(run).home()))
+                                                    + Labels.of(run).ownerId()))
                                     .exec())
                     .getVolumes()
                     .forEach(volume -> engine.call(
@@ -243,7 +243,7 @@ class ContainerSandboxIT {
         } finally {
             workbook.destroyForcibly().waitFor();
         }
-        assertThat(new ContainerLeftovers(engine, Labels.of(run), run).removeOfDeadRuns())
+        assertThat(new ContainerLeftovers(engine, Labels.of(run), run).removeLeftoversOfDeadRuns())
                 .isNotEmpty();
         assertThat(said.readLine()).isEqualTo("ready");
     }
