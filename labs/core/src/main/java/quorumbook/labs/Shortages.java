@@ -24,7 +24,7 @@ final class Shortages {
 
     Shortages(Cluster cluster) {
         if (cluster instanceof DriverCluster driverCluster) {
-            machine = driverCluster.machine();
+            machine = driverCluster.machineResources();
             serverShortage = driverCluster::fatalShortage;
         } else {
             machine = Resources.withoutDisk();

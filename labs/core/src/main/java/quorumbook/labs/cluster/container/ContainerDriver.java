@@ -157,7 +157,7 @@ final class ContainerDriver implements ClusterDriver {
     }
 
     @Override
-    public Path copyFolder() {
+    public Path backupFolder() {
         return resources.backupFolder();
     }
 

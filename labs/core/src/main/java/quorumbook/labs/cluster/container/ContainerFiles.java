@@ -21,7 +21,7 @@ import quorumbook.labs.text.Texts;
 /** Accesses a server's files in its container, even if the container is stopped. A backup is the tar archive that Docker returns. */
 record ContainerFiles(ContainerNode node) implements FileDriver {
     @Override
-    public NodeFiles original() {
+    public NodeFiles originalFiles() {
         return node.containerSpec().files();
     }
 
@@ -82,12 +82,12 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
     }
 
     @Override
-    public DataSum sum() {
+    public DataSum checksum() {
         return readDataFolder(Tar::sum);
     }
 
     @Override
-    public DataSum sumOf(Path backup) throws IOException {
+    public DataSum checksumOf(Path backup) throws IOException {
         try (InputStream archive = Files.newInputStream(backup)) {
             return Tar.sum(archive);
         }

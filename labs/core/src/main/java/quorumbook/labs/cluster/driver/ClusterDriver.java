@@ -56,7 +56,7 @@ public interface ClusterDriver extends AutoCloseable {
     LinkDriver links();
 
     /** The folder for backups of data folders. {@link #close} deletes it. */
-    Path copyFolder();
+    Path backupFolder();
 
     /** Called after each operation, whether or not it succeeded. */
     default void operationEnded() {}
@@ -72,7 +72,7 @@ public interface ClusterDriver extends AutoCloseable {
     }
 
     /** The resources of this machine, such as memory. The disk is included only if the servers write to Quorumbook's state folder. */
-    default Resources machine() {
+    default Resources machineResources() {
         return Resources.withoutDisk();
     }
 

@@ -20,24 +20,24 @@ final class DataBackups {
     }
 
     /** An unused path for a backup. */
-    Path next(NodeId node) {
-        return driver.copyFolder().resolve(node + "-" + counter.incrementAndGet());
+    Path newBackupPath(NodeId node) {
+        return driver.backupFolder().resolve(node + "-" + counter.incrementAndGet());
     }
 
-    List<String> backUp(NodeId node, Path copy) throws IOException {
+    List<String> backUp(NodeId node, Path backup) throws IOException {
         FileDriver files = driver.files(node);
-        Files.createDirectories(driver.copyFolder());
-        files.copyTo(copy);
-        return List.of(Texts.of("its data folder holds {0}", files.sumOf(copy)));
+        Files.createDirectories(driver.backupFolder());
+        files.copyTo(backup);
+        return List.of(Texts.of("its data folder holds {0}", files.checksumOf(backup)));
     }
 
-    List<String> restore(NodeId node, Path copy) throws IOException {
-        if (!copy.startsWith(driver.copyFolder()) || !Files.exists(copy)) {
+    List<String> restore(NodeId node, Path backup) throws IOException {
+        if (!backup.startsWith(driver.backupFolder()) || !Files.exists(backup)) {
             throw new ClusterException(Texts.of("This cluster no longer has the saved copy of the data of {0}.", node));
         }
         FileDriver files = driver.files(node);
-        DataSum before = files.sum();
-        files.restoreFrom(copy);
-        return DataSum.setBack(node, before, files.sumOf(copy), files.sum());
+        DataSum before = files.checksum();
+        files.restoreFrom(backup);
+        return DataSum.setBack(node, before, files.checksumOf(backup), files.checksum());
     }
 }

@@ -134,18 +134,19 @@ public final class DriverCluster implements Cluster {
 
     @Override
     public Kept keep(NodeId node) {
-        Path copy = backups.next(node);
-        return new Kept(copy, operations.run("kept", node, rules::mustNotRun, id -> backups.backUp(id, copy)));
+        Path backupPath = backups.newBackupPath(node);
+        return new Kept(
+                backupPath, operations.run("kept", node, rules::mustNotRun, id -> backups.backUp(id, backupPath)));
     }
 
     @Override
-    public Proof setBack(Kept kept) {
-        return operations.run("set back", kept.node(), rules::mustNotRun, id -> backups.restore(id, kept.copy()));
+    public Proof setBack(Kept backup) {
+        return operations.run("set back", backup.node(), rules::mustNotRun, id -> backups.restore(id, backup.copy()));
     }
 
     @Override
     public Proof truncate(NodeId node, String path, int length) {
-        Truncation.Overwrite overwrite = shorter -> files(node).write(path, shorter);
+        Truncation.Overwrite overwrite = truncatedContent -> files(node).write(path, truncatedContent);
         return operations.run(
                 Texts.of("truncated"), node, rules::mustNotRun, id -> Truncation.of(this, id, path, length, overwrite));
     }
@@ -178,7 +179,8 @@ public final class DriverCluster implements Cluster {
         try {
             Readiness.await(this, timeout, progress);
         } catch (ClusterException e) {
-            Optional<Shortage> shortage = fatalShortage().or(() -> machine().causeOf(e));
+            Optional<Shortage> shortage =
+                    fatalShortage().or(() -> machineResources().causeOf(e));
             if (shortage.isPresent()) {
                 throw new Trouble(
                         Texts.of("{0}\n{1}", e.getMessage(), shortage.get().message()), e);
@@ -192,8 +194,8 @@ public final class DriverCluster implements Cluster {
         }
     }
 
-    public Resources machine() {
-        return driver.machine();
+    public Resources machineResources() {
+        return driver.machineResources();
     }
 
     /** The resource shortage that has made a server crash, if there is one. */
@@ -261,14 +263,14 @@ public final class DriverCluster implements Cluster {
 
     @Override
     public String originalConfiguration(NodeId node) {
-        return files(node).original().configText();
+        return files(node).originalFiles().configText();
     }
 
     @Override
     public Proof configure(NodeId node, String text) {
         return operations.run(Texts.of("configured"), node, IN_ANY_CONDITION, id -> {
             files(id).configure(text);
-            return List.of(Texts.of("{0} was written", files(id).original().configName()));
+            return List.of(Texts.of("{0} was written", files(id).originalFiles().configName()));
         });
     }
 

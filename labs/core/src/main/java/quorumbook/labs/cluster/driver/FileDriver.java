@@ -15,7 +15,7 @@ import quorumbook.labs.cluster.config.NodeFiles;
  */
 public interface FileDriver {
     /** The files as they were when the cluster was created. */
-    NodeFiles original();
+    NodeFiles originalFiles();
 
     String configuration() throws IOException;
 
@@ -37,13 +37,13 @@ public interface FileDriver {
     List<String> wipe() throws IOException;
 
     /** Backs up the data folder to a path that does not exist yet, in a format of the driver's choice. */
-    void copyTo(Path copy) throws IOException;
+    void copyTo(Path backup) throws IOException;
 
     /** Replaces the data folder with a backup. */
-    void restoreFrom(Path copy) throws IOException;
+    void restoreFrom(Path backup) throws IOException;
 
-    DataSum sum() throws IOException;
+    DataSum checksum() throws IOException;
 
-    /** The {@link #sum} of the data folder when this backup was made. */
-    DataSum sumOf(Path copy) throws IOException;
+    /** The {@link #checksum} of the data folder when this backup was made. */
+    DataSum checksumOf(Path backup) throws IOException;
 }

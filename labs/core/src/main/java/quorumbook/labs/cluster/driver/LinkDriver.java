@@ -21,9 +21,9 @@ public interface LinkDriver {
     /**
      * Heals every link fault of the node, except that other nodes which are isolated stay cut off from it.
      *
-     * @param isolated the nodes that are isolated now, which may include this one
+     * @param isolatedNodes the nodes that are isolated now, which may include this one
      */
-    List<String> rejoin(NodeId node, Set<NodeId> isolated);
+    List<String> rejoin(NodeId node, Set<NodeId> isolatedNodes);
 
     /** The message for a fault that this runtime cannot inject, although the node has peers: why not, and what to try instead. */
     String refusal(NodeId node, LinkFault fault);

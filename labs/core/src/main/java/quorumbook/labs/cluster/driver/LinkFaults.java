@@ -17,9 +17,9 @@ import quorumbook.labs.text.Texts;
 final class LinkFaults {
     private final ClusterDriver driver;
     /** Concurrent, because any thread may read it. */
-    private final Set<NodeId> isolated = ConcurrentHashMap.newKeySet();
+    private final Set<NodeId> isolatedNodes = ConcurrentHashMap.newKeySet();
     /** The fault of each faulty link, by the link's two nodes. Guarded by the cluster's lock. */
-    private final Map<Set<NodeId>, LinkFault> faulty = new HashMap<>();
+    private final Map<Set<NodeId>, LinkFault> faultByLink = new HashMap<>();
 
     LinkFaults(ClusterDriver driver) {
         this.driver = driver;
@@ -31,8 +31,10 @@ final class LinkFaults {
     }
 
     /** The condition that the driver reports, with isolation added. */
-    Condition condition(NodeId node, Condition reported) {
-        return reported == Condition.RUNNING && isolated.contains(node) ? Condition.ISOLATED : reported;
+    Condition condition(NodeId node, Condition reportedCondition) {
+        return reportedCondition == Condition.RUNNING && isolatedNodes.contains(node)
+                ? Condition.ISOLATED
+                : reportedCondition;
     }
 
     void mustBePossible(LinkFault fault, NodeId... nodes) {
@@ -61,7 +63,7 @@ final class LinkFaults {
     List<String> isolate(NodeId node) throws InterruptedException {
         mustNotBeIsolated(node);
         // Record the isolation first, so that the cluster does not count as intact if the operation fails halfway.
-        isolated.add(node);
+        isolatedNodes.add(node);
         return driver.links().isolate(node);
     }
 
@@ -81,7 +83,7 @@ final class LinkFaults {
         mustNotBeIsolated(one);
         mustNotBeIsolated(other);
         Set<NodeId> link = Set.of(one, other);
-        LinkFault earlier = faulty.putIfAbsent(link, fault);
+        LinkFault earlier = faultByLink.putIfAbsent(link, fault);
         if (earlier != null) {
             throw new ClusterException(
                     earlier == LinkFault.CUT
@@ -95,23 +97,23 @@ final class LinkFaults {
         try {
             return injection.inject();
         } catch (RuntimeException e) {
-            faulty.remove(link);
+            faultByLink.remove(link);
             throw e;
         }
     }
 
     List<String> rejoin(NodeId node) {
-        if (!isolated.contains(node) && faulty.keySet().stream().noneMatch(link -> link.contains(node))) {
+        if (!isolatedNodes.contains(node) && faultByLink.keySet().stream().noneMatch(link -> link.contains(node))) {
             throw new ClusterException(Texts.of("{0} is not isolated, and no link of it is cut or slow.", node));
         }
-        List<String> evidence = driver.links().rejoin(node, Set.copyOf(isolated));
-        isolated.remove(node);
-        faulty.keySet().removeIf(link -> link.contains(node));
+        List<String> evidence = driver.links().rejoin(node, Set.copyOf(isolatedNodes));
+        isolatedNodes.remove(node);
+        faultByLink.keySet().removeIf(link -> link.contains(node));
         return evidence;
     }
 
     private void mustNotBeIsolated(NodeId node) {
-        if (isolated.contains(node)) {
+        if (isolatedNodes.contains(node)) {
             throw new ClusterException(Texts.of("{0} is isolated already; /rejoin {1} heals it.", node, node));
         }
     }

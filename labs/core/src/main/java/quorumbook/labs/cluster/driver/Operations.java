@@ -43,14 +43,14 @@ final class Operations {
                 throw new ClusterException("This cluster has been closed; /reset brings up another.");
             }
             nodes.forEach(precondition);
-            return Together.map(nodes, node -> prove(verb, node, action));
+            return Together.map(nodes, node -> runAndProve(verb, node, action));
         } finally {
             driver.operationEnded();
             lock.unlock();
         }
     }
 
-    private Proof prove(String verb, NodeId node, Action action) {
+    private Proof runAndProve(String verb, NodeId node, Action action) {
         // Take the time before the action, so that everything it causes is later.
         Instant began = Instant.now();
         try {

@@ -89,7 +89,7 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
     }
 
     @Override
-    public Path copyFolder() {
+    public Path backupFolder() {
         return resources.copyFolder();
     }
 
@@ -102,17 +102,17 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
     }
 
     @Override
-    public Resources machine() {
+    public Resources machineResources() {
         return Resources.of(resources.folder());
     }
 
     @Override
     public Optional<Shortage> causeOfDeath(NodeId id, String log) {
-        return machine()
+        return machineResources()
                 .causeOf(log)
-                .or(machine()::exhausted)
+                .or(machineResources()::exhausted)
                 .or(() -> resources.node(id).endedBySigkill()
-                        ? machine().findShortage(Resource.MEMORY)
+                        ? machineResources().findShortage(Resource.MEMORY)
                         : Optional.empty());
     }
 

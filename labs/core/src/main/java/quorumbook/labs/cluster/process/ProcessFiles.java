@@ -21,7 +21,7 @@ import quorumbook.labs.cluster.driver.FileDriver;
 /** Accesses a server's files on this machine. A backup is a folder, with a numbered subfolder for each folder that the server writes. */
 record ProcessFiles(ProcessResources resources, ServerNode node) implements FileDriver {
     @Override
-    public NodeFiles original() {
+    public NodeFiles originalFiles() {
         return resources.files(node);
     }
 
@@ -88,7 +88,7 @@ record ProcessFiles(ProcessResources resources, ServerNode node) implements File
 
     @Override
     public List<String> wipe() throws IOException {
-        NodeFiles files = original();
+        NodeFiles files = originalFiles();
         node.storage().wipe();
         node.storage().initialize(files);
         return List.of(node.storage().describeWiped(files));
@@ -115,7 +115,7 @@ record ProcessFiles(ProcessResources resources, ServerNode node) implements File
     }
 
     @Override
-    public DataSum sum() throws IOException {
+    public DataSum checksum() throws IOException {
         DataSum sum = DataSum.ofNothing();
         int part = 0;
         for (Path written : node.storage().writtenFolders()) {
@@ -125,7 +125,7 @@ record ProcessFiles(ProcessResources resources, ServerNode node) implements File
     }
 
     @Override
-    public DataSum sumOf(Path copy) throws IOException {
+    public DataSum checksumOf(Path copy) throws IOException {
         return DataSum.of(copy);
     }
 }

@@ -106,7 +106,7 @@ final class FakeDriver implements ClusterDriver, LinkDriver {
     }
 
     @Override
-    public Path copyFolder() {
+    public Path backupFolder() {
         return Path.of("copies");
     }
 
