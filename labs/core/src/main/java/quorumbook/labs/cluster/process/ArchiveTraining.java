@@ -34,14 +34,14 @@ final class ArchiveTraining {
         this.run = run;
     }
 
-    void trainWhatIsMissing(List<Software> wanted) throws IOException {
+    void createMissingArchives(List<Software> requestedSoftware) throws IOException {
         Path folder = environment.archives().folder();
         Files.createDirectories(folder);
         try (LockFile lock = LockFile.tryAcquire(folder, "lock").orElse(null)) {
             if (lock == null) {
                 return;
             }
-            for (Software software : wanted) {
+            for (Software software : requestedSoftware) {
                 if (environment.archives().of(software).isEmpty()
                         && Resources.of(folder).allowArchives()) {
                     train(software);
@@ -51,9 +51,9 @@ final class ArchiveTraining {
     }
 
     private void train(Software software) throws IOException {
-        Path draft = environment.archives().draft(software, run.id());
+        Path draftArchive = environment.archives().draft(software, run.id());
         NodeId node = software == Software.ZOOKEEPER ? NodeId.zk(2) : NodeId.kafka(1);
-        ServerCommands commands = environment.commands(run).training(node, draft);
+        ServerCommands commands = environment.commands(run).forTrainingRun(node, draftArchive);
         try (Cluster cluster = backend.launch(trainingSpec(software), run, commands, Progress.silent())) {
             cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             if (software == Software.ZOOKEEPER) {
@@ -63,11 +63,11 @@ final class ArchiveTraining {
                 cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             }
             cluster.stop(node);
-            if (Files.exists(draft)) {
-                environment.archives().adopt(software, draft);
+            if (Files.exists(draftArchive)) {
+                environment.archives().adopt(software, draftArchive);
             }
         } finally {
-            Files.deleteIfExists(draft);
+            Files.deleteIfExists(draftArchive);
         }
     }
 

@@ -52,9 +52,9 @@ final class BrokerProcess implements StandaloneBroker {
         }
         kill();
         try {
-            ServerProcess started = ServerProcess.start(command, folder, folder.resolve(CONSOLE));
-            child = started;
-            pids.add(started);
+            ServerProcess process = ServerProcess.start(command, folder, folder.resolve(CONSOLE));
+            child = process;
+            pids.add(process);
         } catch (IOException e) {
             throw new ClusterException("Cannot start a Kafka broker in " + folder + " (" + e.getMessage() + ").", e);
         }
@@ -62,14 +62,14 @@ final class BrokerProcess implements StandaloneBroker {
 
     @Override
     public synchronized void kill() {
-        ServerProcess running = child;
-        if (running == null) {
+        ServerProcess process = child;
+        if (process == null) {
             return;
         }
-        running.kill();
+        process.kill();
         try {
-            if (running.awaitEnd(EXIT_TIMEOUT)) {
-                pids.remove(running);
+            if (process.awaitExit(EXIT_TIMEOUT)) {
+                pids.remove(process);
                 child = null;
             }
         } catch (InterruptedException e) {
@@ -80,12 +80,12 @@ final class BrokerProcess implements StandaloneBroker {
     @Override
     public List<String> errors() {
         try {
-            List<String> logged = Tail.of(folder.resolve(StandaloneFiles.LOG), SEARCHED_LINES).stream()
+            List<String> loggedErrors = Tail.of(folder.resolve(StandaloneFiles.LOG), SEARCHED_LINES).stream()
                     .filter(line ->
                             line.contains(" ERROR ") || line.matches("(Caused by: )?[\\w.]+(Exception|Error)\\b.*"))
                     .toList();
             return Stream.concat(
-                            logged.stream().skip(Math.max(0, logged.size() - SHOWN_LINES)),
+                            loggedErrors.stream().skip(Math.max(0, loggedErrors.size() - SHOWN_LINES)),
                             LastLines.of(Tail.of(folder.resolve(CONSOLE), SEARCHED_LINES)).stream())
                     .toList();
         } catch (IOException e) {

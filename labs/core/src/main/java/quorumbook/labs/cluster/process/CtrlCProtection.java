@@ -34,25 +34,29 @@ enum CtrlCProtection {
         return Platform.isOnPath("setsid") ? SETSID : SHELL_TRAP;
     }
 
-    /** Wraps the {@code java} command line. No extra process remains, so the pid of the child is the server's. */
-    List<String> command(List<String> java) {
+    /** Wraps the {@code javaCommand} command line. No extra process remains, so the pid of the child is the server's. */
+    List<String> command(List<String> javaCommand) {
         return switch (this) {
-            case SETSID -> joined(List.of("setsid"), java);
-            case SHELL_TRAP -> joined(List.of("sh", "-c", "trap '' INT QUIT TSTP; exec \"$@\"", "sh"), java);
+            case SETSID -> joined(List.of("setsid"), javaCommand);
+            case SHELL_TRAP -> joined(List.of("sh", "-c", "trap '' INT QUIT TSTP; exec \"$@\"", "sh"), javaCommand);
             case JVM_PROPERTY ->
-                joined(List.of(java.get(0), "-D" + Guard.IGNORE_SIGINT + "=true"), java.subList(1, java.size()));
+                joined(
+                        List.of(javaCommand.get(0), "-D" + Guard.IGNORE_SIGINT + "=true"),
+                        javaCommand.subList(1, javaCommand.size()));
         };
     }
 
     /** Like {@link #command}, but at the lowest CPU priority if {@code nice} is available. */
-    List<String> lowPriorityCommand(List<String> java) {
+    List<String> lowPriorityCommand(List<String> javaCommand) {
         return command(
-                !Platform.IS_WINDOWS && Platform.isOnPath("nice") ? joined(List.of("nice", "-n", "19"), java) : java);
+                !Platform.IS_WINDOWS && Platform.isOnPath("nice")
+                        ? joined(List.of("nice", "-n", "19"), javaCommand)
+                        : javaCommand);
     }
 
-    private static List<String> joined(List<String> first, List<String> then) {
+    private static List<String> joined(List<String> first, List<String> second) {
         List<String> all = new ArrayList<>(first);
-        all.addAll(then);
+        all.addAll(second);
         return all;
     }
 }

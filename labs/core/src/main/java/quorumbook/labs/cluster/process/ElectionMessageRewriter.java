@@ -15,7 +15,7 @@ record ElectionMessageRewriter(int returnPort) implements FirstMessageRewriter {
     private static final int MAX_ADDRESS_LENGTH = 512;
 
     @Override
-    public boolean complete(ByteBuffer received) {
+    public boolean rewriteIfComplete(ByteBuffer received) {
         int end = received.position();
         if (end < Long.BYTES) {
             return false;

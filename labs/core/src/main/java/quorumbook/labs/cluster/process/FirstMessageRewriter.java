@@ -14,5 +14,5 @@ interface FirstMessageRewriter {
      * @param received holds the bytes from index 0 to its position
      * @return whether the first message is complete; nothing is forwarded until it is
      */
-    boolean complete(ByteBuffer received);
+    boolean rewriteIfComplete(ByteBuffer received);
 }

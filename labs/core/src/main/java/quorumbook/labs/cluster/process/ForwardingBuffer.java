@@ -18,12 +18,12 @@ final class ForwardingBuffer {
 
     private final ByteBuffer buffer = ByteBuffer.allocate(SIZE);
     /** The batches that are still delayed, oldest first. Their bytes are at the end of the buffer. */
-    private final Deque<Batch> delayed = new ArrayDeque<>();
+    private final Deque<Batch> delayedBatches = new ArrayDeque<>();
 
-    private boolean ended;
+    private boolean inputEnded;
 
-    boolean isComplete(FirstMessageRewriter rewriter) {
-        return rewriter.complete(buffer);
+    boolean rewriteFirstMessageIfComplete(FirstMessageRewriter rewriter) {
+        return rewriter.rewriteIfComplete(buffer);
     }
 
     boolean isEmpty() {
@@ -34,12 +34,12 @@ final class ForwardingBuffer {
         return buffer.hasRemaining();
     }
 
-    boolean hasEnded() {
-        return ended;
+    boolean hasInputEnded() {
+        return inputEnded;
     }
 
-    void end() {
-        ended = true;
+    void markInputEnded() {
+        inputEnded = true;
     }
 
     /**
@@ -49,38 +49,39 @@ final class ForwardingBuffer {
      *     was slowed down could get no delay.
      */
     int readFrom(SocketChannel from, Supplier<Duration> delay) throws IOException {
-        int read = hasRoom() && !ended ? from.read(buffer) : 0;
-        ended |= read < 0;
+        int read = hasRoom() && !inputEnded ? from.read(buffer) : 0;
+        inputEnded |= read < 0;
         long nanos = delay.get().toNanos();
         if (read > 0 && nanos > 0) {
-            delayed.add(new Batch(read, System.nanoTime() + nanos));
+            delayedBatches.add(new Batch(read, System.nanoTime() + nanos));
         }
         return Math.max(read, 0);
     }
 
-    boolean isDue() {
+    boolean hasWritableBytes() {
         return due() > 0;
     }
 
     private int due() {
-        return buffer.position() - delayed.stream().mapToInt(Batch::bytes).sum();
+        return buffer.position()
+                - delayedBatches.stream().mapToInt(Batch::bytes).sum();
     }
 
     /** Releases the batches whose delay has passed, and returns whether there were any. */
     boolean releaseDueBatches() {
         long now = System.nanoTime();
-        return delayed.removeIf(batch -> batch.due() - now <= 0);
+        return delayedBatches.removeIf(batch -> batch.due() - now <= 0);
     }
 
     /** The time until the next delayed batch may be written. Empty if nothing is delayed. */
-    OptionalLong nanosToDue() {
-        return delayed.isEmpty()
+    OptionalLong nanosUntilNextRelease() {
+        return delayedBatches.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, delayed.element().due() - System.nanoTime()));
+                : OptionalLong.of(Math.max(0, delayedBatches.element().due() - System.nanoTime()));
     }
 
-    void releaseAll() {
-        delayed.clear();
+    void releaseAllBatches() {
+        delayedBatches.clear();
     }
 
     /** Writes as many of the released bytes as the channel accepts. */

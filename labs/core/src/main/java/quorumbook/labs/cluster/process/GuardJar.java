@@ -19,11 +19,11 @@ import quorumbook.labs.io.AtomicFiles;
 final class GuardJar {
     private GuardJar() {}
 
-    static Path in(Path state) throws IOException {
+    static Path createIn(Path stateFolder) throws IOException {
         byte[] jar = jar();
-        CRC32 content = new CRC32();
-        content.update(jar);
-        Path file = state.resolve("guard-" + Long.toHexString(content.getValue()) + ".jar");
+        CRC32 checksum = new CRC32();
+        checksum.update(jar);
+        Path file = stateFolder.resolve("guard-" + Long.toHexString(checksum.getValue()) + ".jar");
         if (!Files.exists(file)) {
             AtomicFiles.writeOwnerOnly(file, jar);
         }

@@ -10,25 +10,25 @@ import quorumbook.labs.cluster.Software;
 
 /** The class path for each kind of server: the {@link GuardJar}, and then the server's jars, in the same order at each start. */
 final class GuardedClassPath {
-    private final Path guard;
-    private final ServerJars servers;
+    private final Path guardJar;
+    private final ServerJars serverJars;
 
-    private GuardedClassPath(Path guard, ServerJars servers) {
-        this.guard = guard;
-        this.servers = servers;
+    private GuardedClassPath(Path guardJar, ServerJars serverJars) {
+        this.guardJar = guardJar;
+        this.serverJars = serverJars;
     }
 
-    static GuardedClassPath of(Path state, ServerJars servers) throws IOException {
-        return new GuardedClassPath(GuardJar.in(state), servers);
+    static GuardedClassPath of(Path stateFolder, ServerJars serverJars) throws IOException {
+        return new GuardedClassPath(GuardJar.createIn(stateFolder), serverJars);
     }
 
     /** The folder of the installation whose jars these are. */
     Path installation() {
-        return servers.home();
+        return serverJars.home();
     }
 
     List<Path> jars(Software software) {
-        return Stream.concat(Stream.of(guard), servers.required(software).stream())
+        return Stream.concat(Stream.of(guardJar), serverJars.requireJars(software).stream())
                 .toList();
     }
 

@@ -26,17 +26,17 @@ import quorumbook.labs.text.Texts;
 final class KRaftCheckpoints {
     private static final Duration FORMAT_TIMEOUT = Duration.ofSeconds(60);
 
-    private final Path state;
+    private final Path stateFolder;
     private final GuardedClassPath classPath;
 
-    KRaftCheckpoints(Path state, GuardedClassPath classPath) {
-        this.state = state;
+    KRaftCheckpoints(Path stateFolder, GuardedClassPath classPath) {
+        this.stateFolder = stateFolder;
         this.classPath = classPath;
     }
 
     /** @param scratch a temporary folder for the format tool, which must not exist yet */
     byte[] bytes(Path scratch) throws IOException {
-        Path cached = state.resolve("kafka-" + Versions.built().kafka() + ".bootstrap.checkpoint");
+        Path cached = stateFolder.resolve("kafka-" + Versions.built().kafka() + ".bootstrap.checkpoint");
         if (!Files.exists(cached)) {
             AtomicFiles.writeOwnerOnly(cached, format(scratch));
         }
@@ -49,7 +49,7 @@ final class KRaftCheckpoints {
         Path console = scratch.resolve("format.log");
         Files.createDirectories(data);
         Files.writeString(config, KRaftIdentity.storageToolConfiguration("./data"));
-        List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
+        List<String> command = new ArrayList<>(List.of(ServerProcess.javaExecutable()));
         command.addAll(JvmFlags.tuningOptions(Software.KAFKA));
         command.addAll(OwnNameLookup.options());
         command.addAll(List.of("-cp", classPath.text(Software.KAFKA), "kafka.tools.StorageTool", "format"));
@@ -57,7 +57,7 @@ final class KRaftCheckpoints {
                 "-t", Uuid.randomUuid().toString(), "-c", config.getFileName().toString()));
         ServerProcess child = ServerProcess.start(command, scratch, console);
         try {
-            boolean ended = child.awaitEnd(FORMAT_TIMEOUT);
+            boolean ended = child.awaitExit(FORMAT_TIMEOUT);
             if (!ended || child.exitCode() != 0) {
                 throw new ClusterException(Texts.of(
                         ended ? "Kafka's own format tool failed: {0}" : "Kafka's own format tool did not end: {0}",

@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.NodeId;
 final class Link {
     private final NodeId one;
     private final NodeId other;
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong bytesSinceFault = new AtomicLong();
 
     private volatile boolean held;
     private volatile Duration delay = Duration.ZERO;
@@ -21,12 +21,12 @@ final class Link {
         this.other = other;
     }
 
-    boolean touches(NodeId node) {
+    boolean hasEnd(NodeId node) {
         return one.equals(node) || other.equals(node);
     }
 
-    boolean joins(NodeId a, NodeId b) {
-        return touches(a) && touches(b) && !a.equals(b);
+    boolean connects(NodeId a, NodeId b) {
+        return hasEnd(a) && hasEnd(b) && !a.equals(b);
     }
 
     boolean isHeld() {
@@ -43,17 +43,17 @@ final class Link {
     }
 
     /** Bytes that were sent into the link since it was cut or slowed down. */
-    long bytes() {
-        return bytes.get();
+    long bytesSinceFault() {
+        return bytesSinceFault.get();
     }
 
     void hold() {
-        bytes.set(0);
+        bytesSinceFault.set(0);
         held = true;
     }
 
     void slowDown(Duration by) {
-        bytes.set(0);
+        bytesSinceFault.set(0);
         delay = by;
     }
 
@@ -62,8 +62,8 @@ final class Link {
         delay = Duration.ZERO;
     }
 
-    void count(int sent) {
-        bytes.addAndGet(sent);
+    void countBytes(int byteCount) {
+        bytesSinceFault.addAndGet(byteCount);
     }
 
     @Override

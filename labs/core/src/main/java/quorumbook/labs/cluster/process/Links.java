@@ -20,12 +20,12 @@ import quorumbook.labs.cluster.config.NodeAddresses;
 final class Links implements AutoCloseable {
     private final TcpProxy proxy;
     private final List<Link> links;
-    private final Map<NodeId, Map<NodeId, NodeAddresses>> views;
+    private final Map<NodeId, Map<NodeId, NodeAddresses>> addressesByViewer;
 
-    private Links(TcpProxy proxy, List<Link> links, Map<NodeId, Map<NodeId, NodeAddresses>> views) {
+    private Links(TcpProxy proxy, List<Link> links, Map<NodeId, Map<NodeId, NodeAddresses>> addressesByViewer) {
         this.proxy = proxy;
         this.links = links;
-        this.views = views;
+        this.addressesByViewer = addressesByViewer;
     }
 
     /**
@@ -40,8 +40,9 @@ final class Links implements AutoCloseable {
     static Links between(Map<NodeId, NodeAddresses> servers) throws IOException {
         TcpProxy proxy = TcpProxy.create();
         List<Link> links = new ArrayList<>();
-        Map<NodeId, Map<NodeId, NodeAddresses>> views = new HashMap<>();
-        servers.forEach((viewer, own) -> views.put(viewer, new HashMap<>(Map.of(viewer, own))));
+        Map<NodeId, Map<NodeId, NodeAddresses>> addressesByViewer = new HashMap<>();
+        servers.forEach(
+                (viewer, ownAddresses) -> addressesByViewer.put(viewer, new HashMap<>(Map.of(viewer, ownAddresses))));
         List<NodeId> ids = servers.keySet().stream().sorted().toList();
         for (int i = 0; i < ids.size(); i++) {
             for (int j = i + 1; j < ids.size(); j++) {
@@ -49,28 +50,41 @@ final class Links implements AutoCloseable {
                 NodeId other = ids.get(j);
                 Link link = new Link(one, other);
                 links.add(link);
-                ServerSocketChannel forth = proxy.bindPort();
-                ServerSocketChannel back = proxy.bindPort();
-                of(views, one).put(other, openProxyPorts(proxy, link, of(servers, other), forth, back));
-                of(views, other).put(one, openProxyPorts(proxy, link, of(servers, one), back, forth));
+                ServerSocketChannel forwardElectionPort = proxy.bindPort();
+                ServerSocketChannel reverseElectionPort = proxy.bindPort();
+                of(addressesByViewer, one)
+                        .put(
+                                other,
+                                openProxyPorts(
+                                        proxy, link, of(servers, other), forwardElectionPort, reverseElectionPort));
+                of(addressesByViewer, other)
+                        .put(
+                                one,
+                                openProxyPorts(
+                                        proxy, link, of(servers, one), reverseElectionPort, forwardElectionPort));
             }
         }
         proxy.start();
-        return new Links(proxy, List.copyOf(links), views);
+        return new Links(proxy, List.copyOf(links), addressesByViewer);
     }
 
     /**
-     * Opens the proxy ports that lead to one server. {@code electionPort} leads to its election port. {@code back} is the proxy port for
+     * Opens the proxy ports that lead to one server. {@code electionPort} leads to its election port. {@code reverseElectionPort} is the proxy port for
      * the opposite direction, and its address replaces the sender's in the first message of each election connection.
      */
     private static NodeAddresses openProxyPorts(
-            TcpProxy proxy, Link link, NodeAddresses server, ServerSocketChannel electionPort, ServerSocketChannel back)
+            TcpProxy proxy,
+            Link link,
+            NodeAddresses server,
+            ServerSocketChannel electionPort,
+            ServerSocketChannel reverseElectionPort)
             throws IOException {
         ServerSocketChannel peers = proxy.bindPort();
         proxy.open(peers, new TcpProxy.Route(link, server.peers().port(), FirstMessageRewriter.NONE));
         proxy.open(
                 electionPort,
-                new TcpProxy.Route(link, server.votes().port(), new ElectionMessageRewriter(TcpProxy.port(back))));
+                new TcpProxy.Route(
+                        link, server.votes().port(), new ElectionMessageRewriter(TcpProxy.port(reverseElectionPort))));
         return new NodeAddresses(
                 server.client(),
                 new Endpoint(Ports.HOST, TcpProxy.port(peers)),
@@ -78,20 +92,23 @@ final class Links implements AutoCloseable {
     }
 
     /** The addresses that this server uses for itself and for its peers. */
-    Map<NodeId, NodeAddresses> seenBy(NodeId server) {
-        return of(views, server);
+    Map<NodeId, NodeAddresses> addressesSeenBy(NodeId server) {
+        return of(addressesByViewer, server);
     }
 
-    private static <T> T of(Map<NodeId, T> each, NodeId server) {
-        return Objects.requireNonNull(each.get(server));
+    private static <T> T of(Map<NodeId, T> valueByServer, NodeId server) {
+        return Objects.requireNonNull(valueByServer.get(server));
     }
 
     List<Link> of(NodeId node) {
-        return links.stream().filter(link -> link.touches(node)).toList();
+        return links.stream().filter(link -> link.hasEnd(node)).toList();
     }
 
     Link between(NodeId one, NodeId other) {
-        return links.stream().filter(link -> link.joins(one, other)).findFirst().orElseThrow();
+        return links.stream()
+                .filter(link -> link.connects(one, other))
+                .findFirst()
+                .orElseThrow();
     }
 
     void heal(Link link) {

@@ -13,47 +13,48 @@ import quorumbook.labs.cluster.config.NodeAddresses;
 
 /** The reserved ports of one server. They stay the same for the life of its cluster. */
 final class NodePorts {
-    private final List<Ports.Reserved> reserved;
+    private final List<Ports.ReservedPort> reservedPorts;
     private final NodeAddresses addresses;
     private final String retryAdvice;
 
-    private NodePorts(List<Ports.Reserved> reserved, NodeAddresses addresses, String retryAdvice) {
-        this.reserved = reserved;
+    private NodePorts(List<Ports.ReservedPort> reservedPorts, NodeAddresses addresses, String retryAdvice) {
+        this.reservedPorts = reservedPorts;
         this.addresses = addresses;
         this.retryAdvice = retryAdvice;
     }
 
     static NodePorts reserve(Software software, Ports ports, Optional<StandardPort> preferred) {
         int count = software == Software.ZOOKEEPER ? 3 : 2;
-        List<Ports.Reserved> reserved = Stream.concat(
+        List<Ports.ReservedPort> reservedPorts = Stream.concat(
                         preferred.flatMap(Ports::claim).stream(), Stream.generate(ports::reserve))
                 .limit(count)
                 .toList();
-        List<Endpoint> endpoints = reserved.stream()
+        List<Endpoint> endpoints = reservedPorts.stream()
                 .map(port -> new Endpoint(Ports.HOST, port.number()))
                 .toList();
         // Brokers connect to each other on the client port, because a separate listener has no benefit on one machine.
         NodeAddresses addresses = software == Software.ZOOKEEPER
                 ? new NodeAddresses(endpoints.get(0), endpoints.get(1), endpoints.get(2))
                 : new NodeAddresses(endpoints.get(0), endpoints.get(0), endpoints.get(1));
-        return new NodePorts(reserved, addresses, "/reset for a cluster on other ports");
+        return new NodePorts(reservedPorts, addresses, "/reset for a cluster on other ports");
     }
 
     /** Claims the given ports of a hand-installed server, so that other Quorumbook processes do not use them. */
     static NodePorts claim(HandInstalled.Doors endpoints) {
-        List<Ports.Reserved> claimed = new ArrayList<>();
+        List<Ports.ReservedPort> claimed = new ArrayList<>();
         try {
             for (int port : new int[] {endpoints.client(), endpoints.quorum(), endpoints.election()}) {
                 claimed.add(Ports.claim(port));
             }
         } catch (ClusterException e) {
-            claimed.forEach(Ports.Reserved::release);
+            claimed.forEach(Ports.ReservedPort::release);
             throw e;
         }
-        List<Endpoint> found = claimed.stream()
+        List<Endpoint> claimedEndpoints = claimed.stream()
                 .map(port -> new Endpoint(Ports.HOST, port.number()))
                 .toList();
-        NodeAddresses addresses = new NodeAddresses(found.get(0), found.get(1), found.get(2));
+        NodeAddresses addresses =
+                new NodeAddresses(claimedEndpoints.get(0), claimedEndpoints.get(1), claimedEndpoints.get(2));
         return new NodePorts(claimed, addresses, "open the lesson again with /goto for other ports");
     }
 
@@ -62,18 +63,18 @@ final class NodePorts {
         return retryAdvice;
     }
 
-    NodeAddresses address() {
+    NodeAddresses addresses() {
         return addresses;
     }
 
     void release() {
-        reserved.forEach(Ports.Reserved::release);
+        reservedPorts.forEach(Ports.ReservedPort::release);
     }
 
     /** The first of these ports that another program is using. */
-    Optional<Integer> taken() {
-        return reserved.stream()
-                .map(Ports.Reserved::number)
+    Optional<Integer> firstTakenPort() {
+        return reservedPorts.stream()
+                .map(Ports.ReservedPort::number)
                 .filter(port -> !Ports.isFree(port))
                 .findFirst();
     }

@@ -19,7 +19,7 @@ import quorumbook.labs.machine.FixedLocale;
  */
 final class OfficialCommands implements ServerCommands {
     /** The flags that {@code kafka-run-class.sh} passes to every JVM. */
-    private static final List<String> KAFKA = List.of(
+    private static final List<String> KAFKA_FLAGS = List.of(
             "-server",
             "-XX:+UseG1GC",
             "-XX:MaxGCPauseMillis=20",
@@ -32,49 +32,49 @@ final class OfficialCommands implements ServerCommands {
 
     private static final List<String> KAFKA_SERVER_HEAP = List.of("-Xmx1G", "-Xms1G");
     private static final List<String> KAFKA_TOOL_HEAP = List.of("-Xmx256M");
-    private static final List<String> ZOOKEEPER = List.of(
+    private static final List<String> ZOOKEEPER_FLAGS = List.of(
             "-Xmx1000m",
             "-XX:+HeapDumpOnOutOfMemoryError",
             "-Dcom.sun.management.jmxremote",
             "-Dcom.sun.management.jmxremote.local.only=false");
 
-    private final String run;
+    private final String runId;
     private final GuardedClassPath classPath;
     private final String clusterId = Uuid.randomUuid().toString();
 
-    OfficialCommands(String run, GuardedClassPath classPath) {
-        this.run = run;
+    OfficialCommands(String runId, GuardedClassPath classPath) {
+        this.runId = runId;
         this.classPath = classPath;
     }
 
     @Override
-    public boolean formats() {
+    public boolean formatsStorage() {
         return true;
     }
 
     @Override
     public List<String> start(NodeSpec node, NodeFiles files) {
-        List<String> server = java(
+        List<String> server = javaCommand(
                 node,
                 files,
                 flags(node.software()),
                 List.of(Guard.class.getName(), JvmFlags.mainClass(node.software()), "./" + files.configName()));
         return CtrlCProtection.forThisSystem()
-                .command(node.software() == Software.KAFKA ? afterFormat(node, files, server) : server);
+                .command(node.software() == Software.KAFKA ? formatThenStart(node, files, server) : server);
     }
 
-    private List<String> afterFormat(NodeSpec node, NodeFiles files, List<String> server) {
-        List<String> format = java(
+    private List<String> formatThenStart(NodeSpec node, NodeFiles files, List<String> server) {
+        List<String> format = javaCommand(
                 node,
                 files,
-                joined(KAFKA_TOOL_HEAP, KAFKA),
+                joined(KAFKA_TOOL_HEAP, KAFKA_FLAGS),
                 List.of("kafka.tools.StorageTool", "format", "-t", clusterId, "-c", "./" + files.configName()));
-        return List.of("sh", "-c", shell(format) + " && exec " + shell(server));
+        return List.of("sh", "-c", quotedForShell(format) + " && exec " + quotedForShell(server));
     }
 
-    private List<String> java(NodeSpec node, NodeFiles files, List<String> flags, List<String> main) {
-        List<String> java =
-                new ArrayList<>(List.of(ServerProcess.java(), PidFiles.marker(run), "-Dquorumbook.node=" + node.id()));
+    private List<String> javaCommand(NodeSpec node, NodeFiles files, List<String> flags, List<String> main) {
+        List<String> java = new ArrayList<>(
+                List.of(ServerProcess.javaExecutable(), PidFiles.marker(runId), "-Dquorumbook.node=" + node.id()));
         java.addAll(flags);
         java.addAll(FixedLocale.OPTIONS);
         java.addAll(JvmFlags.properties(node.software(), "./" + files.logConfigName()));
@@ -84,14 +84,14 @@ final class OfficialCommands implements ServerCommands {
     }
 
     private static List<String> flags(Software software) {
-        return software == Software.ZOOKEEPER ? ZOOKEEPER : joined(KAFKA_SERVER_HEAP, KAFKA);
+        return software == Software.ZOOKEEPER ? ZOOKEEPER_FLAGS : joined(KAFKA_SERVER_HEAP, KAFKA_FLAGS);
     }
 
-    private static List<String> joined(List<String> first, List<String> then) {
-        return Stream.concat(first.stream(), then.stream()).toList();
+    private static List<String> joined(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
-    private static String shell(List<String> command) {
+    private static String quotedForShell(List<String> command) {
         return command.stream()
                 .map(word -> "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));

@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Tracks the open clusters of this JVM, and closes them in a shutdown hook. */
 final class OpenClusters {
-    private static final Set<ProcessDriver> OPEN = hooked();
+    private static final Set<ProcessDriver> OPEN = newSetWithShutdownHook();
 
     private OpenClusters() {}
 
@@ -17,7 +17,7 @@ final class OpenClusters {
         OPEN.remove(cluster);
     }
 
-    private static Set<ProcessDriver> hooked() {
+    private static Set<ProcessDriver> newSetWithShutdownHook() {
         Set<ProcessDriver> open = ConcurrentHashMap.newKeySet();
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> open.forEach(ProcessDriver::close), "quorumbook-close-clusters"));

@@ -68,7 +68,7 @@ final class PidFiles {
             }
         }
         survivors.forEach(ProcessHandle::destroyForcibly);
-        awaitEnds(survivors);
+        awaitExits(survivors);
         return survivors.stream().map(ProcessHandle::pid).toList();
     }
 
@@ -83,23 +83,23 @@ final class PidFiles {
         return process.commandLine()
                 .map(line -> line.contains(marker))
                 .orElseGet(() -> process.startInstant()
-                        .map(started -> isSameMoment(started, startTime))
+                        .map(actualStart -> matchesStartTime(actualStart, startTime))
                         .orElse(false));
     }
 
-    private static boolean isSameMoment(Instant started, String startTime) {
+    private static boolean matchesStartTime(Instant actualStart, String startTime) {
         try {
-            return Duration.between(Instant.parse(startTime), started).abs().compareTo(TOLERANCE) <= 0;
+            return Duration.between(Instant.parse(startTime), actualStart).abs().compareTo(TOLERANCE) <= 0;
         } catch (DateTimeParseException e) {
             return false;
         }
     }
 
-    private static void awaitEnds(List<ProcessHandle> processes) {
-        CompletableFuture<?>[] ends =
+    private static void awaitExits(List<ProcessHandle> processes) {
+        CompletableFuture<?>[] exits =
                 processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
         try {
-            CompletableFuture.allOf(ends).get(KILL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            CompletableFuture.allOf(exits).get(KILL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

@@ -31,20 +31,20 @@ final class Ports {
     }
 
     /** @param claim the action that releases the claim on the port */
-    record Reserved(int number, Runnable claim) {
+    record ReservedPort(int number, Runnable claim) {
         /** Releases the port, once no server will be started on it again. */
         void release() {
             claim.run();
         }
     }
 
-    Reserved reserve() {
+    ReservedPort reserve() {
         PortClaim claim = PortClaim.onFreePort(random);
-        return new Reserved(claim.port(), claim::close);
+        return new ReservedPort(claim.port(), claim::close);
     }
 
     /** Claims the specified port. If two clusters of this JVM need the same port, they share the claim. */
-    static Reserved claim(int port) {
+    static ReservedPort claim(int port) {
         if (!SharedClaims.acquire(port) && !awaitClaim(port)) {
             throw new PortTaken(Texts.of(
                     "Port {0} belongs to another workbook on this machine. Leave that one, or open the lesson"
@@ -52,7 +52,7 @@ final class Ports {
                     port));
         }
         AtomicBoolean released = new AtomicBoolean();
-        return new Reserved(port, () -> {
+        return new ReservedPort(port, () -> {
             if (released.compareAndSet(false, true)) {
                 SharedClaims.release(port);
             }
@@ -60,8 +60,8 @@ final class Ports {
     }
 
     /** Claims the default port of ZooKeeper or Kafka. Empty if the port is in use. */
-    static Optional<Reserved> claim(StandardPort port) {
-        return port.claim().map(claim -> new Reserved(port.number(), claim::close));
+    static Optional<ReservedPort> claim(StandardPort port) {
+        return port.claim().map(claim -> new ReservedPort(port.number(), claim::close));
     }
 
     /** Retries the claim, because a socket of this JVM's previous cluster may still hold the port; see {@link #SOCKET_RELEASE_DELAY}. */
@@ -84,7 +84,7 @@ final class Ports {
         }
     }
 
-    static boolean refuses(int port) {
+    static boolean refusesConnections(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(HOST, port), 500);
             return false;

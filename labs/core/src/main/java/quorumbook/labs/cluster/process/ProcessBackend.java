@@ -49,25 +49,25 @@ public final class ProcessBackend implements Backend {
 
     private final Map<Path, ProcessEnvironment> environments;
     private final ClientPorts clientPorts;
-    private final String system;
+    private final String osName;
 
     public ProcessBackend() {
         this(System.getProperty("os.name"));
     }
 
-    ProcessBackend(String system) {
-        this(new ConcurrentHashMap<>(), ClientPorts.RANDOM, system);
+    ProcessBackend(String osName) {
+        this(new ConcurrentHashMap<>(), ClientPorts.RANDOM, osName);
     }
 
-    private ProcessBackend(Map<Path, ProcessEnvironment> environments, ClientPorts clientPorts, String system) {
+    private ProcessBackend(Map<Path, ProcessEnvironment> environments, ClientPorts clientPorts, String osName) {
         this.environments = environments;
         this.clientPorts = clientPorts;
-        this.system = system;
+        this.osName = osName;
     }
 
     @Override
     public Backend onStandardPorts() {
-        return new ProcessBackend(environments, ClientPorts.STANDARD, system);
+        return new ProcessBackend(environments, ClientPorts.STANDARD, osName);
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class ProcessBackend implements Backend {
     @Override
     public Availability availability() {
         ServerJars jars = ServerJars.ofThisInstallation();
-        Optional<String> missing = jars.missing();
+        Optional<String> missing = jars.missingJarsMessage();
         return missing.isPresent()
                 ? new Availability.Unavailable(missing.get(), jars.remedy())
                 : new Availability.Available(Texts.of("{0} runs them", jdk()));
@@ -163,17 +163,17 @@ public final class ProcessBackend implements Backend {
 
     @Override
     public boolean canRun(Software software) {
-        return software == Software.ZOOKEEPER || !system.startsWith("Windows");
+        return software == Software.ZOOKEEPER || !osName.startsWith("Windows");
     }
 
     @Override
     public List<String> sweep(Run run) {
         List<String> removed = new ArrayList<>();
-        for (String dead : run.dead()) {
+        for (String deadRunId : run.dead()) {
             try {
-                removed.addAll(ProcessEnvironment.removeLeftovers(run, dead));
+                removed.addAll(ProcessEnvironment.removeLeftovers(run, deadRunId));
             } catch (IOException e) {
-                LOG.warn("run {} was not swept", dead, e);
+                LOG.warn("run {} was not swept", deadRunId, e);
             }
         }
         return removed;
@@ -183,7 +183,8 @@ public final class ProcessBackend implements Backend {
     public void warm(Run run, Set<Software> software) {
         try {
             new ArchiveTraining(this, environment(run), run)
-                    .trainWhatIsMissing(software.stream().filter(this::canRun).toList());
+                    .createMissingArchives(
+                            software.stream().filter(this::canRun).toList());
         } catch (IOException | ClusterException e) {
             // This failure is harmless: servers start without an archive, only more slowly.
             LOG.warn("no class-data archive was made", e);

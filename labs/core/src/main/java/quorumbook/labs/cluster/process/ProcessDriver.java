@@ -37,7 +37,7 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
 
     @Override
     public Endpoint client(NodeId id) {
-        NodeAddresses addresses = resources.node(id).ports().address();
+        NodeAddresses addresses = resources.node(id).ports().addresses();
         return id.kind() == NodeId.Kind.CONTROLLER ? addresses.votes() : addresses.client();
     }
 
@@ -48,7 +48,7 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
         List<String> evidence = node.start(resources.command(node));
         if (isClosed()) {
             // close() does not take the cluster's lock, so it may have missed this process while it was starting.
-            node.end();
+            node.killAndReleasePorts();
         }
         return evidence;
     }
@@ -90,13 +90,13 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
 
     @Override
     public Path backupFolder() {
-        return resources.copyFolder();
+        return resources.backupFolder();
     }
 
     @Override
     public Optional<NodeId> nodeWithTakenPort() {
         return resources.nodes().stream()
-                .filter(ServerNode::foundPortTaken)
+                .filter(ServerNode::hasLoggedBindFailure)
                 .map(ServerNode::id)
                 .findFirst();
     }

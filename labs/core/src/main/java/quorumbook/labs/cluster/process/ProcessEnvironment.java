@@ -36,13 +36,15 @@ final class ProcessEnvironment {
         this.checkpoints = checkpoints;
     }
 
-    static ProcessEnvironment at(Path state) {
+    static ProcessEnvironment at(Path stateFolder) {
         try {
-            GuardedClassPath classPath = GuardedClassPath.of(state, ServerJars.ofThisInstallation());
+            GuardedClassPath classPath = GuardedClassPath.of(stateFolder, ServerJars.ofThisInstallation());
             return new ProcessEnvironment(
-                    classPath, new ServerArchives(state, classPath), new KRaftCheckpoints(state, classPath));
+                    classPath,
+                    new ServerArchives(stateFolder, classPath),
+                    new KRaftCheckpoints(stateFolder, classPath));
         } catch (IOException e) {
-            throw unwritable(state, e);
+            throw writeFailure(stateFolder, e);
         }
     }
 
@@ -55,14 +57,14 @@ final class ProcessEnvironment {
     }
 
     TunedCommands commands(Run run) {
-        return TunedCommands.usual(run.id(), classPath, archives);
+        return TunedCommands.of(run.id(), classPath, archives);
     }
 
     /** Creates the folder, ports and files of a new cluster. If the files cannot be written, everything is removed again. */
     ProcessResources prepare(ClusterSpec spec, Run run, ServerCommands commands, ClientPorts clientPorts) {
         try {
             Path folder = newFolder(run);
-            KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec) && !commands.formats()
+            KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec) && !commands.formatsStorage()
                     ? KRaftIdentity.fresh(checkpoints.bytes(folder.resolve("format")))
                     : KRaftIdentity.none();
             PidFiles pids = new PidFiles(folder, run.id());
@@ -70,7 +72,7 @@ final class ProcessEnvironment {
                     spec, folder, new ConfigWriter(spec, identity), commands, pids, clientPorts);
             return withFilesWritten(resources);
         } catch (IOException e) {
-            throw unwritable(run.folder(), e);
+            throw writeFailure(run.folder(), e);
         }
     }
 
@@ -83,7 +85,7 @@ final class ProcessEnvironment {
             return BrokerProcess.prepare(
                     folder, files, commands(run).start(StandaloneFiles.NODE, files), new PidFiles(folder, run.id()));
         } catch (IOException e) {
-            throw unwritable(run.folder(), e);
+            throw writeFailure(run.folder(), e);
         }
     }
 
@@ -128,7 +130,7 @@ final class ProcessEnvironment {
         }
     }
 
-    private static ClusterException unwritable(Path folder, IOException e) {
+    private static ClusterException writeFailure(Path folder, IOException e) {
         Optional<Shortage> shortage = Resources.of(folder).causeOf(e);
         if (shortage.isPresent()) {
             return new ClusterException(shortage.get().message(), e);

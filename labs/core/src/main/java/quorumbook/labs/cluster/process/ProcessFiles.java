@@ -83,7 +83,7 @@ record ProcessFiles(ProcessResources resources, ServerNode node) implements File
     }
 
     private Path inDataFolder(String path) {
-        return node.storage().data().resolve(path).normalize();
+        return node.storage().dataFolder().resolve(path).normalize();
     }
 
     @Override
@@ -95,37 +95,37 @@ record ProcessFiles(ProcessResources resources, ServerNode node) implements File
     }
 
     @Override
-    public void copyTo(Path copy) throws IOException {
-        int part = 0;
-        for (Path written : node.storage().writtenFolders()) {
-            Path target = Files.createDirectories(copy.resolve(String.valueOf(part++)));
-            if (Files.exists(written)) {
-                Folders.copy(written, target);
+    public void copyTo(Path backup) throws IOException {
+        int folderIndex = 0;
+        for (Path writtenFolder : node.storage().writtenFolders()) {
+            Path target = Files.createDirectories(backup.resolve(String.valueOf(folderIndex++)));
+            if (Files.exists(writtenFolder)) {
+                Folders.copy(writtenFolder, target);
             }
         }
     }
 
     @Override
-    public void restoreFrom(Path copy) throws IOException {
+    public void restoreFrom(Path backup) throws IOException {
         node.storage().wipe();
-        int part = 0;
-        for (Path written : node.storage().writtenFolders()) {
-            Folders.copy(copy.resolve(String.valueOf(part++)), written);
+        int folderIndex = 0;
+        for (Path writtenFolder : node.storage().writtenFolders()) {
+            Folders.copy(backup.resolve(String.valueOf(folderIndex++)), writtenFolder);
         }
     }
 
     @Override
     public DataSum checksum() throws IOException {
         DataSum sum = DataSum.ofNothing();
-        int part = 0;
-        for (Path written : node.storage().writtenFolders()) {
-            sum = sum.and(String.valueOf(part++), DataSum.of(written));
+        int folderIndex = 0;
+        for (Path writtenFolder : node.storage().writtenFolders()) {
+            sum = sum.and(String.valueOf(folderIndex++), DataSum.of(writtenFolder));
         }
         return sum;
     }
 
     @Override
-    public DataSum checksumOf(Path copy) throws IOException {
-        return DataSum.of(copy);
+    public DataSum checksumOf(Path backup) throws IOException {
+        return DataSum.of(backup);
     }
 }

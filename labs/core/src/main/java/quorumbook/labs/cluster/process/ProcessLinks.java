@@ -30,25 +30,25 @@ record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
         link.slowDown(by);
         return List.of(
                 Texts.of("late by {0} ms: {1}", by.toMillis(), link),
-                Texts.of("{0} bytes were sent into it so far", sent(List.of(link))));
+                Texts.of("{0} bytes were sent into it so far", awaitSentBytes(List.of(link))));
     }
 
     @Override
-    public List<String> rejoin(NodeId node, Set<NodeId> isolated) {
-        List<Link> faulty =
+    public List<String> rejoin(NodeId node, Set<NodeId> isolatedNodes) {
+        List<Link> faultyLinks =
                 links.of(node).stream().filter(link -> !link.isIntact()).toList();
-        List<Link> healing = faulty.stream()
-                .filter(link -> isolated.stream().noneMatch(peer -> link.joins(node, peer)))
+        List<Link> linksToHeal = faultyLinks.stream()
+                .filter(link -> isolatedNodes.stream().noneMatch(peer -> link.connects(node, peer)))
                 .toList();
-        long bytes = healing.stream().mapToLong(Link::bytes).sum();
-        healing.forEach(links::heal);
+        long bytes = linksToHeal.stream().mapToLong(Link::bytesSinceFault).sum();
+        linksToHeal.forEach(links::heal);
         return List.of(
-                Texts.of("connections restored: {0}", names(healing)),
+                Texts.of("connections restored: {0}", names(linksToHeal)),
                 Texts.of("{0} bytes were delayed", bytes),
                 Texts.of(
                         "still cut: {0}",
-                        names(faulty.stream()
-                                .filter(link -> !healing.contains(link))
+                        names(faultyLinks.stream()
+                                .filter(link -> !linksToHeal.contains(link))
                                 .toList())));
     }
 
@@ -68,16 +68,19 @@ record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
     }
 
     /** Cuts the links. Servers of a quorum ping each other twice per tick, so undelivered bytes prove that the right links were cut. */
-    private static List<String> hold(List<Link> cut) throws InterruptedException {
-        List<Link> fresh = cut.stream().filter(link -> !link.isHeld()).toList();
-        fresh.forEach(Link::hold);
-        return List.of(Texts.of("connections cut: {0}", names(cut)), Texts.of("{0} bytes not delivered", sent(cut)));
+    private static List<String> hold(List<Link> linksToCut) throws InterruptedException {
+        List<Link> notYetCut =
+                linksToCut.stream().filter(link -> !link.isHeld()).toList();
+        notYetCut.forEach(Link::hold);
+        return List.of(
+                Texts.of("connections cut: {0}", names(linksToCut)),
+                Texts.of("{0} bytes not delivered", awaitSentBytes(linksToCut)));
     }
 
-    private static long sent(List<Link> links) throws InterruptedException {
+    private static long awaitSentBytes(List<Link> links) throws InterruptedException {
         return Eventually.look(
                         TRAFFIC_TIMEOUT,
-                        () -> links.stream().mapToLong(Link::bytes).sum(),
+                        () -> links.stream().mapToLong(Link::bytesSinceFault).sum(),
                         bytes -> bytes > 0)
                 .last()
                 .orElse(0L);

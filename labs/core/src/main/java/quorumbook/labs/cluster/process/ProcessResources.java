@@ -68,10 +68,10 @@ final class ProcessResources {
                 nodes.add(new ServerNode(node, home, storage, NodePorts.claim(installed.doors(node.id())), pids));
                 continue;
             }
-            NodePorts own = NodePorts.reserve(node.software(), ports, clientPorts.preferredFor(node.id()));
-            nodes.add(new ServerNode(node, home, new ServerStorage.Managed(home.resolve(DATA)), own, pids));
+            NodePorts nodePorts = NodePorts.reserve(node.software(), ports, clientPorts.preferredFor(node.id()));
+            nodes.add(new ServerNode(node, home, new ServerStorage.Managed(home.resolve(DATA)), nodePorts, pids));
             if (node.id().kind() == NodeId.Kind.ZK && Links.arePossibleIn(spec)) {
-                ensemble.put(node.id(), own.address());
+                ensemble.put(node.id(), nodePorts.addresses());
             }
         }
         return new ProcessResources(spec, folder, writer, commands, List.copyOf(nodes), Links.between(ensemble));
@@ -113,7 +113,7 @@ final class ProcessResources {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
     }
 
-    Path copyFolder() {
+    Path backupFolder() {
         return folder.resolve(BACKUPS);
     }
 
@@ -128,7 +128,7 @@ final class ProcessResources {
     NodeFiles files(ServerNode node) {
         return writer.files(
                 node.id(),
-                new Layout("./" + DATA, ServerNode.serverLog(), node.ports().address(), addressesSeenBy(node)));
+                new Layout("./" + DATA, ServerNode.serverLogPath(), node.ports().addresses(), addressesSeenBy(node)));
     }
 
     String configuration(ServerNode node) throws IOException {
@@ -143,9 +143,9 @@ final class ProcessResources {
 
     private Map<NodeId, NodeAddresses> addressesSeenBy(ServerNode viewer) {
         Map<NodeId, NodeAddresses> addresses = new HashMap<>();
-        nodes.forEach(node -> addresses.put(node.id(), node.ports().address()));
+        nodes.forEach(node -> addresses.put(node.id(), node.ports().addresses()));
         if (viewer.id().kind() == NodeId.Kind.ZK && Links.arePossibleIn(spec)) {
-            addresses.putAll(links.seenBy(viewer.id()));
+            addresses.putAll(links.addressesSeenBy(viewer.id()));
         }
         return addresses;
     }
@@ -157,12 +157,12 @@ final class ProcessResources {
     /** Kills all servers, closes the links and deletes the cluster's folder. An earlier interrupt does not end the wait for the servers. */
     void clear() {
         cleared = true;
-        nodes.forEach(ServerNode::end);
+        nodes.forEach(ServerNode::killAndReleasePorts);
         links.close();
         boolean interrupted = Thread.interrupted();
         try {
             for (ServerNode node : nodes) {
-                node.awaitEnd();
+                node.awaitExit();
             }
             Folders.deleteWithEmptyParent(folder);
         } catch (InterruptedException e) {

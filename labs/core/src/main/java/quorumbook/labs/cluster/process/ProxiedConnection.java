@@ -25,7 +25,7 @@ final class ProxiedConnection {
 
     private final Selector selector;
     private final Link link;
-    private final int target;
+    private final int targetPort;
     private final long retryDeadline = System.nanoTime() + CONNECT_RETRY_PERIOD.toNanos();
     private final boolean openedWhileHeld;
     private final SocketChannel client;
@@ -40,8 +40,8 @@ final class ProxiedConnection {
     private ProxiedConnection(Selector selector, TcpProxy.Route route, SocketChannel client, SocketChannel server) {
         this.selector = selector;
         this.link = route.link();
-        this.target = route.target();
-        this.rewriter = route.opening();
+        this.targetPort = route.targetPort();
+        this.rewriter = route.firstMessageRewriter();
         this.openedWhileHeld = link.isHeld();
         this.client = client;
         this.server = server;
@@ -71,13 +71,13 @@ final class ProxiedConnection {
     OptionalLong nanosToNextStep() {
         return LongStream.concat(
                         nanosToNextConnect().stream(),
-                        Stream.of(toServer, toClient).flatMapToLong(buffer -> buffer.nanosToDue().stream()))
+                        Stream.of(toServer, toClient).flatMapToLong(buffer -> buffer.nanosUntilNextRelease().stream()))
                 .min();
     }
 
     /** The time until the next attempt to connect to a target that has refused. Empty if no attempt is due. */
     private OptionalLong nanosToNextConnect() {
-        if (closed || openedWhileHeld || server.isOpen() || toClient.hasEnded()) {
+        if (closed || openedWhileHeld || server.isOpen() || toClient.hasInputEnded()) {
             return OptionalLong.empty();
         }
         long waited = System.nanoTime() - refusedAt;
@@ -104,11 +104,11 @@ final class ProxiedConnection {
         }
     }
 
-    void ready(SelectionKey key) {
+    void onReady(SelectionKey key) {
         if (closed) {
             return;
         }
-        if (key.channel() == server && key.isConnectable() && !connected()) {
+        if (key.channel() == server && key.isConnectable() && !finishConnect()) {
             return;
         }
         forward();
@@ -119,8 +119,8 @@ final class ProxiedConnection {
         if (openedWhileHeld) {
             close();
         } else {
-            toServer.releaseAll();
-            toClient.releaseAll();
+            toServer.releaseAllBatches();
+            toClient.releaseAllBatches();
             forward();
         }
     }
@@ -142,11 +142,11 @@ final class ProxiedConnection {
         }
         server.configureBlocking(false);
         server.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        server.connect(new InetSocketAddress(Ports.HOST, target));
+        server.connect(new InetSocketAddress(Ports.HOST, targetPort));
         server.register(selector, SelectionKey.OP_CONNECT, this);
     }
 
-    private boolean connected() {
+    private boolean finishConnect() {
         try {
             return server.finishConnect();
         } catch (IOException e) {
@@ -163,7 +163,7 @@ final class ProxiedConnection {
             // The channel is unusable even if close() fails.
         }
         if (System.nanoTime() - retryDeadline > 0) {
-            toClient.end();
+            toClient.markInputEnded();
             closeOrUpdateInterest();
         }
     }
@@ -178,27 +178,27 @@ final class ProxiedConnection {
         try {
             if (from.isConnected()) {
                 int read = buffer.readFrom(from, link::delay);
-                link.count(read);
-                if (!link.isHeld() && to.isConnected() && buffer.isDue() && isFirstMessageComplete()) {
+                link.countBytes(read);
+                if (!link.isHeld() && to.isConnected() && buffer.hasWritableBytes() && isFirstMessageComplete()) {
                     buffer.writeTo(to);
                 }
             }
         } catch (IOException e) {
             // One side has disconnected. While the link is held (cut), the other side's socket stays open.
-            toServer.end();
-            toClient.end();
+            toServer.markInputEnded();
+            toClient.markInputEnded();
         }
     }
 
     private boolean isFirstMessageComplete() {
-        firstMessageComplete = firstMessageComplete || toServer.isComplete(rewriter);
+        firstMessageComplete = firstMessageComplete || toServer.rewriteFirstMessageIfComplete(rewriter);
         return firstMessageComplete;
     }
 
     private void closeOrUpdateInterest() {
-        boolean nothingLeft = toServer.hasEnded() && (toServer.isEmpty() || toClient.hasEnded())
-                || toClient.hasEnded() && toClient.isEmpty();
-        boolean neverForwarded = openedWhileHeld && toServer.hasEnded();
+        boolean nothingLeft = toServer.hasInputEnded() && (toServer.isEmpty() || toClient.hasInputEnded())
+                || toClient.hasInputEnded() && toClient.isEmpty();
+        boolean neverForwarded = openedWhileHeld && toServer.hasInputEnded();
         if (neverForwarded || nothingLeft && !link.isHeld()) {
             close();
         } else {
@@ -208,20 +208,21 @@ final class ProxiedConnection {
 
     /** Registers only for the I/O that is possible now. A full buffer is not read into, which applies backpressure to the sender. */
     private void updateInterest() {
-        interest(client, interestOps(client, toServer, toClient));
-        interest(server, interestOps(server, toClient, toServer));
+        setInterestOps(client, interestOps(client, toServer, toClient));
+        setInterestOps(server, interestOps(server, toClient, toServer));
     }
 
-    private int interestOps(SocketChannel channel, ForwardingBuffer out, ForwardingBuffer in) {
+    private int interestOps(SocketChannel channel, ForwardingBuffer readBuffer, ForwardingBuffer writeBuffer) {
         if (channel.isConnectionPending()) {
             return SelectionKey.OP_CONNECT;
         }
-        int read = !out.hasEnded() && out.hasRoom() ? SelectionKey.OP_READ : 0;
-        int write = in.isDue() && firstMessageComplete && !link.isHeld() ? SelectionKey.OP_WRITE : 0;
+        int read = !readBuffer.hasInputEnded() && readBuffer.hasRoom() ? SelectionKey.OP_READ : 0;
+        int write =
+                writeBuffer.hasWritableBytes() && firstMessageComplete && !link.isHeld() ? SelectionKey.OP_WRITE : 0;
         return read | write;
     }
 
-    private void interest(SocketChannel channel, int operations) {
+    private void setInterestOps(SocketChannel channel, int operations) {
         SelectionKey key = channel.keyFor(selector);
         if (key != null && key.isValid()) {
             key.interestOps(operations);

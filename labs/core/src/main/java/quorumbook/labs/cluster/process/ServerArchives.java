@@ -31,10 +31,10 @@ final class ServerArchives {
     private final Path folder;
     private final GuardedClassPath classPath;
     /** The modification time of each verified archive, so that its checksum is not computed again at every server start. */
-    private final Map<Path, FileTime> verified = new ConcurrentHashMap<>();
+    private final Map<Path, FileTime> verifiedModificationTimes = new ConcurrentHashMap<>();
 
-    ServerArchives(Path state, GuardedClassPath classPath) {
-        this.folder = state.resolve("cds");
+    ServerArchives(Path stateFolder, GuardedClassPath classPath) {
+        this.folder = stateFolder.resolve("cds");
         this.classPath = classPath;
     }
 
@@ -50,9 +50,9 @@ final class ServerArchives {
     }
 
     /** The file to which a server's JVM writes a new archive. {@link #adopt} then makes it the archive for this kind of server. */
-    Path draft(Software software, String run) throws IOException {
+    Path draft(Software software, String runId) throws IOException {
         Files.createDirectories(folder);
-        return folder.resolve(software.lineup() + "-" + run + ".draft");
+        return folder.resolve(software.lineup() + "-" + runId + ".draft");
     }
 
     /**
@@ -68,7 +68,7 @@ final class ServerArchives {
             }
         }
         AtomicFiles.writeOwnerOnly(
-                checksumFile(archive), (sum(draft) + "\n" + classPath.installation()).getBytes(UTF_8));
+                checksumFile(archive), (checksum(draft) + "\n" + classPath.installation()).getBytes(UTF_8));
         // The JVM makes the archive read-only, and Windows would then refuse to delete it when it is outdated.
         draft.toFile().setWritable(true);
         Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
@@ -123,14 +123,14 @@ final class ServerArchives {
     }
 
     private boolean hasValidChecksum(Path archive) throws IOException {
-        FileTime written = Files.getLastModifiedTime(archive);
-        if (written.equals(verified.get(archive))) {
+        FileTime modifiedAt = Files.getLastModifiedTime(archive);
+        if (modifiedAt.equals(verifiedModificationTimes.get(archive))) {
             return true;
         }
         boolean matches =
-                readChecksumFile(archive).stream().findFirst().equals(Optional.of(Long.toString(sum(archive))));
+                readChecksumFile(archive).stream().findFirst().equals(Optional.of(Long.toString(checksum(archive))));
         if (matches) {
-            verified.put(archive, written);
+            verifiedModificationTimes.put(archive, modifiedAt);
         }
         return matches;
     }
@@ -139,7 +139,7 @@ final class ServerArchives {
         return archive.resolveSibling(archive.getFileName() + ".crc");
     }
 
-    private static long sum(Path file) throws IOException {
+    private static long checksum(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
             CRC32 sum = new CRC32();

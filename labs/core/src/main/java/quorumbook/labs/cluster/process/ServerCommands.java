@@ -10,7 +10,7 @@ interface ServerCommands {
     List<String> start(NodeSpec node, NodeFiles files);
 
     /** Whether the command formats a KRaft node's data folder itself. The caller must then leave that folder empty. */
-    default boolean formats() {
+    default boolean formatsStorage() {
         return false;
     }
 }

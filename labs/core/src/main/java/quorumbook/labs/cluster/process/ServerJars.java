@@ -29,7 +29,7 @@ final class ServerJars {
     }
 
     /** A message if a jar folder is missing. An empty folder is accepted, because an exported autograder omits unused servers' jars. */
-    Optional<String> missing() {
+    Optional<String> missingJarsMessage() {
         for (Software software : Software.values()) {
             if (!Files.isDirectory(folder(software))) {
                 return Optional.of(missingMessage(software));
@@ -39,7 +39,7 @@ final class ServerJars {
     }
 
     /** The jars in a fixed order, because a class data sharing archive is valid only for one order. Throws if there are no jars. */
-    List<Path> required(Software software) {
+    List<Path> requireJars(Software software) {
         List<Path> jars = list(software);
         if (jars.isEmpty()) {
             throw new ClusterException(Texts.of("{0} {1}", missingMessage(software), remedy()));

@@ -59,7 +59,7 @@ final class ServerNode {
         this.pids = pids;
     }
 
-    static String serverLog() {
+    static String serverLogPath() {
         return "./" + LOG;
     }
 
@@ -77,15 +77,15 @@ final class ServerNode {
 
     /** The condition of the process. It is never {@link Condition#ISOLATED}, because the cluster tracks isolation. */
     Condition condition() {
-        ExpectedState now = expectedState;
+        ExpectedState state = expectedState;
         ServerProcess current = child;
-        if (now == ExpectedState.ENDED || current == null) {
+        if (state == ExpectedState.ENDED || current == null) {
             return Condition.STOPPED;
         }
         if (!current.isAlive()) {
             return Condition.DIED;
         }
-        return now == ExpectedState.PAUSED ? Condition.PAUSED : Condition.RUNNING;
+        return state == ExpectedState.PAUSED ? Condition.PAUSED : Condition.RUNNING;
     }
 
     /** Writes the server's configuration files and its initial data. */
@@ -104,13 +104,14 @@ final class ServerNode {
     }
 
     List<String> start(List<String> command) throws IOException, InterruptedException {
-        Optional<Integer> taken = Eventually.look(Ports.SOCKET_RELEASE_DELAY, ports::taken, Optional::isEmpty)
+        Optional<Integer> takenPort = Eventually.look(
+                        Ports.SOCKET_RELEASE_DELAY, ports::firstTakenPort, Optional::isEmpty)
                 .last()
                 .flatMap(port -> port);
-        if (taken.isPresent()) {
+        if (takenPort.isPresent()) {
             throw new PortTaken(Texts.of(
                     "Port {0} of {1} is held by another program on this machine. End that program, or {2}.",
-                    taken.get(), id(), ports.retryAdvice()));
+                    takenPort.get(), id(), ports.retryAdvice()));
         }
         ServerProcess started = ServerProcess.start(command, folder, folder.resolve(CONSOLE));
         child = started;
@@ -120,40 +121,40 @@ final class ServerNode {
     }
 
     List<String> stop() throws InterruptedException {
-        ServerProcess current = running();
-        ExpectedState before = expectedState;
+        ServerProcess current = requireProcess();
+        ExpectedState previousState = expectedState;
         expectedState = ExpectedState.ENDED;
         current.terminate();
-        if (!current.awaitEnd(STOP_TIMEOUT)) {
-            expectedState = before;
+        if (!current.awaitExit(STOP_TIMEOUT)) {
+            expectedState = previousState;
             throw new Trouble(Texts.of(
                     "{0} was asked to end and still runs after {1} s. /kill {2} ends it without asking.",
                     id(), STOP_TIMEOUT.toSeconds(), id()));
         }
-        return ended(current, Texts.of("process {0} ended with exit code {1}", current.pid(), current.exitCode()));
+        return recordExit(current, Texts.of("process {0} ended with exit code {1}", current.pid(), current.exitCode()));
     }
 
     List<String> kill() throws InterruptedException {
-        ServerProcess current = running();
+        ServerProcess current = requireProcess();
         expectedState = ExpectedState.ENDED;
         current.kill();
-        if (!current.awaitEnd(SIGNAL_TIMEOUT)) {
+        if (!current.awaitExit(SIGNAL_TIMEOUT)) {
             throw new Trouble(Texts.of("Process {0} of {1} was killed and is still there.", current.pid(), id()));
         }
-        return ended(current, Texts.of("process {0} is gone", current.pid()));
+        return recordExit(current, Texts.of("process {0} is gone", current.pid()));
     }
 
-    private List<String> ended(ServerProcess exited, String exitEvidence) {
-        pids.remove(exited);
+    private List<String> recordExit(ServerProcess exitedProcess, String exitEvidence) {
+        pids.remove(exitedProcess);
         List<String> evidence = new ArrayList<>(List.of(exitEvidence));
-        if (Ports.refuses(ports.address().client().port())) {
-            evidence.add(Texts.of(Proof.PORT_IS_CLOSED, ports.address().client()));
+        if (Ports.refusesConnections(ports.addresses().client().port())) {
+            evidence.add(Texts.of(Proof.PORT_IS_CLOSED, ports.addresses().client()));
         }
         return evidence;
     }
 
     List<String> pause() throws InterruptedException {
-        ServerProcess current = running();
+        ServerProcess current = requireProcess();
         try {
             current.suspend();
         } catch (IOException e) {
@@ -165,7 +166,7 @@ final class ServerNode {
     }
 
     List<String> resume() throws InterruptedException {
-        ServerProcess current = running();
+        ServerProcess current = requireProcess();
         try {
             current.resume();
         } catch (IOException e) {
@@ -200,7 +201,7 @@ final class ServerNode {
     }
 
     /** Whether the end of the server's log says that it could not bind one of its ports. */
-    boolean foundPortTaken() {
+    boolean hasLoggedBindFailure() {
         try {
             return serverLog(SEARCHED_LOG_LINES).stream().anyMatch(line -> line.contains("Address already in use"));
         } catch (IOException e) {
@@ -209,7 +210,7 @@ final class ServerNode {
     }
 
     /** Kills the process in any condition and releases its ports. Does not wait for it to exit. */
-    void end() {
+    void killAndReleasePorts() {
         expectedState = ExpectedState.ENDED;
         ServerProcess current = child;
         if (current != null) {
@@ -218,14 +219,14 @@ final class ServerNode {
         ports.release();
     }
 
-    void awaitEnd() throws InterruptedException {
+    void awaitExit() throws InterruptedException {
         ServerProcess current = child;
-        if (current != null && current.awaitEnd(SIGNAL_TIMEOUT)) {
+        if (current != null && current.awaitExit(SIGNAL_TIMEOUT)) {
             pids.remove(current);
         }
     }
 
-    private ServerProcess running() {
+    private ServerProcess requireProcess() {
         ServerProcess current = child;
         if (current == null) {
             throw new IllegalStateException(id() + " has no process");

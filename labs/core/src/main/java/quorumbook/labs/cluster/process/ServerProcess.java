@@ -39,7 +39,7 @@ final class ServerProcess {
         return new ServerProcess(builder.start());
     }
 
-    static String java() {
+    static String javaExecutable() {
         return Path.of(System.getProperty("java.home"), "bin", File.separatorChar == '\\' ? "java.exe" : "java")
                 .toString();
     }
@@ -94,7 +94,7 @@ final class ServerProcess {
     }
 
     /** Waits until the process has exited, and returns false if the timeout passes first. */
-    boolean awaitEnd(Duration timeout) throws InterruptedException {
+    boolean awaitExit(Duration timeout) throws InterruptedException {
         return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 }

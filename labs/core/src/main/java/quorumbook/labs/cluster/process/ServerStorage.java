@@ -15,7 +15,7 @@ import quorumbook.labs.text.Texts;
 
 /** The folders in which a server stores its data, with the operations to initialize and wipe them. */
 sealed interface ServerStorage {
-    Path data();
+    Path dataFolder();
 
     /** Writes the files that the server needs before its first start. */
     void initialize(NodeFiles files) throws IOException;
@@ -29,12 +29,12 @@ sealed interface ServerStorage {
     String describeWiped(NodeFiles files);
 
     /** A data folder that Quorumbook creates and owns. */
-    record Managed(Path data) implements ServerStorage {
+    record Managed(Path dataFolder) implements ServerStorage {
         @Override
         public void initialize(NodeFiles files) throws IOException {
-            Files.createDirectories(data);
+            Files.createDirectories(dataFolder);
             for (Map.Entry<String, byte[]> file : files.dataFiles().entrySet()) {
-                Path path = data.resolve(file.getKey());
+                Path path = dataFolder.resolve(file.getKey());
                 Files.createDirectories(path.getParent());
                 Files.write(path, file.getValue());
             }
@@ -42,12 +42,12 @@ sealed interface ServerStorage {
 
         @Override
         public List<Path> writtenFolders() {
-            return List.of(data);
+            return List.of(dataFolder);
         }
 
         @Override
         public void wipe() throws IOException {
-            Folders.delete(data);
+            Folders.delete(dataFolder);
         }
 
         @Override
@@ -64,10 +64,10 @@ sealed interface ServerStorage {
 
     /** The folders of a server that the learner installs. Quorumbook writes nothing there, and a wipe deletes only the server's data. */
     record LearnerInstalled(HandInstalled spec, NodeId server) implements ServerStorage {
-        private static final String VERSION = "version-2";
+        private static final String ZOOKEEPER_DATA_SUBFOLDER = "version-2";
 
         @Override
-        public Path data() {
+        public Path dataFolder() {
             return spec.home(server).resolve(HandInstalled.DATA);
         }
 
@@ -78,32 +78,33 @@ sealed interface ServerStorage {
 
         @Override
         public List<Path> writtenFolders() {
-            return Stream.of(data(), spec.home(server).resolve(HandInstalled.LOG))
-                    .map(folder -> folder.resolve(VERSION))
+            return Stream.of(dataFolder(), spec.home(server).resolve(HandInstalled.LOG))
+                    .map(folder -> folder.resolve(ZOOKEEPER_DATA_SUBFOLDER))
                     .toList();
         }
 
         @Override
         public void wipe() throws IOException {
-            for (Path written : writtenFolders()) {
-                if (Files.exists(written)) {
-                    requireInsideInstallation(written);
-                    Folders.delete(written);
+            for (Path writtenFolder : writtenFolders()) {
+                if (Files.exists(writtenFolder)) {
+                    requireInsideInstallation(writtenFolder);
+                    Folders.delete(writtenFolder);
                 }
             }
         }
 
         /** Refuses a symbolic link that leads out of the learner's installation, because it could point to an unrelated server's data. */
-        private void requireInsideInstallation(Path written) throws IOException {
-            if (!written.toRealPath().startsWith(spec.folder().toRealPath())) {
+        private void requireInsideInstallation(Path writtenFolder) throws IOException {
+            if (!writtenFolder.toRealPath().startsWith(spec.folder().toRealPath())) {
                 throw new ClusterException(Texts.of(
-                        "{0} leads out of {1}, and is not emptied. Use a folder, not a link.", written, spec.folder()));
+                        "{0} leads out of {1}, and is not emptied. Use a folder, not a link.",
+                        writtenFolder, spec.folder()));
             }
         }
 
         @Override
         public String describeWiped(NodeFiles files) {
-            return Texts.of("{0} is gone", VERSION);
+            return Texts.of("{0} is gone", ZOOKEEPER_DATA_SUBFOLDER);
         }
     }
 }

@@ -26,7 +26,7 @@ final class TcpProxy implements AutoCloseable {
     private static final long JOIN_TIMEOUT_MILLIS = 2_000;
 
     /** The destination of one proxy port: the link that it belongs to, and the server's port. */
-    record Route(Link link, int target, FirstMessageRewriter opening) {}
+    record Route(Link link, int targetPort, FirstMessageRewriter firstMessageRewriter) {}
 
     private final Selector selector;
     private final Thread thread;
@@ -56,7 +56,7 @@ final class TcpProxy implements AutoCloseable {
     }
 
     void open(ServerSocketChannel proxyPort, Route route) {
-        onThread(() -> register(proxyPort, route));
+        runOnProxyThread(() -> register(proxyPort, route));
     }
 
     static int port(ServerSocketChannel proxyPort) {
@@ -66,7 +66,7 @@ final class TcpProxy implements AutoCloseable {
     /** Makes the link forward again, and resumes its connections. */
     void heal(Link link) {
         link.heal();
-        onThread(() -> List.copyOf(connections).stream()
+        runOnProxyThread(() -> List.copyOf(connections).stream()
                 .filter(connection -> connection.link() == link)
                 .forEach(ProxiedConnection::resume));
     }
@@ -79,7 +79,7 @@ final class TcpProxy implements AutoCloseable {
         }
     }
 
-    private void onThread(Runnable task) {
+    private void runOnProxyThread(Runnable task) {
         tasks.add(task);
         selector.wakeup();
     }
@@ -119,7 +119,7 @@ final class TcpProxy implements AutoCloseable {
         if (key.attachment() instanceof Route proxyPort) {
             accept((ServerSocketChannel) key.channel(), proxyPort);
         } else if (key.attachment() instanceof ProxiedConnection connection) {
-            connection.ready(key);
+            connection.onReady(key);
         }
     }
 
@@ -147,7 +147,7 @@ final class TcpProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        onThread(this::closeChannels);
+        runOnProxyThread(this::closeChannels);
         try {
             thread.join(JOIN_TIMEOUT_MILLIS);
         } catch (InterruptedException e) {

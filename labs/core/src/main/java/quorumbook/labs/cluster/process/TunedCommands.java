@@ -15,7 +15,7 @@ import quorumbook.labs.machine.OwnNameLookup;
 
 /** Builds a server's command line, tuned for a fast start. In a training run, one server also writes a class data sharing archive. */
 final class TunedCommands implements ServerCommands {
-    private final String run;
+    private final String runId;
     private final GuardedClassPath classPath;
     private final ServerArchives archives;
     private final Optional<Training> training;
@@ -24,32 +24,32 @@ final class TunedCommands implements ServerCommands {
     record Training(NodeId node, Path draft) {}
 
     private TunedCommands(
-            String run, GuardedClassPath classPath, ServerArchives archives, Optional<Training> training) {
-        this.run = run;
+            String runId, GuardedClassPath classPath, ServerArchives archives, Optional<Training> training) {
+        this.runId = runId;
         this.classPath = classPath;
         this.archives = archives;
         this.training = training;
     }
 
-    static TunedCommands usual(String run, GuardedClassPath classPath, ServerArchives archives) {
-        return new TunedCommands(run, classPath, archives, Optional.empty());
+    static TunedCommands of(String runId, GuardedClassPath classPath, ServerArchives archives) {
+        return new TunedCommands(runId, classPath, archives, Optional.empty());
     }
 
-    TunedCommands training(NodeId node, Path draft) {
-        return new TunedCommands(run, classPath, archives, Optional.of(new Training(node, draft)));
+    TunedCommands forTrainingRun(NodeId node, Path draft) {
+        return new TunedCommands(runId, classPath, archives, Optional.of(new Training(node, draft)));
     }
 
     @Override
     public List<String> start(NodeSpec node, NodeFiles files) {
         Software software = node.software();
         List<String> java = new ArrayList<>();
-        java.add(ServerProcess.java());
-        java.add(PidFiles.marker(run));
+        java.add(ServerProcess.javaExecutable());
+        java.add(PidFiles.marker(runId));
         java.add("-Dquorumbook.node=" + node.id());
         java.addAll(JvmFlags.tuningOptions(software));
         java.addAll(NativeCodecs.options());
         java.addAll(OwnNameLookup.options());
-        java.addAll(archive(node));
+        java.addAll(archiveOptions(node));
         java.addAll(JvmFlags.properties(software, "./" + files.logConfigName()));
         java.addAll(files.jvmOptions());
         java.add("-cp");
@@ -61,7 +61,7 @@ final class TunedCommands implements ServerCommands {
         return training.isPresent() ? protection.lowPriorityCommand(java) : protection.command(java);
     }
 
-    private List<String> archive(NodeSpec node) {
+    private List<String> archiveOptions(NodeSpec node) {
         if (training.isPresent() && training.get().node().equals(node.id())) {
             return JvmFlags.writingArchive(training.get().draft().toString());
         }

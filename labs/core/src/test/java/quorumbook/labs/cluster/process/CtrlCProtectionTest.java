@@ -61,7 +61,7 @@ class CtrlCProtectionTest {
 
     private static Process start(CtrlCProtection protection) throws IOException {
         List<String> java = List.of(
-                ServerProcess.java(),
+                ServerProcess.javaExecutable(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),

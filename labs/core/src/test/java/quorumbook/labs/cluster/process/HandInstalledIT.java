@@ -43,8 +43,8 @@ class HandInstalledIT {
         run = Run.begin(temp.resolve("state"));
         Path folder = Files.createDirectories(temp.resolve("theirs"));
         Ports ports = new Ports(new Random());
-        List<Ports.Reserved> free = List.of(ports.reserve(), ports.reserve(), ports.reserve());
-        free.forEach(Ports.Reserved::release);
+        List<Ports.ReservedPort> free = List.of(ports.reserve(), ports.reserve(), ports.reserve());
+        free.forEach(Ports.ReservedPort::release);
         Doors doors = new Doors(
                 free.get(0).number(), free.get(1).number(), free.get(2).number());
         shape = new HandInstalled(folder, List.of(doors));

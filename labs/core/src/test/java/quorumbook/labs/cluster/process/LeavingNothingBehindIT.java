@@ -115,7 +115,7 @@ class LeavingNothingBehindIT {
 
     private Started start() throws IOException {
         List<String> command = List.of(
-                ServerProcess.java(),
+                ServerProcess.javaExecutable(),
                 "-XX:TieredStopAtLevel=1",
                 "-D" + Installation.HOME + "=" + System.getProperty(Installation.HOME),
                 "-cp",

@@ -13,10 +13,10 @@ import quorumbook.labs.cluster.PortRange;
 class PortsTest {
     @Test
     void aReservedPortIsNotBoundSoEverySystemRefusesClients() {
-        Ports.Reserved port = new Ports(new Random(1)).reserve();
+        Ports.ReservedPort port = new Ports(new Random(1)).reserve();
 
         assertThat(Ports.isFree(port.number())).isTrue();
-        assertThat(Ports.refuses(port.number())).isTrue();
+        assertThat(Ports.refusesConnections(port.number())).isTrue();
         port.release();
     }
 
@@ -24,7 +24,7 @@ class PortsTest {
     void noPortIsTakenThatALessonMayName() {
         Ports ports = new Ports(new Random(3));
         for (int i = 0; i < 100; i++) {
-            Ports.Reserved port = ports.reserve();
+            Ports.ReservedPort port = ports.reserve();
             port.release();
             assertThat(port.number()).isLessThan(PortRange.GIVEN.first());
         }
@@ -33,7 +33,7 @@ class PortsTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no program named true")
     void aPortThatWasGivenUpCanBeClaimedAgainWhileProcessesAreStarted() throws Exception {
-        Ports.Reserved port = new Ports(new Random()).reserve();
+        Ports.ReservedPort port = new Ports(new Random()).reserve();
         FutureTask<Boolean> starting = new FutureTask<>(() -> {
             for (int i = 0; i < 200; i++) {
                 new ProcessBuilder("true").start().waitFor();
@@ -54,7 +54,7 @@ class PortsTest {
 
     @Test
     void aPortThatAnotherClusterKeepsIsRefused() {
-        Ports.Reserved theirs = new Ports(new Random()).reserve();
+        Ports.ReservedPort theirs = new Ports(new Random()).reserve();
         try {
             assertThatThrownBy(() -> Ports.claim(theirs.number())).hasMessageContaining("belongs to another workbook");
         } finally {
@@ -65,8 +65,8 @@ class PortsTest {
     @Test
     void aCollisionIsRetried() {
         // The same seed draws the same ports: the second finds the first one taken.
-        Ports.Reserved one = new Ports(new Random(7)).reserve();
-        Ports.Reserved other = new Ports(new Random(7)).reserve();
+        Ports.ReservedPort one = new Ports(new Random(7)).reserve();
+        Ports.ReservedPort other = new Ports(new Random(7)).reserve();
         assertThat(other.number()).isNotEqualTo(one.number());
         one.release();
         other.release();

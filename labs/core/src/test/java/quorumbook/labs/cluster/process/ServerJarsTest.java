@@ -13,10 +13,10 @@ class ServerJarsTest {
     @Test
     void missingJarsAreNamedWithTheFolderAndTheCommandThatBringsThem(@TempDir Path empty) {
         ServerJars jars = new ServerJars(empty);
-        assertThat(jars.missing())
+        assertThat(jars.missingJarsMessage())
                 .hasValueSatisfying(
                         sentence -> assertThat(sentence).contains("zookeeper").contains(empty.toString()));
-        assertThatThrownBy(() -> jars.required(Software.KAFKA))
+        assertThatThrownBy(() -> jars.requireJars(Software.KAFKA))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining("kafka-4")
                 .hasMessageContaining("mvn package");

@@ -88,7 +88,7 @@ class TakenPortIT {
     private static void forkUntilInterrupted() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                new ProcessBuilder(ServerProcess.java(), "-version")
+                new ProcessBuilder(ServerProcess.javaExecutable(), "-version")
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start()

@@ -74,7 +74,7 @@ class TcpProxyTest {
             assertThat(hear(called, 6)).isEqualTo("before");
             link.hold();
             say(caller, "meanwhile");
-            assertThat(Eventually.holds(Duration.ofMillis(SOON_MILLIS), () -> link.bytes() == 9))
+            assertThat(Eventually.holds(Duration.ofMillis(SOON_MILLIS), () -> link.bytesSinceFault() == 9))
                     .isTrue();
             assertNothingComes(called);
 
@@ -94,7 +94,7 @@ class TcpProxyTest {
             assertThat(hear(called, 12)).isEqualTo("first second");
             assertThat(System.nanoTime() - begun)
                     .isGreaterThanOrEqualTo(link.delay().toNanos());
-            assertThat(link.bytes()).isEqualTo(12);
+            assertThat(link.bytesSinceFault()).isEqualTo(12);
         }
     }
 
@@ -104,7 +104,7 @@ class TcpProxyTest {
                 Socket called = target.accept()) {
             link.slowDown(Duration.ofDays(1));
             say(caller, "late");
-            assertThat(Eventually.holds(Duration.ofMillis(SOON_MILLIS), () -> link.bytes() == 4))
+            assertThat(Eventually.holds(Duration.ofMillis(SOON_MILLIS), () -> link.bytesSinceFault() == 4))
                     .isTrue();
             assertNothingComes(called);
 
@@ -260,10 +260,11 @@ class TcpProxyTest {
     void passesAnOpeningInPiecesOnlyWhenItIsWhole() throws IOException {
         ByteBuffer received = ByteBuffer.allocate(100);
         ElectionMessageRewriter opening = new ElectionMessageRewriter(4711);
-        assertThat(opening.complete(received.putLong(-65535L))).isFalse();
-        assertThat(opening.complete(received.putLong(3))).isFalse();
-        assertThat(opening.complete(received.putInt(4))).isFalse();
-        assertThat(opening.complete(received.put("a:1|".getBytes(UTF_8)))).isTrue();
+        assertThat(opening.rewriteIfComplete(received.putLong(-65535L))).isFalse();
+        assertThat(opening.rewriteIfComplete(received.putLong(3))).isFalse();
+        assertThat(opening.rewriteIfComplete(received.putInt(4))).isFalse();
+        assertThat(opening.rewriteIfComplete(received.put("a:1|".getBytes(UTF_8))))
+                .isTrue();
         assertThat(received.position()).isEqualTo(20 + "127.0.0.1:4711".length());
     }
 
