@@ -16,18 +16,18 @@ public final class Guard {
     public static final int SHUT_DOWN = 'T';
 
     // The exit codes that a process has after SIGKILL and after SIGTERM.
-    private static final int HALTED = 137;
-    private static final int TERMINATED = 143;
+    private static final int SIGKILL_EXIT_CODE = 137;
+    private static final int SIGTERM_EXIT_CODE = 143;
 
     private Guard() {}
 
     /** @param arguments the server's main class, then its arguments */
     public static void main(String[] arguments) throws Throwable {
-        Thread watch = new Thread(Guard::watchStandardInput, "quorumbook-guard");
-        watch.setDaemon(true);
-        watch.start();
+        Thread inputWatcher = new Thread(Guard::watchStandardInput, "quorumbook-guard");
+        inputWatcher.setDaemon(true);
+        inputWatcher.start();
         if (Boolean.getBoolean(IGNORE_SIGINT)) {
-            ignoreInterrupts();
+            ignoreSigint();
         }
         try {
             Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, (Object)
@@ -38,7 +38,7 @@ public final class Guard {
     }
 
     /** Uses reflection, because the only signal API is in jdk.unsupported, and the compiler warns about direct use of it. */
-    private static void ignoreInterrupts() throws ReflectiveOperationException {
+    private static void ignoreSigint() throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         Class<?> handler = Class.forName("sun.misc.SignalHandler");
         signal.getMethod("handle", signal, handler)
@@ -53,12 +53,12 @@ public final class Guard {
             for (int request = System.in.read(); request >= 0; request = System.in.read()) {
                 if (request == SHUT_DOWN) {
                     // This thread keeps watching, because a shutdown hook may hang.
-                    new Thread(() -> System.exit(TERMINATED), "quorumbook-shutdown").start();
+                    new Thread(() -> System.exit(SIGTERM_EXIT_CODE), "quorumbook-shutdown").start();
                 }
             }
         } catch (IOException e) {
             // A broken pipe means the same as the end of the input.
         }
-        Runtime.getRuntime().halt(HALTED);
+        Runtime.getRuntime().halt(SIGKILL_EXIT_CODE);
     }
 }
