@@ -205,7 +205,9 @@ public final class DriverCluster implements Cluster {
                     .filter(node -> node.getValue() == Condition.DIED)
                     .map(Map.Entry::getKey)
                     .flatMap(node ->
-                            driver.causeOfDeath(node, String.join("\n", serverLog(node, LastLines.SEARCHED))).stream())
+                            driver
+                                    .causeOfDeath(node, String.join("\n", serverLog(node, LastLines.SEARCHED_LINES)))
+                                    .stream())
                     .findFirst();
         } catch (RuntimeException e) {
             // An error during this diagnosis must not replace the failure that it was meant to explain.

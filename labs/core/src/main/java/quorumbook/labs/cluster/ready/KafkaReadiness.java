@@ -48,16 +48,16 @@ final class KafkaReadiness implements AutoCloseable {
     }
 
     /** Checks the brokers' ports with plain sockets first, because a Kafka client logs a message for each refused connection. */
-    static ReadinessState portsOpen(Cluster cluster, List<NodeSpec> running) {
-        long voters = voters(cluster.spec().nodes().stream()
+    static ReadinessState checkPortsOpen(Cluster cluster, List<NodeSpec> running) {
+        long voters = countVoters(cluster.spec().nodes().stream()
                 .filter(node -> !cluster.spec().isSpare(node.id()))
                 .toList());
-        if (voters > 0 && voters(running) < voters / 2 + 1) {
+        if (voters > 0 && countVoters(running) < voters / 2 + 1) {
             return new Failed(
                     running.get(0).id(),
                     Texts.of(
                             "cannot serve: a quorum is {0} of {1} controllers, and {2} run",
-                            voters / 2 + 1, voters, voters(running)));
+                            voters / 2 + 1, voters, countVoters(running)));
         }
         for (NodeSpec broker : brokers(running)) {
             Endpoint address = cluster.client(broker.id());
@@ -73,27 +73,27 @@ final class KafkaReadiness implements AutoCloseable {
         return new Ready();
     }
 
-    ReadinessState registered() throws InterruptedException {
+    ReadinessState checkRegistered() throws InterruptedException {
         try {
-            List<Integer> known =
+            List<Integer> registeredIds =
                     admin.describeCluster().nodes().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).stream()
                             .map(Node::id)
                             .toList();
             return brokers.stream()
-                    .filter(broker -> !known.contains(broker.serverId()))
+                    .filter(broker -> !registeredIds.contains(broker.serverId()))
                     .findFirst()
                     .<ReadinessState>map(broker -> waitingFor(
-                            broker, Texts.of("to be registered; those that are: {0}", String.valueOf(known))))
+                            broker, Texts.of("to be registered; those that are: {0}", String.valueOf(registeredIds))))
                     .orElseGet(Ready::new);
         } catch (ExecutionException | TimeoutException e) {
             return waitingFor(brokers.get(0), Texts.of("or a peer to describe the cluster; {0}", reason(e)));
         }
     }
 
-    ReadinessState writable() throws InterruptedException {
+    ReadinessState checkWritable() throws InterruptedException {
         try {
-            create();
-            write();
+            createTestTopic();
+            writeTestRecord();
             return new Ready();
         } catch (ExecutionException | TimeoutException e) {
             return new Waiting(
@@ -104,7 +104,7 @@ final class KafkaReadiness implements AutoCloseable {
     }
 
     /** Creates the test topic. The replicas are assigned explicitly, so that every running broker has a replica. */
-    private void create() throws InterruptedException, ExecutionException, TimeoutException {
+    private void createTestTopic() throws InterruptedException, ExecutionException, TimeoutException {
         List<Integer> replicas = brokers.stream().map(NodeSpec::serverId).toList();
         try {
             await(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, replicas))))
@@ -116,7 +116,7 @@ final class KafkaReadiness implements AutoCloseable {
         }
     }
 
-    private void write() throws InterruptedException, ExecutionException, TimeoutException {
+    private void writeTestRecord() throws InterruptedException, ExecutionException, TimeoutException {
         Map<String, Object> producerSettings = Map.of(
                 "acks",
                 "all",
@@ -139,7 +139,7 @@ final class KafkaReadiness implements AutoCloseable {
     }
 
     /** Deletes the test topic, and reports ready only when it is no longer listed, so that no client sees it afterwards. */
-    ReadinessState topicDeleted() throws InterruptedException {
+    ReadinessState deleteTestTopic() throws InterruptedException {
         try {
             if (!await(admin.listTopics().names()).contains(TOPIC)) {
                 return new Ready();
@@ -155,8 +155,8 @@ final class KafkaReadiness implements AutoCloseable {
         }
     }
 
-    private Map<String, Object> settings(Map<String, Object> more) {
-        Map<String, Object> settings = new HashMap<>(more);
+    private Map<String, Object> settings(Map<String, Object> extraSettings) {
+        Map<String, Object> settings = new HashMap<>(extraSettings);
         settings.put(
                 "bootstrap.servers",
                 brokers.stream()
@@ -182,7 +182,7 @@ final class KafkaReadiness implements AutoCloseable {
         return nodes.stream().filter(node -> node.id().kind() == Kind.KAFKA).toList();
     }
 
-    private static long voters(List<NodeSpec> nodes) {
+    private static long countVoters(List<NodeSpec> nodes) {
         return nodes.stream()
                 .filter(node -> node.duty() == Duty.CONTROLLER || node.duty() == Duty.BROKER_AND_CONTROLLER)
                 .count();

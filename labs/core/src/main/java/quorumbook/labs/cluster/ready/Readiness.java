@@ -25,14 +25,14 @@ public final class Readiness {
 
     private final Cluster cluster;
     private final Duration timeout;
-    private final long end;
+    private final long deadlineNanos;
     private final Progress progress;
     private String phase = "";
 
     private Readiness(Cluster cluster, Duration timeout, Progress progress) {
         this.cluster = cluster;
         this.timeout = timeout;
-        this.end = System.nanoTime() + timeout.toNanos();
+        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
         this.progress = progress;
     }
 
@@ -51,33 +51,35 @@ public final class Readiness {
         new Readiness(cluster, timeout, Progress.silent()).await(false);
     }
 
-    private void await(boolean writing) {
+    private void await(boolean writesTestRecord) {
         // Query each node directly. The cached result of conditions() may miss a crash, and the checks below would skip
         // the crashed node.
-        until(() -> died(node -> cluster.condition(node) == Condition.DIED));
-        List<NodeSpec> zooKeepers = running(Kind.ZK);
-        List<NodeSpec> kafkas = running(Kind.KAFKA, Kind.CONTROLLER);
+        pollUntilReady(() -> checkForDeadNode(node -> cluster.condition(node) == Condition.DIED));
+        List<NodeSpec> zooKeepers = runningNodes(Kind.ZK);
+        List<NodeSpec> kafkas = runningNodes(Kind.KAFKA, Kind.CONTROLLER);
         if (!zooKeepers.isEmpty()) {
             ZooKeeperReadiness zooKeeper = new ZooKeeperReadiness(cluster, zooKeepers);
-            until(zooKeeper::formed);
-            until(zooKeeper::serves);
+            pollUntilReady(zooKeeper::checkQuorumFormed);
+            pollUntilReady(zooKeeper::checkServesClient);
         }
         if (kafkas.stream().anyMatch(node -> node.id().kind() == Kind.KAFKA)) {
-            until(() -> KafkaReadiness.portsOpen(cluster, kafkas));
+            pollUntilReady(() -> KafkaReadiness.checkPortsOpen(cluster, kafkas));
             try (KafkaReadiness kafka = new KafkaReadiness(cluster, kafkas)) {
-                until(kafka::registered);
-                if (writing) {
-                    until(kafka::writable);
-                    until(kafka::topicDeleted);
+                pollUntilReady(kafka::checkRegistered);
+                if (writesTestRecord) {
+                    pollUntilReady(kafka::checkWritable);
+                    pollUntilReady(kafka::deleteTestTopic);
                 }
             }
         }
     }
 
-    private void until(Callable<ReadinessState> check) {
+    private void pollUntilReady(Callable<ReadinessState> check) {
         try {
             Sight<ReadinessState> result = Eventually.look(
-                    Duration.ofNanos(end - System.nanoTime()), () -> poll(check), seen -> !(seen instanceof Waiting));
+                    Duration.ofNanos(deadlineNanos - System.nanoTime()),
+                    () -> poll(check),
+                    state -> !(state instanceof Waiting));
             throwUnlessReady(result);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -88,18 +90,18 @@ public final class Readiness {
 
     private ReadinessState poll(Callable<ReadinessState> check) throws Exception {
         Map<NodeId, Condition> conditions = cluster.conditions();
-        ReadinessState seen = died(node -> conditions.get(node) == Condition.DIED);
-        if (seen instanceof Ready) {
-            seen = check.call();
+        ReadinessState state = checkForDeadNode(node -> conditions.get(node) == Condition.DIED);
+        if (state instanceof Ready) {
+            state = check.call();
         }
-        if (seen instanceof Waiting waiting && !waiting.phase().equals(phase)) {
+        if (state instanceof Waiting waiting && !waiting.phase().equals(phase)) {
             phase = waiting.phase();
             progress.phase(phase);
         }
-        return seen;
+        return state;
     }
 
-    private ReadinessState died(Predicate<NodeId> isDead) {
+    private ReadinessState checkForDeadNode(Predicate<NodeId> isDead) {
         return cluster.spec().nodes().stream()
                 .map(NodeSpec::id)
                 .filter(isDead)
@@ -110,26 +112,26 @@ public final class Readiness {
 
     private void throwUnlessReady(Sight<ReadinessState> result) {
         ReadinessState last =
-                result.last().orElseGet(() -> new Waiting("", first(), Texts.of("to answer; {0}", cause(result))));
+                result.last().orElseGet(() -> new Waiting("", firstNode(), Texts.of("to answer; {0}", cause(result))));
         if (last instanceof Failed failed) {
             throw new ClusterException(
-                    Texts.of("{0} {1}.{2}", failed.node(), failed.description(), log(failed.node())));
+                    Texts.of("{0} {1}.{2}", failed.node(), failed.description(), logExcerpt(failed.node())));
         }
         if (last instanceof Waiting waiting) {
             throw new ClusterException(Texts.of(
                     "Not ready after {0} s: waited for {1} {2}.{3}",
-                    timeout.toSeconds(), waiting.node(), waiting.description(), log(waiting.node())));
+                    timeout.toSeconds(), waiting.node(), waiting.description(), logExcerpt(waiting.node())));
         }
     }
 
-    private String log(NodeId node) {
-        List<String> lines = LastLines.of(cluster.serverLog(node, LastLines.SEARCHED));
+    private String logExcerpt(NodeId node) {
+        List<String> lines = LastLines.of(cluster.serverLog(node, LastLines.SEARCHED_LINES));
         return lines.isEmpty()
                 ? " Its server log is empty."
                 : Texts.of(" The last lines of its server log:\n  {0}", String.join("\n  ", lines));
     }
 
-    private NodeId first() {
+    private NodeId firstNode() {
         return cluster.spec().nodes().get(0).id();
     }
 
@@ -137,7 +139,7 @@ public final class Readiness {
         return result.failure().map(Exception::toString).orElse("nothing was seen");
     }
 
-    private List<NodeSpec> running(Kind... kinds) {
+    private List<NodeSpec> runningNodes(Kind... kinds) {
         return cluster.spec().nodes().stream()
                 .filter(node -> Arrays.asList(kinds).contains(node.id().kind()))
                 .filter(node -> cluster.condition(node.id()) == Condition.RUNNING)

@@ -60,12 +60,12 @@ final class SyncProbe {
         if (session.getSessionId() == 0) {
             return Optional.of("it gave no session");
         }
-        Code synced = ask(new RequestHeader(1, OpCode.sync), new SyncRequest("/"));
-        ask(new RequestHeader(2, OpCode.closeSession));
-        return synced == Code.OK ? Optional.empty() : Optional.of(Texts.of("it ended with {0}", synced));
+        Code syncResult = sendAndReadCode(new RequestHeader(1, OpCode.sync), new SyncRequest("/"));
+        sendAndReadCode(new RequestHeader(2, OpCode.closeSession));
+        return syncResult == Code.OK ? Optional.empty() : Optional.of(Texts.of("it ended with {0}", syncResult));
     }
 
-    private Code ask(Record... request) throws IOException {
+    private Code sendAndReadCode(Record... request) throws IOException {
         send(request);
         ReplyHeader reply = new ReplyHeader();
         reply.deserialize(receive(), "header");

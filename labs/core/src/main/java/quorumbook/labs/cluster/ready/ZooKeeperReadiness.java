@@ -26,15 +26,15 @@ final class ZooKeeperReadiness {
         this.running = running;
     }
 
-    ReadinessState formed() {
-        long voters = voters(cluster.spec().nodes());
+    ReadinessState checkQuorumFormed() {
+        long voters = countVoters(cluster.spec().nodes());
         long quorum = voters / 2 + 1;
-        if (voters(running) < quorum) {
+        if (countVoters(running) < quorum) {
             return new Failed(
                     running.get(0).id(),
                     Texts.of(
                             "cannot serve: a quorum is {0} of {1} voters, and {2} run",
-                            quorum, voters, voters(running)));
+                            quorum, voters, countVoters(running)));
         }
         List<String> modes = new ArrayList<>();
         for (NodeSpec server : running) {
@@ -64,23 +64,23 @@ final class ZooKeeperReadiness {
     }
 
     /** Checks that one server passes a client's sync to the leader and answers it. The servers' status reports are not enough. */
-    ReadinessState serves() {
+    ReadinessState checkServesClient() {
         NodeSpec server = running.get(0);
         Endpoint address = cluster.client(server.id());
         try {
             return SyncProbe.failure(new InetSocketAddress(address.host(), address.port()), TIMEOUT)
-                    .<ReadinessState>map(failure -> unserved(server, failure))
+                    .<ReadinessState>map(failure -> waitingForSync(server, failure))
                     .orElseGet(Ready::new);
         } catch (IOException e) {
-            return unserved(server, String.valueOf(e.getMessage()));
+            return waitingForSync(server, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Waiting unserved(NodeSpec server, String failure) {
+    private static Waiting waitingForSync(NodeSpec server, String failure) {
         return new Waiting("checking", server.id(), Texts.of("to serve a client's sync; {0}", failure));
     }
 
-    private long voters(List<NodeSpec> nodes) {
+    private long countVoters(List<NodeSpec> nodes) {
         return nodes.stream()
                 .filter(node -> node.duty() == Duty.VOTER && !cluster.spec().isSpare(node.id()))
                 .count();
