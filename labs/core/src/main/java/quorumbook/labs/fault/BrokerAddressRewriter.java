@@ -20,9 +20,9 @@ import org.apache.kafka.common.requests.RequestUtils;
  * Rewrites the broker addresses in Kafka's replies, so that a client keeps using the proxy. It replaces each broker's port with the port of
  * the {@link ClientLink} to that broker. Both are on the loopback address.
  *
- * @param links the link's port for each broker's port
+ * @param proxyPorts the link's port for each broker's port
  */
-record BrokerAddressRewriter(Map<Integer, Integer> links) {
+record BrokerAddressRewriter(Map<Integer, Integer> proxyPorts) {
     private static final int LENGTH_PREFIX_BYTES = 4;
 
     /**
@@ -59,39 +59,39 @@ record BrokerAddressRewriter(Map<Integer, Integer> links) {
     /** Replaces the ports in the reply, and returns whether it has any broker addresses. */
     private boolean replacePorts(ApiMessage data) {
         if (data instanceof MetadataResponseData metadata) {
-            metadata.brokers().forEach(broker -> broker.setPort(port(broker.port())));
+            metadata.brokers().forEach(broker -> broker.setPort(proxyPort(broker.port())));
             return true;
         }
         if (data instanceof FindCoordinatorResponseData found) {
-            found.coordinators().forEach(broker -> broker.setPort(port(broker.port())));
-            found.setPort(port(found.port()));
+            found.coordinators().forEach(broker -> broker.setPort(proxyPort(broker.port())));
+            found.setPort(proxyPort(found.port()));
             return true;
         }
         if (data instanceof DescribeClusterResponseData cluster) {
-            cluster.brokers().forEach(broker -> broker.setPort(port(broker.port())));
+            cluster.brokers().forEach(broker -> broker.setPort(proxyPort(broker.port())));
             return true;
         }
         // Since KIP-951, a broker that is no longer the leader includes the new leader's address in these replies.
         if (data instanceof ProduceResponseData produced) {
-            produced.nodeEndpoints().forEach(broker -> broker.setPort(port(broker.port())));
+            produced.nodeEndpoints().forEach(broker -> broker.setPort(proxyPort(broker.port())));
             return !produced.nodeEndpoints().isEmpty();
         }
         if (data instanceof FetchResponseData fetched) {
-            fetched.nodeEndpoints().forEach(broker -> broker.setPort(port(broker.port())));
+            fetched.nodeEndpoints().forEach(broker -> broker.setPort(proxyPort(broker.port())));
             return !fetched.nodeEndpoints().isEmpty();
         }
         if (data instanceof ShareFetchResponseData fetched) {
-            fetched.nodeEndpoints().forEach(broker -> broker.setPort(port(broker.port())));
+            fetched.nodeEndpoints().forEach(broker -> broker.setPort(proxyPort(broker.port())));
             return !fetched.nodeEndpoints().isEmpty();
         }
         if (data instanceof ShareAcknowledgeResponseData acknowledged) {
-            acknowledged.nodeEndpoints().forEach(broker -> broker.setPort(port(broker.port())));
+            acknowledged.nodeEndpoints().forEach(broker -> broker.setPort(proxyPort(broker.port())));
             return !acknowledged.nodeEndpoints().isEmpty();
         }
         return false;
     }
 
-    private int port(int real) {
-        return links.getOrDefault(real, real);
+    private int proxyPort(int brokerPort) {
+        return proxyPorts.getOrDefault(brokerPort, brokerPort);
     }
 }

@@ -23,10 +23,10 @@ final class ClientConnection {
     private final Conversation conversation;
     private final BlockingQueue<QueuedFrame> toServer = new LinkedBlockingQueue<>();
     private final BlockingQueue<QueuedFrame> toClient = new LinkedBlockingQueue<>();
-    private volatile boolean text;
+    private volatile boolean isTextProtocol;
     private volatile boolean closed;
 
-    private record QueuedFrame(byte[] bytes, long nanos, boolean isEnd) {
+    private record QueuedFrame(byte[] bytes, long arrivalNanos, boolean isEnd) {
         static QueuedFrame of(byte[] bytes) {
             return new QueuedFrame(bytes, System.nanoTime(), false);
         }
@@ -47,13 +47,13 @@ final class ClientConnection {
     void start() throws IOException {
         client.setTcpNoDelay(true);
         server.setTcpNoDelay(true);
-        thread("requests", this::readRequests);
-        thread("requests on", () -> write(toServer, server));
-        thread("replies", this::readReplies);
-        thread("replies on", () -> write(toClient, client));
+        startThread("requests", this::readRequests);
+        startThread("requests on", () -> write(toServer, server));
+        startThread("replies", this::readReplies);
+        startThread("replies on", () -> write(toClient, client));
     }
 
-    boolean carries(long session) {
+    boolean carriesSession(long session) {
         return !closed && conversation.session() == session;
     }
 
@@ -76,8 +76,8 @@ final class ClientConnection {
         rules.wake();
     }
 
-    private void thread(String what, Work work) {
-        Thread thread = new Thread(() -> run(work), "quorumbook-client-link " + what);
+    private void startThread(String nameSuffix, Work work) {
+        Thread thread = new Thread(() -> run(work), "quorumbook-client-link " + nameSuffix);
         thread.setDaemon(true);
         thread.start();
     }
@@ -99,17 +99,18 @@ final class ClientConnection {
 
     private void readRequests() throws IOException {
         FrameReader frames = new FrameReader(client.getInputStream());
-        text = frames.isText();
+        isTextProtocol = frames.isText();
         while (true) {
-            Optional<byte[]> next = text ? frames.nextBytes() : frames.next();
-            Optional<byte[]> passed = text || next.isEmpty() ? next : conversation.request(next.get());
-            if (passed.isEmpty()) {
+            Optional<byte[]> next = isTextProtocol ? frames.nextBytes() : frames.next();
+            Optional<byte[]> frameToForward =
+                    isTextProtocol || next.isEmpty() ? next : conversation.request(next.get());
+            if (frameToForward.isEmpty()) {
                 // The end of the stream or a dropped request ends the connection, but queued requests are still
                 // delivered.
                 toServer.add(END);
                 return;
             }
-            toServer.add(QueuedFrame.of(passed.get()));
+            toServer.add(QueuedFrame.of(frameToForward.get()));
         }
     }
 
@@ -119,25 +120,25 @@ final class ClientConnection {
         // isTextProtocol.
         frames.isText();
         while (true) {
-            Optional<byte[]> next = text ? frames.nextBytes() : frames.next();
+            Optional<byte[]> next = isTextProtocol ? frames.nextBytes() : frames.next();
             if (next.isEmpty()) {
                 toClient.add(END);
                 return;
             }
-            Optional<byte[]> passed = text ? next : conversation.reply(next.get());
-            if (passed.isEmpty()) {
+            Optional<byte[]> frameToForward = isTextProtocol ? next : conversation.reply(next.get());
+            if (frameToForward.isEmpty()) {
                 // A dropped reply ends the connection, but the replies that are already queued are still delivered.
                 toClient.add(END);
                 return;
             }
-            toClient.add(QueuedFrame.of(passed.get()));
+            toClient.add(QueuedFrame.of(frameToForward.get()));
         }
     }
 
     private void write(BlockingQueue<QueuedFrame> queue, Socket to) throws IOException, InterruptedException {
         OutputStream out = to.getOutputStream();
         for (QueuedFrame frame = queue.take(); !frame.isEnd(); frame = queue.take()) {
-            rules.awaitRelease(frame.nanos(), this::isClosed);
+            rules.awaitRelease(frame.arrivalNanos(), this::isClosed);
             if (closed) {
                 // close() sets this flag before it closes the sockets, and a held or delayed frame must not get through
                 // in between.

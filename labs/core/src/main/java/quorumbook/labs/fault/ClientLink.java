@@ -32,32 +32,35 @@ public final class ClientLink implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /** The active fault. {@code effectEvidence} returns the evidence that the fault took effect, or empty if it had no effect. */
-    private record Disturbance(String description, Function<FrameRules, Optional<String>> effectEvidence) {}
+    private record ActiveFault(String description, Function<FrameRules, Optional<String>> effectEvidence) {}
 
     private final NodeId node;
     private final ServerSocket serverSocket;
     private final FrameRules rules = new FrameRules();
-    private final Function<FrameRules, Conversation> conversation;
+    private final Function<FrameRules, Conversation> conversationFactory;
     private final AtomicLong refusals = new AtomicLong();
-    private final AtomicLong accepted = new AtomicLong();
+    private final AtomicLong acceptedConnections = new AtomicLong();
     private volatile Endpoint target;
     private volatile boolean disconnected;
     // Guarded by this.
     private final List<ClientConnection> connections = new ArrayList<>();
-    private Optional<Disturbance> disturbance = Optional.empty();
+    private Optional<ActiveFault> activeFault = Optional.empty();
 
     private ClientLink(
-            NodeId node, Endpoint target, ServerSocket serverSocket, Function<FrameRules, Conversation> conversation) {
+            NodeId node,
+            Endpoint target,
+            ServerSocket serverSocket,
+            Function<FrameRules, Conversation> conversationFactory) {
         this.node = node;
         this.target = target;
         this.serverSocket = serverSocket;
-        this.conversation = conversation;
+        this.conversationFactory = conversationFactory;
     }
 
-    static ClientLink open(NodeId node, Endpoint target, Function<FrameRules, Conversation> conversation) {
+    static ClientLink open(NodeId node, Endpoint target, Function<FrameRules, Conversation> conversationFactory) {
         try {
             return new ClientLink(
-                    node, target, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), conversation);
+                    node, target, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), conversationFactory);
         } catch (IOException e) {
             throw new UncheckedIOException(Texts.of("no port on loopback for a link to {0}", node), e);
         }
@@ -80,11 +83,12 @@ public final class ClientLink implements AutoCloseable {
 
     /** Closes all client connections, and closes each new one at once until {@link #pass} is called. */
     public Proof cut() {
-        disturb(new Disturbance(LinkVerb.CUT_FROM_CLIENTS.id(), nothing -> Optional.of("calls were refused")));
+        activateFault(
+                new ActiveFault(LinkVerb.CUT_FROM_CLIENTS.id(), unusedRules -> Optional.of("calls were refused")));
         rules.cut();
-        int ended = closeConnections();
+        int closedCount = closeConnections();
         try {
-            return proof(LinkVerb.CUT_FROM_CLIENTS.id(), Texts.of("{0} connections ended", ended), verifyCut());
+            return proof(LinkVerb.CUT_FROM_CLIENTS.id(), Texts.of("{0} connections ended", closedCount), verifyCut());
         } catch (ClusterException e) {
             pass();
             throw e;
@@ -101,9 +105,9 @@ public final class ClientLink implements AutoCloseable {
     /** Closes all connections, and from now on refuses any client that tries to resume this session. Only for ZooKeeper. */
     public Proof keepOff(long session) {
         requireZooKeeper("sessions of ");
-        disturb(new Disturbance(
+        activateFault(new ActiveFault(
                 LinkVerb.CUT_FROM_SESSION.id(),
-                done -> Optional.of(Texts.of("{0} calls for it were in vain", done.refusedAttempts()))));
+                frameRules -> Optional.of(Texts.of("{0} calls for it were in vain", frameRules.refusedAttempts()))));
         rules.blockSession(session);
         return proof(LinkVerb.CUT_FROM_SESSION.id(), Texts.of("{0} connections ended", closeConnections()));
     }
@@ -121,10 +125,10 @@ public final class ClientLink implements AutoCloseable {
 
     /** Holds all frames in both directions until {@link #pass} is called. */
     public Proof hold() {
-        disturb(new Disturbance(
+        activateFault(new ActiveFault(
                 "held",
-                done -> Optional.of(Texts.of("{0} frames were held", done.heldFrames()))
-                        .filter(description -> done.heldFrames() > 0)));
+                frameRules -> Optional.of(Texts.of("{0} frames were held", frameRules.heldFrames()))
+                        .filter(description -> frameRules.heldFrames() > 0)));
         rules.hold();
         return proof(
                 LinkVerb.HELD.id(),
@@ -138,10 +142,11 @@ public final class ClientLink implements AutoCloseable {
 
     /** Delays each frame by the given time, in both directions. */
     public Proof delay(Duration by) {
-        disturb(new Disturbance(
+        activateFault(new ActiveFault(
                 "delayed",
-                done -> Optional.of(Texts.of("{0} frames were delayed by {1} ms", done.delayedFrames(), by.toMillis()))
-                        .filter(description -> done.delayedFrames() > 0)));
+                frameRules -> Optional.of(Texts.of(
+                                "{0} frames were delayed by {1} ms", frameRules.delayedFrames(), by.toMillis()))
+                        .filter(description -> frameRules.delayedFrames() > 0)));
         rules.delay(by);
         return proof(
                 LinkVerb.DELAYED.id(),
@@ -155,14 +160,15 @@ public final class ClientLink implements AutoCloseable {
      */
     public Proof loseNextReply(RequestKind kind, String pathPrefix) {
         requireSupported(kind, pathPrefix);
-        disturb(new Disturbance(
+        activateFault(new ActiveFault(
                 "lost",
-                done -> done.losses().stream()
+                frameRules -> frameRules.losses().stream()
                         .findFirst()
                         .map(description -> Texts.of("{0}; nobody was told", description))));
-        rules.target(kind, pathPrefix, FrameRules.Effect.DROP_REPLY);
+        rules.setTarget(kind, pathPrefix, FrameRules.Effect.DROP_REPLY);
         return proof(
-                LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be lost", about(kind, pathPrefix)));
+                LinkVerb.INTERCEPTED.id(),
+                Texts.of("the reply to the next {0} will be lost", describeRequests(kind, pathPrefix)));
     }
 
     /**
@@ -172,9 +178,11 @@ public final class ClientLink implements AutoCloseable {
      */
     public Proof loseNextRequest(RequestKind kind, String pathPrefix) {
         requireSupported(kind, pathPrefix);
-        disturb(new Disturbance("lost", done -> done.losses().stream().findFirst()));
-        rules.target(kind, pathPrefix, FrameRules.Effect.DROP_REQUEST);
-        return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the next {0} will be lost", about(kind, pathPrefix)));
+        activateFault(new ActiveFault(
+                "lost", frameRules -> frameRules.losses().stream().findFirst()));
+        rules.setTarget(kind, pathPrefix, FrameRules.Effect.DROP_REQUEST);
+        return proof(
+                LinkVerb.INTERCEPTED.id(), Texts.of("the next {0} will be lost", describeRequests(kind, pathPrefix)));
     }
 
     /**
@@ -186,12 +194,14 @@ public final class ClientLink implements AutoCloseable {
      */
     public Proof holdNextReply(RequestKind kind, String pathPrefix) {
         requireSupported(kind, pathPrefix);
-        disturb(new Disturbance(
+        activateFault(new ActiveFault(
                 "held",
-                done -> done.heldReply().map(description -> Texts.of("{0}; the answer was held", description))));
-        rules.target(kind, pathPrefix, FrameRules.Effect.HOLD_REPLY);
+                frameRules ->
+                        frameRules.heldReply().map(description -> Texts.of("{0}; the answer was held", description))));
+        rules.setTarget(kind, pathPrefix, FrameRules.Effect.HOLD_REPLY);
         return proof(
-                LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be held", about(kind, pathPrefix)));
+                LinkVerb.INTERCEPTED.id(),
+                Texts.of("the reply to the next {0} will be held", describeRequests(kind, pathPrefix)));
     }
 
     /**
@@ -205,20 +215,21 @@ public final class ClientLink implements AutoCloseable {
         rules.setCallback(kind, pathPrefix, action);
     }
 
-    private void requireZooKeeper(String what) {
+    private void requireZooKeeper(String messagePrefix) {
         if (node.kind() != NodeId.Kind.ZK) {
-            throw new IllegalArgumentException(Texts.of("{0}{1} cannot be picked out", what, node));
+            throw new IllegalArgumentException(Texts.of("{0}{1} cannot be picked out", messagePrefix, node));
         }
     }
 
     private void requireSupported(RequestKind kind, String pathPrefix) {
         if (kind.isForZooKeeper() != (node.kind() == NodeId.Kind.ZK)
                 || !kind.isForZooKeeper() && !pathPrefix.isEmpty()) {
-            throw new IllegalArgumentException(Texts.of("nobody asks {0} for {1}", node, about(kind, pathPrefix)));
+            throw new IllegalArgumentException(
+                    Texts.of("nobody asks {0} for {1}", node, describeRequests(kind, pathPrefix)));
         }
     }
 
-    private static String about(RequestKind kind, String pathPrefix) {
+    private static String describeRequests(RequestKind kind, String pathPrefix) {
         return pathPrefix.isEmpty() ? kind.displayName() : Texts.of("{0} of {1}", kind.displayName(), pathPrefix);
     }
 
@@ -263,11 +274,11 @@ public final class ClientLink implements AutoCloseable {
      * @throws ClusterException if no fault is active, or if it had no effect because no client sent a matching request
      */
     public synchronized Proof pass() {
-        Disturbance healed = disturbance.orElseThrow(
+        ActiveFault healed = activeFault.orElseThrow(
                 () -> new ClusterException(Texts.of("The link to {0} passes everything already.", node)));
         Optional<String> effectEvidence = healed.effectEvidence().apply(rules);
         rules.clearFault();
-        disturbance = Optional.empty();
+        activeFault = Optional.empty();
         return proof(
                 LinkVerb.RESTORED.id(),
                 effectEvidence.orElseThrow(() -> new ClusterException(Texts.of(
@@ -275,16 +286,16 @@ public final class ClientLink implements AutoCloseable {
                         healed.description(), node))));
     }
 
-    private synchronized void disturb(Disturbance next) {
-        if (disturbance.isPresent()) {
+    private synchronized void activateFault(ActiveFault next) {
+        if (activeFault.isPresent()) {
             throw new ClusterException(Texts.of(
-                    "The link to {0} is {1} already.", node, disturbance.get().description()));
+                    "The link to {0} is {1} already.", node, activeFault.get().description()));
         }
-        disturbance = Optional.of(next);
+        activeFault = Optional.of(next);
     }
 
-    private Proof proof(String verb, String... evidence) {
-        return new Proof(node, verb, Instant.now(), List.of(evidence));
+    private Proof proof(String action, String... evidence) {
+        return new Proof(node, action, Instant.now(), List.of(evidence));
     }
 
     /** Connects to the link as a client would, and returns the evidence that the connection was closed. */
@@ -313,15 +324,15 @@ public final class ClientLink implements AutoCloseable {
         return rules;
     }
 
-    synchronized boolean carries(long session) {
-        return connections.stream().anyMatch(each -> each.carries(session));
+    synchronized boolean carriesSession(long session) {
+        return connections.stream().anyMatch(each -> each.carriesSession(session));
     }
 
     synchronized int closeConnections() {
-        int ended = countOpenConnections();
+        int closedCount = countOpenConnections();
         connections.forEach(ClientConnection::close);
         connections.clear();
-        return ended;
+        return closedCount;
     }
 
     private void accept() {
@@ -338,7 +349,7 @@ public final class ClientLink implements AutoCloseable {
     }
 
     private void connect(Socket client) throws IOException {
-        accepted.incrementAndGet();
+        acceptedConnections.incrementAndGet();
         Socket serverSide = new Socket();
         try {
             if (!rules.isCut() && !disconnected) {
@@ -346,7 +357,7 @@ public final class ClientLink implements AutoCloseable {
                 serverSide.connect(
                         new InetSocketAddress(server.host(), server.port()), (int) CONNECT_TIMEOUT.toMillis());
                 ClientConnection connection =
-                        new ClientConnection(client, serverSide, rules, conversation.apply(rules));
+                        new ClientConnection(client, serverSide, rules, conversationFactory.apply(rules));
                 add(connection);
                 return;
             }
@@ -369,7 +380,7 @@ public final class ClientLink implements AutoCloseable {
     }
 
     boolean hasLostNoConnection() {
-        return accepted.get() == countOpenConnections();
+        return acceptedConnections.get() == countOpenConnections();
     }
 
     void disconnect() {

@@ -18,7 +18,7 @@ public final class ConsumerLag {
     // Guarded by this.
     private boolean holding;
     private boolean refusing;
-    private long round;
+    private long releaseCount;
     private long heldReplies;
 
     ConsumerLag() {}
@@ -30,7 +30,7 @@ public final class ConsumerLag {
 
     /** Forwards the replies that are held now. Later replies are held again. */
     public synchronized void advance() {
-        round++;
+        releaseCount++;
         notifyAll();
     }
 
@@ -76,9 +76,9 @@ public final class ConsumerLag {
 
     private synchronized void hold() throws InterruptedIOException {
         heldReplies++;
-        long heldIn = round;
+        long releaseCountAtStart = releaseCount;
         try {
-            while (round == heldIn) {
+            while (releaseCount == releaseCountAtStart) {
                 wait();
             }
         } catch (InterruptedException e) {

@@ -33,12 +33,12 @@ public final class Demands {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        String other = runtime.equals("processes") ? "containers" : "processes";
+        String otherRuntime = runtime.equals("processes") ? "containers" : "processes";
         String actions =
                 Texts.join(" and ", missing.stream().map(DESCRIPTIONS::get).toList());
         return Optional.of(Texts.of(
                 "This exercise has to {0}, which the runtime '{1}' cannot do here. Try --runtime {2}.",
-                actions, runtime, other));
+                actions, runtime, otherRuntime));
     }
 
     /**

@@ -59,7 +59,7 @@ public final class Faults {
                 recorder.note(at -> new Event.Gone(at, expired.client(), fault.words()));
             }
         } catch (InterruptedException | RuntimeException e) {
-            unproved(fault, recorder, e);
+            recordMissingProof(fault, recorder, e);
             // Do not heal a fault that was refused and changed nothing, such as killing a server that the learner has
             // stopped.
             if (!conditions(cluster).equals(before)) {
@@ -92,7 +92,7 @@ public final class Faults {
             List<Proof> proofs = fault.heal(cluster);
             recorder.note(at -> new Event.Healed(at, fault.words(), proofs));
         } catch (RuntimeException e) {
-            unproved(fault, recorder, e);
+            recordMissingProof(fault, recorder, e);
             throw e;
         } finally {
             if (interrupted) {
@@ -101,7 +101,7 @@ public final class Faults {
         }
     }
 
-    private static void unproved(Fault fault, Recorder recorder, Exception e) {
+    private static void recordMissingProof(Fault fault, Recorder recorder, Exception e) {
         String why = e.getMessage() == null ? e.toString() : e.getMessage();
         recorder.note(at -> new Event.Unproved(at, fault.words(), why));
     }

@@ -13,11 +13,11 @@ final class FrameReader {
     /** The limit on a frame's length. A four-letter command such as srvr, read as a length, exceeds it, and no real frame does. */
     private static final int MAX_FRAME_LENGTH = 0x20000000;
 
-    private static final int CHUNK = 8 * 1024;
+    private static final int CHUNK_BYTES = 8 * 1024;
 
     private final InputStream in;
     private final FrameScanner scanner = new FrameScanner();
-    private final byte[] chunk = new byte[CHUNK];
+    private final byte[] chunk = new byte[CHUNK_BYTES];
     private int position;
     private int end;
 
@@ -29,9 +29,9 @@ final class FrameReader {
     Optional<byte[]> next() throws IOException {
         ByteArrayOutputStream frame = new ByteArrayOutputStream();
         while (fill()) {
-            int piece = scanner.take(chunk, position, end);
-            frame.write(chunk, position, piece);
-            position += piece;
+            int byteCount = scanner.take(chunk, position, end);
+            frame.write(chunk, position, byteCount);
+            position += byteCount;
             if (frame.size() == Integer.BYTES && (scanner.length() < 0 || scanner.length() >= MAX_FRAME_LENGTH)) {
                 throw new IOException("a frame of " + scanner.length() + " bytes");
             }

@@ -30,8 +30,8 @@ final class FrameRules {
     // The fields below last for the life of the link, and are not reset when a fault is healed.
     private final Map<Integer, Long> requestCounts = new HashMap<>();
     private final List<Handshake> handshakes = new ArrayList<>();
-    private final Set<Long> abandoned = new HashSet<>();
-    private final Set<Long> ended = new HashSet<>();
+    private final Set<Long> abandonedSessions = new HashSet<>();
+    private final Set<Long> endedSessions = new HashSet<>();
     private boolean unreachable;
     private long notificationCount;
     private int longestPacket;
@@ -108,27 +108,27 @@ final class FrameRules {
         unreachable = value;
     }
 
-    synchronized void ended(long session) {
-        ended.add(session);
+    synchronized void markSessionEnded(long session) {
+        endedSessions.add(session);
     }
 
     synchronized boolean hasEnded(long session) {
-        return ended.contains(session);
+        return endedSessions.contains(session);
     }
 
     synchronized void abandon(long session) {
-        abandoned.add(session);
+        abandonedSessions.add(session);
     }
 
     synchronized boolean isAbandoned(long session) {
-        return abandoned.contains(session);
+        return abandonedSessions.contains(session);
     }
 
     synchronized long refusedAttempts() {
         return refusedAttempts;
     }
 
-    synchronized void target(RequestKind kind, String pathPrefix, Effect newEffect) {
+    synchronized void setTarget(RequestKind kind, String pathPrefix, Effect newEffect) {
         target = Optional.of(new RequestFilter(kind, pathPrefix));
         effect = newEffect;
     }
@@ -200,7 +200,7 @@ final class FrameRules {
     synchronized void recordHandshake(Handshake handshake) {
         handshakes.add(handshake);
         if (handshake.granted() == 0 && !isAbandoned(handshake.asked())) {
-            ended(handshake.asked());
+            markSessionEnded(handshake.asked());
         }
     }
 
@@ -252,20 +252,20 @@ final class FrameRules {
         return delayedFrames;
     }
 
-    /** Blocks a frame that arrived at {@code nanos} for as long as it is held or delayed, or until its connection is closed. */
-    synchronized void awaitRelease(long nanos, BooleanSupplier isClosed) throws InterruptedException {
+    /** Blocks a frame that arrived at {@code arrivalNanos} for as long as it is held or delayed, or until its connection is closed. */
+    synchronized void awaitRelease(long arrivalNanos, BooleanSupplier isClosed) throws InterruptedException {
         boolean wasHeld = false;
         boolean wasDelayed = false;
         while (!isClosed.getAsBoolean()) {
-            long left = nanos + delay.toNanos() - System.nanoTime();
+            long remainingNanos = arrivalNanos + delay.toNanos() - System.nanoTime();
             if (held) {
                 heldFrames += wasHeld ? 0 : 1;
                 wasHeld = true;
                 wait();
-            } else if (left > 0) {
+            } else if (remainingNanos > 0) {
                 delayedFrames += wasDelayed ? 0 : 1;
                 wasDelayed = true;
-                wait(left / 1_000_000 + 1);
+                wait(remainingNanos / 1_000_000 + 1);
             } else {
                 return;
             }

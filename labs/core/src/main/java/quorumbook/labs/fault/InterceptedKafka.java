@@ -18,14 +18,14 @@ import quorumbook.labs.fault.Interceptor.Reply;
 /** Passes a Kafka connection's state-changing requests, as {@link KafkaDecoder} selects them, to an {@link Interceptor}. */
 final class InterceptedKafka implements Conversation {
     private static final int LENGTH_PREFIX_BYTES = 4;
-    private static final int SHORTEST_REQUEST = 12;
+    private static final int MIN_REQUEST_BYTES = 12;
 
     private final Conversation delegate;
     private final Interception interception;
-    private volatile Optional<Set<Committed>> lastCommit = Optional.empty();
+    private volatile Optional<Set<PartitionOffset>> lastCommit = Optional.empty();
 
     /** One offset in a commit request. Depending on its version, the request has either the topic's name or the topic's id. */
-    private record Committed(String group, String topic, Uuid topicId, int partition, long offset) {}
+    private record PartitionOffset(String group, String topic, Uuid topicId, int partition, long offset) {}
 
     InterceptedKafka(Conversation delegate, Interceptor interceptor) {
         this.delegate = delegate;
@@ -36,7 +36,7 @@ final class InterceptedKafka implements Conversation {
     public Optional<byte[]> request(byte[] frame) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         Set<RequestKind> kinds =
-                frame.length < SHORTEST_REQUEST ? Set.of() : RequestKind.ofKafka(buffer.getShort(LENGTH_PREFIX_BYTES));
+                frame.length < MIN_REQUEST_BYTES ? Set.of() : RequestKind.ofKafka(buffer.getShort(LENGTH_PREFIX_BYTES));
         if (kinds.isEmpty()) {
             return delegate.request(frame);
         }
@@ -44,13 +44,14 @@ final class InterceptedKafka implements Conversation {
         AbstractRequest parsed = AbstractRequest.parseRequest(
                         header.apiKey(), header.apiVersion(), new ByteBufferAccessor(buffer))
                 .request;
-        Optional<ClientRequest> described = KafkaDecoder.describe(parsed, kinds);
-        if (described.isEmpty() || repeatsLastCommit(parsed)) {
+        Optional<ClientRequest> clientRequest = KafkaDecoder.describe(parsed, kinds);
+        if (clientRequest.isEmpty() || repeatsLastCommit(parsed)) {
             return delegate.request(frame);
         }
         boolean passes = parsed instanceof ProduceRequest produce && produce.acks() == 0
-                ? interception.requestWithoutReplyPasses(described.get())
-                : interception.requestPasses(header.correlationId(), described.get(), reply -> describe(header, reply));
+                ? interception.requestWithoutReplyPasses(clientRequest.get())
+                : interception.requestPasses(
+                        header.correlationId(), clientRequest.get(), reply -> describe(header, reply));
         return passes ? delegate.request(frame) : Optional.empty();
     }
 
@@ -62,18 +63,18 @@ final class InterceptedKafka implements Conversation {
         if (!(request instanceof OffsetCommitRequest commit)) {
             return false;
         }
-        Optional<Set<Committed>> before = lastCommit;
-        Optional<Set<Committed>> now = Optional.of(commit.data().topics().stream()
+        Optional<Set<PartitionOffset>> previousOffsets = lastCommit;
+        Optional<Set<PartitionOffset>> currentOffsets = Optional.of(commit.data().topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> new Committed(
+                        .map(partition -> new PartitionOffset(
                                 commit.data().groupId(),
                                 topic.name(),
                                 topic.topicId(),
                                 partition.partitionIndex(),
                                 partition.committedOffset())))
                 .collect(Collectors.toSet()));
-        lastCommit = now;
-        return before.equals(now);
+        lastCommit = currentOffsets;
+        return previousOffsets.equals(currentOffsets);
     }
 
     @Override

@@ -19,8 +19,8 @@ final class Interception {
 
     private final Interceptor interceptor;
     private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
-    private volatile CountDownLatch hold = new CountDownLatch(0);
-    private volatile boolean lost;
+    private volatile CountDownLatch awaitedReply = new CountDownLatch(0);
+    private volatile boolean replyDropped;
 
     private record Pending(ReplyHandler handler, Function<byte[], Reply> decoder, CountDownLatch handled) {}
 
@@ -32,9 +32,9 @@ final class Interception {
      * Waits until the reply is handled for which a handler has asked to hold later requests. Returns false if that wait timed out or a
      * reply was dropped. The caller then closes the connection.
      */
-    boolean awaitTurn() throws InterruptedIOException {
+    boolean awaitBlockingReply() throws InterruptedIOException {
         try {
-            return hold.await(MAX_HOLD_SECONDS, TimeUnit.SECONDS) && !lost;
+            return awaitedReply.await(MAX_HOLD_SECONDS, TimeUnit.SECONDS) && !replyDropped;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("The proxy was interrupted while it held a request.");
@@ -42,19 +42,19 @@ final class Interception {
     }
 
     boolean requestPasses(int id, ClientRequest request, Function<byte[], Reply> replyDecoder) {
-        Optional<ReplyHandler> handler = lost ? Optional.empty() : interceptor.request(request, id);
+        Optional<ReplyHandler> handler = replyDropped ? Optional.empty() : interceptor.request(request, id);
         if (handler.isPresent() && pending.size() < MAX_PENDING) {
             CountDownLatch handled = new CountDownLatch(1);
             pending.put(id, new Pending(handler.get(), replyDecoder, handled));
             if (handler.get().holdsLaterRequests()) {
-                hold = handled;
+                awaitedReply = handled;
             }
         }
         return handler.isPresent();
     }
 
     boolean requestWithoutReplyPasses(ClientRequest request) {
-        return !lost && interceptor.requestWithoutReply(request);
+        return !replyDropped && interceptor.requestWithoutReply(request);
     }
 
     boolean replyPasses(int id, byte[] frame) {
@@ -63,8 +63,8 @@ final class Interception {
             return true;
         }
         try {
-            lost = !request.handler().passes(request.decoder().apply(frame));
-            return !lost;
+            replyDropped = !request.handler().passes(request.decoder().apply(frame));
+            return !replyDropped;
         } finally {
             request.handled().countDown();
         }

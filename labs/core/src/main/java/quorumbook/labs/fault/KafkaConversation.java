@@ -25,7 +25,7 @@ final class KafkaConversation implements Conversation {
     /** The pending requests whose replies may contain broker addresses, by correlation id. */
     private final Map<Integer, RequestHeader> pendingHeaders = new ConcurrentHashMap<>();
 
-    private final Map<Integer, Runnable> beforeReply = new ConcurrentHashMap<>();
+    private final Map<Integer, Runnable> callbacksByCorrelationId = new ConcurrentHashMap<>();
     private OptionalInt targetedRequest = OptionalInt.empty();
 
     KafkaConversation(FrameRules rules, BrokerAddressRewriter addressRewriter) {
@@ -48,7 +48,8 @@ final class KafkaConversation implements Conversation {
             }
             targetedRequest = OptionalInt.of(correlation);
         }
-        rules.callbackFor(apiKey, String::isEmpty).ifPresent(action -> beforeReply.put(correlation, action));
+        rules.callbackFor(apiKey, String::isEmpty)
+                .ifPresent(action -> callbacksByCorrelationId.put(correlation, action));
         if (ApiKeys.hasId(apiKey) && BrokerAddressRewriter.hasBrokerAddresses(ApiKeys.forId(apiKey))) {
             try {
                 pendingHeaders.put(correlation, RequestHeader.parse(buffer.position(LENGTH_PREFIX_BYTES)));
@@ -66,8 +67,8 @@ final class KafkaConversation implements Conversation {
         }
         int correlation = ByteBuffer.wrap(frame).getInt(LENGTH_PREFIX_BYTES);
         RequestHeader header = pendingHeaders.remove(correlation);
-        Optional.ofNullable(beforeReply.remove(correlation)).ifPresent(Runnable::run);
-        if (isLost(correlation, frame)) {
+        Optional.ofNullable(callbacksByCorrelationId.remove(correlation)).ifPresent(Runnable::run);
+        if (dropsReply(correlation, frame)) {
             return Optional.empty();
         }
         if (header == null) {
@@ -77,7 +78,7 @@ final class KafkaConversation implements Conversation {
         return Optional.of(addressRewriter.rewritten(rules.lag().pass(header, frame), header));
     }
 
-    private synchronized boolean isLost(int correlation, byte[] frame) {
+    private synchronized boolean dropsReply(int correlation, byte[] frame) {
         if (!targetedRequest.equals(OptionalInt.of(correlation))) {
             return false;
         }

@@ -24,7 +24,7 @@ import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 
 /** Describes Kafka's writes, commits, transaction ends, record deletions and acknowledgements, named as in the client's API. */
 final class KafkaDecoder {
-    private static final int MAX_SHOWN = 12;
+    private static final int MAX_LISTED_ITEMS = 12;
 
     private KafkaDecoder() {}
 
@@ -33,20 +33,20 @@ final class KafkaDecoder {
         if (request instanceof ProduceRequest produce) {
             return of(
                     "produce",
-                    "records=%d acks=%s".formatted(records(produce), produce.acks() < 0 ? "all" : produce.acks()),
+                    "records=%d acks=%s".formatted(countRecords(produce), produce.acks() < 0 ? "all" : produce.acks()),
                     kinds);
         }
         if (request instanceof OffsetCommitRequest commit) {
             Stream<String> offsets = commit.data().topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .map(partition -> offset(partition.partitionIndex(), partition.committedOffset()));
-            return of("commit", listed(offsets.sorted()), kinds);
+            return of("commit", joinLimited(offsets.sorted()), kinds);
         }
         if (request instanceof TxnOffsetCommitRequest commit) {
             Stream<String> offsets = commit.data().topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .map(partition -> offset(partition.partitionIndex(), partition.committedOffset()));
-            return of("sendOffsetsToTransaction", listed(offsets.sorted()), kinds);
+            return of("sendOffsetsToTransaction", joinLimited(offsets.sorted()), kinds);
         }
         if (request instanceof EndTxnRequest end) {
             return of(end.data().committed() ? "commitTransaction" : "abortTransaction", "", kinds);
@@ -55,9 +55,10 @@ final class KafkaDecoder {
             Stream<String> offsets = delete.data().topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .map(partition -> offset(partition.partitionIndex(), partition.offset()));
-            return of("deleteRecords", listed(offsets.sorted()), kinds);
+            return of("deleteRecords", joinLimited(offsets.sorted()), kinds);
         }
-        String acknowledged = kinds.contains(RequestKind.SHARE_ACKNOWLEDGE) ? listed(acknowledgements(request)) : "";
+        String acknowledged =
+                kinds.contains(RequestKind.SHARE_ACKNOWLEDGE) ? joinLimited(acknowledgements(request)) : "";
         return acknowledged.isEmpty() ? Optional.empty() : of("acknowledge", acknowledged, kinds);
     }
 
@@ -81,8 +82,8 @@ final class KafkaDecoder {
         return "p" + partition + "=" + offset;
     }
 
-    private static String listed(Stream<String> items) {
-        return items.limit(MAX_SHOWN).collect(Collectors.joining(" "));
+    private static String joinLimited(Stream<String> items) {
+        return items.limit(MAX_LISTED_ITEMS).collect(Collectors.joining(" "));
     }
 
     private static Stream<String> acknowledgements(AbstractRequest request) {
@@ -113,7 +114,7 @@ final class KafkaDecoder {
     }
 
     /** Counts the records from the batch headers, so that nothing is decompressed. */
-    private static int records(ProduceRequest produce) {
+    private static int countRecords(ProduceRequest produce) {
         return produce.data().topicData().stream()
                 .flatMap(topic -> topic.partitionData().stream())
                 .flatMap(partition -> StreamSupport.stream(

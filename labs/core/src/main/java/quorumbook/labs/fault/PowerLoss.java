@@ -43,11 +43,11 @@ public record PowerLoss(List<NodeId> brokers, List<String> topics) implements Fa
         List<Proof> proofs = new ArrayList<>();
         brokers.forEach(broker -> proofs.add(cluster.kill(broker)));
         for (NodeId broker : brokers) {
-            RecoveryPoints flushed = RecoveryPoints.on(cluster, broker);
+            RecoveryPoints recoveryPoints = RecoveryPoints.on(cluster, broker);
             for (String topic : topics) {
                 String segment = topic + "-0/00000000000000000000.log";
                 cluster.dataFile(broker, segment).ifPresent(log -> {
-                    int length = lengthBefore(log, flushed.of(topic));
+                    int length = lengthBefore(log, recoveryPoints.of(topic));
                     if (length < log.length) {
                         proofs.add(cluster.truncate(broker, segment, length));
                     }

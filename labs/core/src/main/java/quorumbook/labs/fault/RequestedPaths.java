@@ -21,10 +21,10 @@ final class RequestedPaths {
     /** @param frame the request, including its length prefix */
     static Stream<String> of(byte[] frame) {
         int type = ByteBuffer.wrap(frame).getInt(TYPE_OFFSET);
-        return type == OpCode.multi || type == OpCode.multiRead ? ofTransaction(frame) : Stream.of(first(frame));
+        return type == OpCode.multi || type == OpCode.multiRead ? ofTransaction(frame) : Stream.of(leadingPath(frame));
     }
 
-    private static String first(byte[] frame) {
+    private static String leadingPath(byte[] frame) {
         int length = frame.length < BODY_OFFSET + Integer.BYTES
                 ? 0
                 : ByteBuffer.wrap(frame).getInt(BODY_OFFSET);

@@ -42,13 +42,13 @@ public final class StagedOutage {
     /** The sessions that have no connection, but may still be alive on the servers. */
     public List<Handshake> unconnectedSessions() {
         return sessions()
-                .filter(session -> links.stream().noneMatch(link -> link.carries(session.granted())))
+                .filter(session -> links.stream().noneMatch(link -> link.carriesSession(session.granted())))
                 .toList();
     }
 
     public void endSession(Cluster cluster, Handshake session) throws InterruptedException {
         SessionExpirer.endIfAlive(cluster, session);
-        links.forEach(link -> link.rules().ended(session.granted()));
+        links.forEach(link -> link.rules().markSessionEnded(session.granted()));
     }
 
     private Stream<Handshake> sessions() {

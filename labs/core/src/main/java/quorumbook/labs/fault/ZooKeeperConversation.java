@@ -21,14 +21,14 @@ final class ZooKeeperConversation implements Conversation {
     /** The requests that the client library sends by itself: ping, auth, setWatches, setWatches2, closeSession (ZooDefs.OpCode). */
     private static final Set<Integer> HOUSEKEEPING_OPCODES = Set.of(11, 100, 101, 105, -11);
 
-    private static final int NOTIFICATION = -1;
+    private static final int NOTIFICATION_XID = -1;
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
 
     // Byte offsets in the connect request and its reply, counting the length prefix (org.apache.zookeeper.proto).
-    private static final int ASKED_SESSION = 20;
-    private static final int GRANTED_TIMEOUT = 8;
-    private static final int GRANTED_SESSION = 12;
-    private static final int PASSWORD = 20;
+    private static final int REQUESTED_SESSION_OFFSET = 20;
+    private static final int GRANTED_TIMEOUT_OFFSET = 8;
+    private static final int GRANTED_SESSION_OFFSET = 12;
+    private static final int PASSWORD_OFFSET = 20;
 
     private final FrameRules rules;
     private boolean connectSent;
@@ -50,8 +50,8 @@ final class ZooKeeperConversation implements Conversation {
         awaitHeldReply();
         boolean first = !connectSent;
         connectSent = true;
-        if (first && frame.length >= ASKED_SESSION + Long.BYTES) {
-            requestedSession = ByteBuffer.wrap(frame).getLong(ASKED_SESSION);
+        if (first && frame.length >= REQUESTED_SESSION_OFFSET + Long.BYTES) {
+            requestedSession = ByteBuffer.wrap(frame).getLong(REQUESTED_SESSION_OFFSET);
             if (rules.refusesSession(requestedSession)) {
                 return Optional.empty();
             }
@@ -59,7 +59,7 @@ final class ZooKeeperConversation implements Conversation {
                 // Change the session id. The server answers Expired for an id that it does not know, and leaves the
                 // real session alone.
                 return Optional.of(ByteBuffer.wrap(frame.clone())
-                        .putLong(ASKED_SESSION, ~requestedSession)
+                        .putLong(REQUESTED_SESSION_OFFSET, ~requestedSession)
                         .array());
             }
         }
@@ -69,7 +69,7 @@ final class ZooKeeperConversation implements Conversation {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         int code = buffer.getInt(8);
         if (ZooKeeperDecoder.closesSession(frame)) {
-            rules.ended(grantedSession);
+            rules.markSessionEnded(grantedSession);
         }
         if (!HOUSEKEEPING_OPCODES.contains(code)) {
             rules.countRequest(code);
@@ -93,12 +93,12 @@ final class ZooKeeperConversation implements Conversation {
         boolean first = !connectAnswered;
         connectAnswered = true;
         ByteBuffer buffer = ByteBuffer.wrap(frame);
-        if (first && frame.length >= PASSWORD + Integer.BYTES) {
+        if (first && frame.length >= PASSWORD_OFFSET + Integer.BYTES) {
             Handshake handshake = handshake(buffer);
             grantedSession = handshake.granted();
             rules.recordHandshake(handshake);
         }
-        if (!first && frame.length >= SHORTEST_REPLY && buffer.getInt(4) == NOTIFICATION) {
+        if (!first && frame.length >= SHORTEST_REPLY && buffer.getInt(4) == NOTIFICATION_XID) {
             rules.countNotification();
         }
         if (!first && frame.length >= SHORTEST_REPLY) {
@@ -148,13 +148,13 @@ final class ZooKeeperConversation implements Conversation {
     }
 
     synchronized Handshake handshake(ByteBuffer reply) {
-        byte[] password =
-                new byte[Math.max(0, Math.min(reply.getInt(PASSWORD), reply.limit() - PASSWORD - Integer.BYTES))];
-        reply.position(PASSWORD + Integer.BYTES).get(password);
+        byte[] password = new byte
+                [Math.max(0, Math.min(reply.getInt(PASSWORD_OFFSET), reply.limit() - PASSWORD_OFFSET - Integer.BYTES))];
+        reply.position(PASSWORD_OFFSET + Integer.BYTES).get(password);
         return new Handshake(
                 requestedSession,
-                reply.getLong(GRANTED_SESSION),
-                Duration.ofMillis(reply.getInt(GRANTED_TIMEOUT)),
+                reply.getLong(GRANTED_SESSION_OFFSET),
+                Duration.ofMillis(reply.getInt(GRANTED_TIMEOUT_OFFSET)),
                 password);
     }
 }

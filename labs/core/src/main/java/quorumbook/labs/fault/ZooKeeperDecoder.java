@@ -36,10 +36,10 @@ import quorumbook.labs.text.Texts;
 
 /** Decodes ZooKeeper's requests and replies into short descriptions. Each frame includes its length prefix. */
 final class ZooKeeperDecoder {
-    private static final int TYPE = 8;
-    private static final int REQUEST_BODY = 12;
-    private static final int ERROR = 16;
-    private static final int REPLY_BODY = 20;
+    private static final int TYPE_OFFSET = 8;
+    private static final int REQUEST_BODY_OFFSET = 12;
+    private static final int ERROR_OFFSET = 16;
+    private static final int REPLY_BODY_OFFSET = 20;
     private static final int MAX_TEXT = 200;
 
     /** The limit on a reply's description, which is enough for a dozen children whose names contain a UUID. */
@@ -74,9 +74,9 @@ final class ZooKeeperDecoder {
 
     /** Decodes a request. Empty if it is malformed or automatic, such as a ping or Curator's read of the ensemble's configuration. */
     static Optional<ClientRequest> request(byte[] frame) {
-        int type = frame.length < REQUEST_BODY
+        int type = frame.length < REQUEST_BODY_OFFSET
                 ? OpCode.error
-                : ByteBuffer.wrap(frame).getInt(TYPE);
+                : ByteBuffer.wrap(frame).getInt(TYPE_OFFSET);
         String operation = OPERATIONS.get(type);
         if (operation == null) {
             return Optional.empty();
@@ -91,19 +91,19 @@ final class ZooKeeperDecoder {
 
     private static ClientRequest decode(String operation, Set<RequestKind> kinds, byte[] frame) throws IOException {
         if (operation.equals("multi")) {
-            String parts = describe(read(new MultiOperationRecord(), frame, REQUEST_BODY));
+            String parts = describe(read(new MultiOperationRecord(), frame, REQUEST_BODY_OFFSET));
             return new ClientRequest(
                     operation,
-                    limited(RequestedPaths.of(frame).findFirst().orElse("")),
-                    limited(parts, MAX_REPLY),
+                    truncate(RequestedPaths.of(frame).findFirst().orElse("")),
+                    truncate(parts, MAX_REPLY),
                     false,
                     kinds);
         }
-        BinaryInputArchive in = archive(frame, REQUEST_BODY);
-        String path = limited(String.valueOf(in.readString("path")));
+        BinaryInputArchive in = archive(frame, REQUEST_BODY_OFFSET);
+        String path = truncate(String.valueOf(in.readString("path")));
         String details = switch (operation) {
-            case "setData" -> data(in.readBuffer("data")) + " v" + in.readInt("version");
-            case "create" -> created(frame);
+            case "setData" -> describeData(in.readBuffer("data")) + " v" + in.readInt("version");
+            case "create" -> describeCreate(frame);
             case "delete" -> "v" + in.readInt("version");
             default -> "";
         };
@@ -112,27 +112,27 @@ final class ZooKeeperDecoder {
     }
 
     /** Describes a create request. It omits the sequential flag, because the name in the reply shows that. */
-    private static String created(byte[] frame) throws IOException {
+    private static String describeCreate(byte[] frame) throws IOException {
         if (frame.length > BinaryInputArchive.maxBuffer) {
             // Deserializing data of this size would throw, and the request would then not be recorded at all.
             return Texts.of("({0} bytes)", frame.length);
         }
-        return created(read(new CreateRequest(), frame, REQUEST_BODY));
+        return describeCreate(read(new CreateRequest(), frame, REQUEST_BODY_OFFSET));
     }
 
-    private static String created(CreateRequest request) {
+    private static String describeCreate(CreateRequest request) {
         boolean hasData = request.getData() != null && request.getData().length > 0;
         boolean ephemeral =
                 CreateMode.fromFlag(request.getFlags(), CreateMode.PERSISTENT).isEphemeral();
         return Texts.join(
                 " ",
-                Stream.of(hasData ? data(request.getData()) : "", ephemeral ? "ephemeral" : "")
+                Stream.of(hasData ? describeData(request.getData()) : "", ephemeral ? "ephemeral" : "")
                         .filter(part -> !part.isEmpty())
                         .toList());
     }
 
     static boolean closesSession(byte[] frame) {
-        return frame.length >= REQUEST_BODY && ByteBuffer.wrap(frame).getInt(TYPE) == OpCode.closeSession;
+        return frame.length >= REQUEST_BODY_OFFSET && ByteBuffer.wrap(frame).getInt(TYPE_OFFSET) == OpCode.closeSession;
     }
 
     /** Describes a transaction. A top-level znode that all paths share is omitted, because it is the root znode of the search case. */
@@ -153,8 +153,8 @@ final class ZooKeeperDecoder {
         String path = String.valueOf(part.getPath());
         Record request = part.toRequestRecord();
         String data = request instanceof SetDataRequest write
-                ? data(write.getData())
-                : request instanceof CreateRequest create ? created(create) : "";
+                ? describeData(write.getData())
+                : request instanceof CreateRequest create ? describeCreate(create) : "";
         String text = String.join(
                         " ",
                         OPERATIONS.get(part.getType()),
@@ -170,14 +170,14 @@ final class ZooKeeperDecoder {
     }
 
     static Reply reply(ClientRequest request, byte[] frame) {
-        int error = ByteBuffer.wrap(frame).getInt(ERROR);
+        int error = ByteBuffer.wrap(frame).getInt(ERROR_OFFSET);
         try {
             if (error != 0) {
                 return error(error);
             }
             return request.operation().equals("multi")
                     ? ofMulti(frame)
-                    : new Reply(true, limited(result(request, frame), MAX_REPLY));
+                    : new Reply(true, truncate(result(request, frame), MAX_REPLY));
         } catch (IOException | IllegalArgumentException e) {
             return new Reply(error == 0, Texts.of("{0} bytes", frame.length));
         }
@@ -186,7 +186,7 @@ final class ZooKeeperDecoder {
     /** Whether the reply to a request with that {@code OpCode} says that the server did nothing. */
     static boolean isRefusal(int type, byte[] frame) {
         try {
-            return ByteBuffer.wrap(frame).getInt(ERROR) != 0
+            return ByteBuffer.wrap(frame).getInt(ERROR_OFFSET) != 0
                     || (type == OpCode.multi && !ofMulti(frame).ok());
         } catch (IOException | IllegalArgumentException e) {
             return false;
@@ -195,16 +195,21 @@ final class ZooKeeperDecoder {
 
     private static String result(ClientRequest request, byte[] frame) throws IOException {
         return switch (request.operation()) {
-            case "create" -> name(archive(frame, REPLY_BODY).readString("path"));
+            case "create" -> name(archive(frame, REPLY_BODY_OFFSET).readString("path"));
             case "exists" ->
                 Texts.of(
                         "found v{0}",
-                        read(new ExistsResponse(), frame, REPLY_BODY).getStat().getVersion());
+                        read(new ExistsResponse(), frame, REPLY_BODY_OFFSET)
+                                .getStat()
+                                .getVersion());
             case "getChildren" ->
-                read(new GetChildrenResponse(), frame, REPLY_BODY).getChildren().toString();
+                read(new GetChildrenResponse(), frame, REPLY_BODY_OFFSET)
+                        .getChildren()
+                        .toString();
             case "getData" -> {
-                GetDataResponse response = read(new GetDataResponse(), frame, REPLY_BODY);
-                yield data(response.getData()) + " v" + response.getStat().getVersion();
+                GetDataResponse response = read(new GetDataResponse(), frame, REPLY_BODY_OFFSET);
+                yield describeData(response.getData()) + " v"
+                        + response.getStat().getVersion();
             }
             default -> Reply.OK.text();
         };
@@ -216,17 +221,17 @@ final class ZooKeeperDecoder {
      */
     private static Reply ofMulti(byte[] frame) throws IOException {
         StringBuilder text = new StringBuilder(Reply.OK.text());
-        for (OpResult result : read(new MultiResponse(), frame, REPLY_BODY)) {
+        for (OpResult result : read(new MultiResponse(), frame, REPLY_BODY_OFFSET)) {
             if (result instanceof OpResult.ErrorResult failed && failed.getErr() != 0) {
                 return error(failed.getErr());
             }
             if (result instanceof OpResult.SetDataResult written) {
                 text.append(" v").append(written.getStat().getVersion());
             } else if (result instanceof OpResult.GetDataResult read) {
-                text.append(' ').append(data(read.getData()));
+                text.append(' ').append(describeData(read.getData()));
             }
         }
-        return new Reply(true, limited(text.toString()));
+        return new Reply(true, truncate(text.toString()));
     }
 
     private static Reply error(int code) {
@@ -239,10 +244,10 @@ final class ZooKeeperDecoder {
     }
 
     static WatchedEvent notification(byte[] frame) throws IOException {
-        return new WatchedEvent(read(new WatcherEvent(), frame, REPLY_BODY), WatchedEvent.NO_ZXID);
+        return new WatchedEvent(read(new WatcherEvent(), frame, REPLY_BODY_OFFSET), WatchedEvent.NO_ZXID);
     }
 
-    private static String data(byte @Nullable [] data) {
+    private static String describeData(byte @Nullable [] data) {
         if (data == null) {
             return "null";
         }
@@ -257,11 +262,11 @@ final class ZooKeeperDecoder {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    private static String limited(String text) {
-        return limited(text, MAX_TEXT);
+    private static String truncate(String text) {
+        return truncate(text, MAX_TEXT);
     }
 
-    private static String limited(String text, int length) {
+    private static String truncate(String text, int length) {
         return text.length() > length ? text.substring(0, length) + "…" : text;
     }
 

@@ -46,7 +46,7 @@ class ConversationTest {
     void connect() throws IOException {
         conversation.request(CONNECT);
         conversation.reply(CONNECT);
-        rules.target(RequestKind.CREATE, "", FrameRules.Effect.DROP_REPLY);
+        rules.setTarget(RequestKind.CREATE, "", FrameRules.Effect.DROP_REPLY);
     }
 
     @Test
@@ -104,7 +104,7 @@ class ConversationTest {
 
     @Test
     void losesNoReplyThatIsAboutAnotherPath() throws IOException {
-        rules.target(RequestKind.SET_DATA, "/counter", FrameRules.Effect.DROP_REPLY);
+        rules.setTarget(RequestKind.SET_DATA, "/counter", FrameRules.Effect.DROP_REPLY);
         conversation.request(record(1, SET_DATA, new SetDataRequest("/visits", "/counter".getBytes(US_ASCII), -1)));
         conversation.request(record(2, SET_DATA, new SetDataRequest("/counter", new byte[0], -1)));
 
@@ -114,7 +114,7 @@ class ConversationTest {
 
     @Test
     void knowsWhatATransactionChanges() throws IOException {
-        rules.target(RequestKind.MULTI, "/counter", FrameRules.Effect.DROP_REPLY);
+        rules.setTarget(RequestKind.MULTI, "/counter", FrameRules.Effect.DROP_REPLY);
         conversation.request(record(
                 1,
                 MULTI,
@@ -131,7 +131,7 @@ class ConversationTest {
 
     @Test
     void losesARequestBeforeTheServerGetsIt() throws IOException {
-        rules.target(RequestKind.CREATE, "", FrameRules.Effect.DROP_REQUEST);
+        rules.setTarget(RequestKind.CREATE, "", FrameRules.Effect.DROP_REQUEST);
 
         assertThat(conversation.request(request(1, SET_DATA))).isPresent();
         assertThat(conversation.request(request(2, CREATE_2))).isEmpty();
@@ -158,7 +158,7 @@ class ConversationTest {
     @Test
     void holdsFromTheReplyThatIsWantedOn() throws IOException {
         rules.clearFault();
-        rules.target(RequestKind.GET_DATA, "", FrameRules.Effect.HOLD_REPLY);
+        rules.setTarget(RequestKind.GET_DATA, "", FrameRules.Effect.HOLD_REPLY);
         conversation.request(request(1, SET_DATA));
         conversation.request(request(2, GET_DATA));
 
@@ -171,7 +171,7 @@ class ConversationTest {
     @Test
     void letsNothingPassBehindARequestUntilItsReplyIsHeld() throws Exception {
         rules.clearFault();
-        rules.target(RequestKind.GET_DATA, "", FrameRules.Effect.HOLD_REPLY);
+        rules.setTarget(RequestKind.GET_DATA, "", FrameRules.Effect.HOLD_REPLY);
         conversation.request(request(1, GET_DATA));
         AtomicBoolean heldBefore = new AtomicBoolean();
         Thread next = new Thread(() -> {
@@ -217,7 +217,7 @@ class ConversationTest {
     void doesSomethingBetweenALossAndWhoeverAsked() throws IOException {
         List<String> done = new ArrayList<>();
         rules.setCallback(RequestKind.SET_DATA, "/counter", () -> done.add("done"));
-        rules.target(RequestKind.SET_DATA, "/counter", FrameRules.Effect.DROP_REQUEST);
+        rules.setTarget(RequestKind.SET_DATA, "/counter", FrameRules.Effect.DROP_REQUEST);
 
         assertThat(conversation.request(record(1, SET_DATA, new SetDataRequest("/counter", new byte[0], -1))))
                 .isEmpty();
