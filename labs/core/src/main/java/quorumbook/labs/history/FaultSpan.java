@@ -18,13 +18,13 @@ public record FaultSpan(String fault, int from, int to) {
         List<FaultSpan> spans = new ArrayList<>();
         for (int index = 0; index < events.size(); index++) {
             if (events.get(index) instanceof Event.Inflicted inflicted) {
-                spans.add(new FaultSpan(inflicted.fault(), index, healed(events, inflicted.fault(), index)));
+                spans.add(new FaultSpan(inflicted.fault(), index, healingIndex(events, inflicted.fault(), index)));
             }
         }
         return List.copyOf(spans);
     }
 
-    private static int healed(List<Event> events, String fault, int after) {
+    private static int healingIndex(List<Event> events, String fault, int after) {
         for (int index = after + 1; index < events.size(); index++) {
             if (events.get(index) instanceof Event.Healed healed
                     && healed.fault().equals(fault)) {

@@ -101,21 +101,22 @@ public final class HistoryFile {
                     + " and reads what it can");
         }
         List<Event> events = new ArrayList<>();
-        Instant last = Instant.EPOCH;
+        Instant previousEventTime = Instant.EPOCH;
         for (int index = 1; index < lines.length; index++) {
             String line = lines[index].strip();
             if (line.isEmpty()) {
                 continue;
             }
             int number = index + 1;
-            boolean truncated = index == lines.length - 1;
-            HistoryJson.ParsedLine read = HistoryJson.event(line, last);
-            read.complaints()
-                    .forEach(what ->
-                            complaints.add(file + ":" + number + ": " + (truncated ? "torn off; " : "") + what));
-            if (!(truncated && read.event() instanceof Event.Unread)) {
-                events.add(read.event());
-                last = read.event().at();
+            boolean isUnterminatedLine = index == lines.length - 1;
+            HistoryJson.ParsedLine parsedLine = HistoryJson.event(line, previousEventTime);
+            parsedLine
+                    .complaints()
+                    .forEach(what -> complaints.add(
+                            file + ":" + number + ": " + (isUnterminatedLine ? "torn off; " : "") + what));
+            if (!(isUnterminatedLine && parsedLine.event() instanceof Event.Unread)) {
+                events.add(parsedLine.event());
+                previousEventTime = parsedLine.event().at();
             }
         }
         return new Kept(header.about(), header.version(), new History(header.given(), events), complaints);

@@ -139,27 +139,31 @@ final class HistoryJson {
         return node.toString();
     }
 
-    /** Parses a line. An unreadable line becomes an {@link Event.Unread} with the line's own time, or else with {@code last}. */
-    static ParsedLine event(String line, Instant last) {
+    /** Parses a line. An unreadable line becomes an {@link Event.Unread} with the line's own time, or else with {@code fallbackTime}. */
+    static ParsedLine event(String line, Instant fallbackTime) {
         try {
             if (!(MAPPER.readTree(line) instanceof ObjectNode node)) {
-                return unread(last, "", line, "this is no event");
+                return unread(fallbackTime, "", line, "this is no event");
             }
             String kind = node.path(KIND).asString("");
             Class<? extends Event> type = KINDS.get(kind);
             if (type == null) {
-                return unread(timestamp(node).orElse(last), kind, line, "events of kind '" + kind + "' are not known");
+                return unread(
+                        timestamp(node).orElse(fallbackTime),
+                        kind,
+                        line,
+                        "events of kind '" + kind + "' are not known");
             }
             node.remove(KIND);
             StoredTemplates.restore(node);
-            return event(node, type, kind, line, last);
+            return event(node, type, kind, line, fallbackTime);
         } catch (JacksonException e) {
-            return unread(last, "", line, "this is no JSON");
+            return unread(fallbackTime, "", line, "this is no JSON");
         }
     }
 
     private static ParsedLine event(
-            ObjectNode node, Class<? extends Event> type, String kind, String line, Instant last) {
+            ObjectNode node, Class<? extends Event> type, String kind, String line, Instant fallbackTime) {
         List<String> complaints = new ArrayList<>();
         try {
             Event event = MAPPER.readerFor(type)
@@ -168,14 +172,14 @@ final class HistoryJson {
             Optional<String> missingField = findMissingField(node, MAPPER.valueToTree(event));
             return missingField.isPresent()
                     ? unread(
-                            timestamp(node).orElse(last),
+                            timestamp(node).orElse(fallbackTime),
                             kind,
                             line,
                             "this '" + kind + "' lacks '" + missingField.get() + "'")
                     : new ParsedLine(event, complaints);
         } catch (JacksonException e) {
             return unread(
-                    timestamp(node).orElse(last),
+                    timestamp(node).orElse(fallbackTime),
                     kind,
                     line,
                     "this '" + kind + "' cannot be read: " + e.getOriginalMessage());
@@ -183,22 +187,22 @@ final class HistoryJson {
     }
 
     /** Finds a number or boolean field that is missing in the stored JSON. Jackson would silently read it as 0 or false. */
-    private static Optional<String> findMissingField(JsonNode written, JsonNode parsed) {
+    private static Optional<String> findMissingField(JsonNode stored, JsonNode parsed) {
         for (Map.Entry<String, JsonNode> field : parsed.properties()) {
-            JsonNode storedValue = written.path(field.getKey());
+            JsonNode storedValue = stored.path(field.getKey());
             if (storedValue.isMissingNode()
                     && (field.getValue().isNumber() || field.getValue().isBoolean())) {
                 return Optional.of(field.getKey());
             }
-            Optional<String> within = findMissingField(storedValue, field.getValue());
-            if (within.isPresent()) {
-                return within;
+            Optional<String> nestedField = findMissingField(storedValue, field.getValue());
+            if (nestedField.isPresent()) {
+                return nestedField;
             }
         }
         for (int index = 0; parsed.isArray() && index < parsed.size(); index++) {
-            Optional<String> within = findMissingField(written.path(index), parsed.path(index));
-            if (within.isPresent()) {
-                return within;
+            Optional<String> nestedField = findMissingField(stored.path(index), parsed.path(index));
+            if (nestedField.isPresent()) {
+                return nestedField;
             }
         }
         return Optional.empty();
@@ -216,9 +220,8 @@ final class HistoryJson {
         }
     }
 
-    private static NodeId nodeId(String written) {
-        return NodeId.parse(written)
-                .orElseThrow(() -> new IllegalArgumentException("'" + written + "' names no server"));
+    private static NodeId nodeId(String stored) {
+        return NodeId.parse(stored).orElseThrow(() -> new IllegalArgumentException("'" + stored + "' names no server"));
     }
 
     private static Map<Class<? extends Event>, String> kindNames() {
@@ -270,9 +273,9 @@ final class HistoryJson {
 
         @Override
         public T deserialize(JsonParser parser, DeserializationContext context) {
-            String written = parser.getString();
+            String stored = parser.getString();
             try {
-                return value.apply(written);
+                return value.apply(stored);
             } catch (IllegalArgumentException e) {
                 return context.reportInputMismatch(this, "%s", e.getMessage());
             }

@@ -12,7 +12,7 @@ public final class Journal implements Recorder {
     private final Clock clock;
     // The fields below are guarded by this.
     private final List<Event> events = new ArrayList<>();
-    private long operations;
+    private long lastOperationNumber;
 
     public Journal(Given given, Clock clock) {
         this.given = given;
@@ -33,8 +33,8 @@ public final class Journal implements Recorder {
 
     @Override
     public synchronized long nextOperation() {
-        operations++;
-        return operations;
+        lastOperationNumber++;
+        return lastOperationNumber;
     }
 
     public synchronized History history() {

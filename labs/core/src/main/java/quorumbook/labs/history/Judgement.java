@@ -18,14 +18,16 @@ public sealed interface Judgement {
         }
 
         @Override
-        public Broken after(int more) {
+        public Broken after(int offset) {
             return new Broken(
-                    expected, actual, events.stream().map(index -> index + more).toList());
+                    expected,
+                    actual,
+                    events.stream().map(index -> index + offset).toList());
         }
     }
 
-    /** Returns this judgement with its event indices shifted, for a history that has {@code more} additional events at its start. */
-    default Judgement after(int more) {
+    /** Returns this judgement with its event indices shifted, for a history that has {@code offset} additional events at its start. */
+    default Judgement after(int offset) {
         return this;
     }
 

@@ -44,14 +44,14 @@ public record Operations(List<Operation> all, Optional<String> contradiction) {
                             operation == null ? "operation {0} ended and never began" : "operation {0} ended twice",
                             end.operation()));
                 } else {
-                    open.put(end.operation(), ended(operation, end.outcome(), index));
+                    open.put(end.operation(), withOutcome(operation, end.outcome(), index));
                 }
             }
         }
         return new Operations(new ArrayList<>(open.values()), contradiction);
     }
 
-    private static Operation ended(Operation open, Outcome outcome, int index) {
+    private static Operation withOutcome(Operation open, Outcome outcome, int index) {
         return new Operation(open.number(), open.client(), open.request(), outcome, open.invoked(), index);
     }
 

@@ -68,8 +68,8 @@ public record Request(
 
     @Override
     public String toString() {
-        String words = what.name().toLowerCase(java.util.Locale.ROOT) + " " + target;
-        return words
+        String description = what.name().toLowerCase(java.util.Locale.ROOT) + " " + target;
+        return description
                 + key.map(each -> " " + each).orElse("")
                 + value.map(each -> " = " + each).orElse("");
     }

@@ -8,12 +8,12 @@ import java.time.ZoneOffset;
 /** A monotonic clock. It reads the system clock once, and ignores later changes to that clock. */
 public final class SteadyClock extends Clock {
     private final Instant start;
-    private final long nanos;
+    private final long startNanos;
     private final ZoneId zone;
 
-    private SteadyClock(Instant start, long nanos, ZoneId zone) {
+    private SteadyClock(Instant start, long startNanos, ZoneId zone) {
         this.start = start;
-        this.nanos = nanos;
+        this.startNanos = startNanos;
         this.zone = zone;
     }
 
@@ -24,7 +24,7 @@ public final class SteadyClock extends Clock {
 
     @Override
     public Instant instant() {
-        return start.plusNanos(System.nanoTime() - nanos);
+        return start.plusNanos(System.nanoTime() - startNanos);
     }
 
     @Override
@@ -34,6 +34,6 @@ public final class SteadyClock extends Clock {
 
     @Override
     public Clock withZone(ZoneId other) {
-        return new SteadyClock(start, nanos, other);
+        return new SteadyClock(start, startNanos, other);
     }
 }

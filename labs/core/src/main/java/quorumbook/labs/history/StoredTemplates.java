@@ -22,7 +22,7 @@ public final class StoredTemplates {
     private static final String TEMPLATE = "template";
     private static final String SEPARATOR = "separator";
     private static final String ARGUMENTS = "arguments";
-    private static final Set<String> SHOWN_AS_ARGUMENTS = Set.of(ARGUMENTS, "expected", "actual");
+    private static final Set<String> ARGUMENT_FIELDS = Set.of(ARGUMENTS, "expected", "actual");
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /**
@@ -60,7 +60,7 @@ public final class StoredTemplates {
                 .forEach(field -> collect(
                         field.getValue(),
                         () -> at.get().appendProperty(field.getKey()),
-                        SHOWN_AS_ARGUMENTS.contains(field.getKey()),
+                        ARGUMENT_FIELDS.contains(field.getKey()),
                         templates));
     }
 
