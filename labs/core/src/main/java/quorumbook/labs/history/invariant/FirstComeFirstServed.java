@@ -26,57 +26,59 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
     }
 
     /** A waiting client, its place in the queue, and the index of its {@link Event.Queued}. */
-    private record Waiting(String client, long place, int index) {}
+    private record QueuedClient(String client, long place, int index) {}
 
     @Override
     public Judgement look(History history) {
         List<Event> events = history.events();
-        Map<String, Waiting> queue = new HashMap<>();
+        Map<String, QueuedClient> queue = new HashMap<>();
         Optional<Judgement> undecided = Optional.empty();
-        int contested = 0;
+        int contestedAcquisitions = 0;
         for (int index = 0; index < events.size(); index++) {
             Event event = events.get(index);
             if (event instanceof Event.Queued queued && queued.resource().equals(resource)) {
-                queue.put(queued.client(), new Waiting(queued.client(), queued.place(), index));
+                queue.put(queued.client(), new QueuedClient(queued.client(), queued.place(), index));
             } else if (event instanceof Event.Gone gone) {
                 queue.remove(gone.client());
             } else if (event instanceof Event.Acquired acquired
                     && acquired.resource().equals(resource)) {
-                Optional<Judgement> wrong = checkOrder(acquired.client(), queue, events, index);
-                if (wrong.isPresent() && wrong.get() instanceof Judgement.Broken) {
-                    return wrong.get();
+                Optional<Judgement> orderProblem = checkOrder(acquired.client(), queue, events, index);
+                if (orderProblem.isPresent() && orderProblem.get() instanceof Judgement.Broken) {
+                    return orderProblem.get();
                 }
-                undecided = undecided.or(() -> wrong);
+                undecided = undecided.or(() -> orderProblem);
                 queue.remove(acquired.client());
-                contested += queue.isEmpty() ? 0 : 1;
+                contestedAcquisitions += queue.isEmpty() ? 0 : 1;
             }
         }
-        int seen = contested;
+        int contestedTotal = contestedAcquisitions;
         return undecided
-                .or(() -> minimum(least).cannotTellIfBelow(seen))
-                .orElseGet(() -> new Judgement.Holds(
-                        Texts.of("{0} times the one with the smallest place acquired while others waited", seen)));
+                .or(() -> minimum(least).cannotTellIfBelow(contestedTotal))
+                .orElseGet(() -> new Judgement.Holds(Texts.of(
+                        "{0} times the one with the smallest place acquired while others waited", contestedTotal)));
     }
 
-    private Optional<Judgement> checkOrder(String client, Map<String, Waiting> queue, List<Event> events, int index) {
-        Waiting served = queue.get(client);
-        if (served == null) {
+    private Optional<Judgement> checkOrder(
+            String client, Map<String, QueuedClient> queue, List<Event> events, int index) {
+        QueuedClient acquirer = queue.get(client);
+        if (acquirer == null) {
             return Optional.of(
                     new Judgement.CannotTell(Texts.of("{0} acquired without a known place in the queue", client)));
         }
-        List<Waiting> passedOver = queue.values().stream()
-                .filter(other -> other.place() < served.place())
+        List<QueuedClient> passedOver = queue.values().stream()
+                .filter(other -> other.place() < acquirer.place())
                 .toList();
-        Optional<Waiting> certain = passedOver.stream()
+        Optional<QueuedClient> certainlySkipped = passedOver.stream()
                 .filter(other -> !isGoneBeforeAcquiring(other.client(), events, index))
                 .findFirst();
-        if (certain.isPresent()) {
+        if (certainlySkipped.isPresent()) {
             return Optional.of(new Judgement.Broken(
                     Texts.of(
                             "{0} first, with place {1}",
-                            certain.get().client(), certain.get().place()),
-                    Texts.of("{0} acquired with place {1}", client, served.place()),
-                    List.of(certain.get().index(), index)));
+                            certainlySkipped.get().client(),
+                            certainlySkipped.get().place()),
+                    Texts.of("{0} acquired with place {1}", client, acquirer.place()),
+                    List.of(certainlySkipped.get().index(), index)));
         }
         return passedOver.stream()
                 .findFirst()

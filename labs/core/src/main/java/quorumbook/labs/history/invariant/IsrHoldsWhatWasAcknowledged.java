@@ -34,23 +34,23 @@ public record IsrHoldsWhatWasAcknowledged(String topic, int least) implements In
                         && operation.position().isPresent());
         int compared = 0;
         for (int index = 0; index < history.events().size(); index++) {
-            if (!(history.events().get(index) instanceof Event.PartitionSeen seen)
-                    || !seen.topic().equals(topic)) {
+            if (!(history.events().get(index) instanceof Event.PartitionSeen observation)
+                    || !observation.topic().equals(topic)) {
                 continue;
             }
-            Optional<Operation> last = lastBefore(history, sends, seen, index);
+            Optional<Operation> last = lastBefore(history, sends, observation, index);
             if (last.isEmpty()) {
                 continue;
             }
             long offset = last.get().position().orElseThrow().at();
-            for (Event.Replica replica : seen.replicas()) {
+            for (Event.Replica replica : observation.replicas()) {
                 if (!replica.inSync() || replica.logEnd().isEmpty()) {
                     continue;
                 }
                 compared++;
                 if (replica.logEnd().getAsLong() <= offset) {
                     return new Judgement.Broken(
-                            Texts.of("offset {0} of {1} on every in-sync replica", offset, partition(seen)),
+                            Texts.of("offset {0} of {1} on every in-sync replica", offset, partition(observation)),
                             Texts.of(
                                     "broker {0} is in sync and its log ends at {1}",
                                     replica.broker(), replica.logEnd().getAsLong()),
@@ -67,17 +67,17 @@ public record IsrHoldsWhatWasAcknowledged(String topic, int least) implements In
 
     /** The send with the highest offset among those that were acknowledged before the observation began. */
     private static Optional<Operation> lastBefore(
-            History history, List<Operation> sends, Event.PartitionSeen seen, int index) {
+            History history, List<Operation> sends, Event.PartitionSeen observation, int index) {
         return sends.stream()
-                .filter(send -> send.position().orElseThrow().log().equals(partition(seen)))
+                .filter(send -> send.position().orElseThrow().log().equals(partition(observation)))
                 .filter(send -> send.ended() < index
-                        && !history.events().get(send.ended()).at().isAfter(seen.at()))
+                        && !history.events().get(send.ended()).at().isAfter(observation.at()))
                 .max((one, other) -> Long.compare(
                         one.position().orElseThrow().at(),
                         other.position().orElseThrow().at()));
     }
 
-    private static String partition(Event.PartitionSeen seen) {
-        return seen.topic() + "-" + seen.partition();
+    private static String partition(Event.PartitionSeen observation) {
+        return observation.topic() + "-" + observation.partition();
     }
 }

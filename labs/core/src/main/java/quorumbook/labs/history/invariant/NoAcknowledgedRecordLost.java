@@ -34,8 +34,8 @@ public record NoAcknowledgedRecordLost(String topic, int least) implements Invar
         List<Operation> acknowledged = records.acknowledged();
         List<Operation> lost = records.lost();
         if (!lost.isEmpty()) {
-            List<Integer> where = new ArrayList<>(Operations.ends(lost));
-            where.add(records.index());
+            List<Integer> eventIndices = new ArrayList<>(Operations.ends(lost));
+            eventIndices.add(records.index());
             return new Judgement.Broken(
                     Texts.of("all {0} acknowledged records in {1}", acknowledged.size(), topic),
                     Texts.of(
@@ -44,7 +44,7 @@ public record NoAcknowledgedRecordLost(String topic, int least) implements Invar
                             MinimumEvidence.summarize(lost.stream()
                                     .map(send -> send.request().toString())
                                     .toList())),
-                    where);
+                    eventIndices);
         }
         Optional<Operation> ambiguous = records.ambiguousSend();
         if (ambiguous.isPresent()) {

@@ -51,10 +51,11 @@ public record NoAcknowledgedWriteLost(String root, int least) implements Invaria
     private Judgement judge(TreeRead treeRead, Map<String, List<Operation>> writes) {
         int acknowledged = 0;
         List<String> lost = new ArrayList<>();
-        List<Integer> where = new ArrayList<>();
+        List<Integer> eventIndices = new ArrayList<>();
         for (Map.Entry<String, List<Operation>> each : writes.entrySet()) {
-            List<Operation> acknowledgedBeforeRead =
-                    each.getValue().stream().filter(treeRead::follows).toList();
+            List<Operation> acknowledgedBeforeRead = each.getValue().stream()
+                    .filter(treeRead::beganAfterAcknowledgementOf)
+                    .toList();
             acknowledged += acknowledgedBeforeRead.size();
             Optional<String> found = treeRead.data(each.getKey());
             boolean explained = acknowledgedBeforeRead.isEmpty()
@@ -66,18 +67,20 @@ public record NoAcknowledgedWriteLost(String root, int least) implements Invaria
                 lost.add(Texts.of(
                         "{0} was acknowledged, found: {1}",
                         last.request(), found.map(data -> "'" + data + "'").orElse("no such znode")));
-                where.addAll(List.of(last.ended(), treeRead.index()));
+                eventIndices.addAll(List.of(last.ended(), treeRead.index()));
             }
         }
         if (!lost.isEmpty()) {
             return new Judgement.Broken(
-                    Texts.of("every acknowledged write below {0}", root), MinimumEvidence.summarize(lost), where);
+                    Texts.of("every acknowledged write below {0}", root),
+                    MinimumEvidence.summarize(lost),
+                    eventIndices);
         }
-        int seen = acknowledged;
+        int acknowledgedTotal = acknowledged;
         return minimum(least)
-                .cannotTellIfBelow(seen)
-                .orElseGet(() ->
-                        new Judgement.Holds(Texts.of("all {0} acknowledged writes below {1} are there", seen, root)));
+                .cannotTellIfBelow(acknowledgedTotal)
+                .orElseGet(() -> new Judgement.Holds(
+                        Texts.of("all {0} acknowledged writes below {1} are there", acknowledgedTotal, root)));
     }
 
     /** The znode's data after the write, or empty if the write deleted the znode. */
@@ -116,7 +119,7 @@ public record NoAcknowledgedWriteLost(String root, int least) implements Invaria
                     .findFirst();
         }
 
-        boolean follows(Operation write) {
+        boolean beganAfterAcknowledgementOf(Operation write) {
             return write.isOk()
                     && write.ended() < index
                     && !history.events().get(write.ended()).at().isAfter(tree.at());

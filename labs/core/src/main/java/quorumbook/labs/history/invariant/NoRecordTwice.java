@@ -34,20 +34,21 @@ public record NoRecordTwice(String topic, int least) implements Invariant {
         if (lastRead.isEmpty()) {
             return new Judgement.CannotTell(Texts.of("nobody read {0} afterwards", topic));
         }
-        Map<Content, List<Operation>> sent = new LinkedHashMap<>();
+        Map<Content, List<Operation>> sendsByContent = new LinkedHashMap<>();
         lastRead.get()
                 .sends()
-                .forEach(send -> sent.computeIfAbsent(Content.of(send), content -> new ArrayList<>())
+                .forEach(send -> sendsByContent
+                        .computeIfAbsent(Content.of(send), content -> new ArrayList<>())
                         .add(send));
-        return judge(lastRead.get(), sent);
+        return judge(lastRead.get(), sendsByContent);
     }
 
-    private Judgement judge(SentRecords records, Map<Content, List<Operation>> sent) {
+    private Judgement judge(SentRecords records, Map<Content, List<Operation>> sendsByContent) {
         Map<Content, Integer> counts = records.counts();
         List<String> tooOften = new ArrayList<>();
-        List<Integer> where = new ArrayList<>();
+        List<Integer> eventIndices = new ArrayList<>();
         int checked = 0;
-        for (Map.Entry<Content, List<Operation>> each : sent.entrySet()) {
+        for (Map.Entry<Content, List<Operation>> each : sendsByContent.entrySet()) {
             int found = counts.getOrDefault(each.getKey(), 0);
             long allowed =
                     each.getValue().stream().filter(Operation::mayHaveHappened).count();
@@ -56,20 +57,20 @@ public record NoRecordTwice(String topic, int least) implements Invariant {
                 tooOften.add(Texts.of(
                         "{0} times, sent {1}: {2}",
                         found, allowed, each.getValue().get(0).request()));
-                each.getValue().forEach(send -> where.add(send.invoked()));
+                each.getValue().forEach(send -> eventIndices.add(send.invoked()));
             }
         }
         if (!tooOften.isEmpty()) {
-            where.add(records.index());
+            eventIndices.add(records.index());
             return new Judgement.Broken(
                     "no record more often than it was sent",
                     Texts.of("{0} are: {1}", tooOften.size(), MinimumEvidence.summarize(tooOften)),
-                    where);
+                    eventIndices);
         }
-        int seen = checked;
+        int checkedTotal = checked;
         return minimum(least)
-                .cannotTellIfBelow(seen)
+                .cannotTellIfBelow(checkedTotal)
                 .orElseGet(() -> new Judgement.Holds(
-                        Texts.of("none of {0} records is in {1} more often than sent", seen, topic)));
+                        Texts.of("none of {0} records is in {1} more often than sent", checkedTotal, topic)));
     }
 }

@@ -25,34 +25,34 @@ public record OffsetsOnlyGrow(String topic, int least) implements Invariant {
         return new MinimumEvidence(least, "offsets with an earlier one to compare with");
     }
 
-    private record OffsetKey(String whose, String partition) {}
+    private record OffsetKey(String owner, String partition) {}
 
     @Override
     public Judgement look(History history) {
         List<Event> events = history.events();
-        Map<OffsetKey, Integer> last = new HashMap<>();
+        Map<OffsetKey, Integer> lastIndexByKey = new HashMap<>();
         int compared = 0;
         for (int index = 0; index < events.size(); index++) {
-            if (!(events.get(index) instanceof Event.OffsetSeen now) || !isOfTopic(now.partition())) {
+            if (!(events.get(index) instanceof Event.OffsetSeen current) || !isOfTopic(current.partition())) {
                 continue;
             }
-            Integer earlier = last.put(new OffsetKey(now.whose(), now.partition()), index);
+            Integer earlier = lastIndexByKey.put(new OffsetKey(current.whose(), current.partition()), index);
             if (earlier == null) {
                 continue;
             }
             compared++;
             long before = ((Event.OffsetSeen) events.get(earlier)).offset();
-            if (now.offset() < before) {
+            if (current.offset() < before) {
                 return new Judgement.Broken(
                         Texts.of("no offset below {0} after that", before),
-                        Texts.of("{0} in {1} went back to {2}", now.whose(), now.partition(), now.offset()),
+                        Texts.of("{0} in {1} went back to {2}", current.whose(), current.partition(), current.offset()),
                         List.of(earlier, index));
             }
         }
-        int seen = compared;
+        int comparedTotal = compared;
         return minimum(least)
-                .cannotTellIfBelow(seen)
-                .orElseGet(() -> new Judgement.Holds(Texts.of("{0} offsets, none went back", seen)));
+                .cannotTellIfBelow(comparedTotal)
+                .orElseGet(() -> new Judgement.Holds(Texts.of("{0} offsets, none went back", comparedTotal)));
     }
 
     private boolean isOfTopic(String partition) {

@@ -37,20 +37,20 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
                 return broken.get();
             }
         }
-        return tracker.doubleHolding()
-                .or(() -> minimum(least).cannotTellIfBelow(tracker.everHeld.size()))
+        return tracker.findUnexplainedOverlap()
+                .or(() -> minimum(least).cannotTellIfBelow(tracker.allHolders.size()))
                 .orElseGet(() -> new Judgement.Holds(
-                        Texts.of("{0} clients held {1}, one at a time", tracker.everHeld.size(), resource)));
+                        Texts.of("{0} clients held {1}, one at a time", tracker.allHolders.size(), resource)));
     }
 
     /** Tracks which clients hold the resource, including clients that may not know yet that they have lost the resource. */
     private static final class HolderTracker {
         private final String resource;
-        private final Set<String> everHeld = new HashSet<>();
+        private final Set<String> allHolders = new HashSet<>();
         /** For each holder, the index of its {@link Event.Acquired}. */
         private final Map<String, Integer> holders = new HashMap<>();
         /** For each holder, the index of the event in which another client acquired too. That is a violation unless the holder was gone. */
-        private final Map<String, Integer> overtaken = new HashMap<>();
+        private final Map<String, Integer> overlapIndexByHolder = new HashMap<>();
 
         HolderTracker(String resource) {
             this.resource = resource;
@@ -61,37 +61,37 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
                 return acquire(acquired.client(), index);
             }
             if (event instanceof Event.Used used && used.resource().equals(resource)) {
-                return act(used.client(), "used", index);
+                return checkAction(used.client(), "used", index);
             }
             if (event instanceof Event.Released released && released.resource().equals(resource)) {
-                Optional<Judgement> broken = act(released.client(), "released", index);
+                Optional<Judgement> broken = checkAction(released.client(), "released", index);
                 holders.remove(released.client());
                 return broken;
             }
             if (event instanceof Event.Gone gone) {
                 holders.remove(gone.client());
-                overtaken.remove(gone.client());
+                overlapIndexByHolder.remove(gone.client());
             }
             return Optional.empty();
         }
 
         private Optional<Judgement> acquire(String client, int index) {
-            everHeld.add(client);
+            allHolders.add(client);
             holders.keySet().stream()
                     .filter(holder -> !holder.equals(client))
-                    .forEach(holder -> overtaken.putIfAbsent(holder, index));
+                    .forEach(holder -> overlapIndexByHolder.putIfAbsent(holder, index));
             holders.putIfAbsent(client, index);
-            return overtaken.containsKey(client) ? act(client, "acquired", index) : Optional.empty();
+            return overlapIndexByHolder.containsKey(client) ? checkAction(client, "acquired", index) : Optional.empty();
         }
 
-        private Optional<Judgement> act(String client, String what, int index) {
+        private Optional<Judgement> checkAction(String client, String action, int index) {
             Optional<String> other = holders.keySet().stream().findFirst();
-            if (overtaken.containsKey(client)) {
+            if (overlapIndexByHolder.containsKey(client)) {
                 return Optional.of(broken(
-                        Texts.of("{0} {1} it after another had acquired it", client, Texts.of(what)),
-                        List.of(overtaken.get(client), index)));
+                        Texts.of("{0} {1} it after another had acquired it", client, Texts.of(action)),
+                        List.of(overlapIndexByHolder.get(client), index)));
             }
-            boolean usedByNonHolder = what.equals("used") && !holders.containsKey(client) && other.isPresent();
+            boolean usedByNonHolder = action.equals("used") && !holders.containsKey(client) && other.isPresent();
             return usedByNonHolder
                     ? Optional.of(broken(
                             Texts.of("{0} used it while {1} held it", client, other.get()),
@@ -100,16 +100,16 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
         }
 
         /** Reports a violation if a client acquired the resource while it had a holder that was never reported as gone. */
-        Optional<Judgement> doubleHolding() {
-            return overtaken.entrySet().stream()
+        Optional<Judgement> findUnexplainedOverlap() {
+            return overlapIndexByHolder.entrySet().stream()
                     .findFirst()
                     .map(each -> broken(
                             Texts.of("{0} had not given it back when another acquired it", each.getKey()),
                             List.of(holders.get(each.getKey()), each.getValue())));
         }
 
-        private Judgement broken(String actual, List<Integer> where) {
-            return new Judgement.Broken(Texts.of("one holder of {0} at a time", resource), actual, where);
+        private Judgement broken(String actual, List<Integer> eventIndices) {
+            return new Judgement.Broken(Texts.of("one holder of {0} at a time", resource), actual, eventIndices);
         }
     }
 }

@@ -30,14 +30,14 @@ public record OneLeaderPerEpoch(String office, int least) implements Invariant {
     @Override
     public Judgement look(History history) {
         List<Event> events = history.events();
-        Map<Long, Integer> firstOf = new TreeMap<>();
-        int[] claims = IntStream.range(0, events.size())
+        Map<Long, Integer> firstIndexByEpoch = new TreeMap<>();
+        int[] leaderEventIndices = IntStream.range(0, events.size())
                 .filter(index -> events.get(index) instanceof Event.Led led
                         && led.office().equals(office))
                 .toArray();
-        for (int index : claims) {
+        for (int index : leaderEventIndices) {
             Event.Led led = (Event.Led) events.get(index);
-            int earlier = firstOf.computeIfAbsent(led.epoch(), epoch -> index);
+            int earlier = firstIndexByEpoch.computeIfAbsent(led.epoch(), epoch -> index);
             Event.Led first = (Event.Led) events.get(earlier);
             if (!first.server().equals(led.server())) {
                 return new Judgement.Broken(
@@ -47,8 +47,8 @@ public record OneLeaderPerEpoch(String office, int least) implements Invariant {
             }
         }
         return minimum(least)
-                .cannotTellIfBelow(firstOf.size())
+                .cannotTellIfBelow(firstIndexByEpoch.size())
                 .orElseGet(() -> new Judgement.Holds(
-                        Texts.of("one leader in each of the epochs {0}", String.valueOf(firstOf.keySet()))));
+                        Texts.of("one leader in each of the epochs {0}", String.valueOf(firstIndexByEpoch.keySet()))));
     }
 }

@@ -43,44 +43,44 @@ public record RecordsInOrder(String topic, int least) implements Invariant {
         if (lastRead.isEmpty()) {
             return new Judgement.CannotTell(Texts.of("nobody read {0} afterwards", topic));
         }
-        Map<Content, Event.LogEntry> first = new HashMap<>();
-        lastRead.get().log().entries().forEach(entry -> first.putIfAbsent(Content.of(entry), entry));
+        Map<Content, Event.LogEntry> firstEntryByContent = new HashMap<>();
+        lastRead.get().log().entries().forEach(entry -> firstEntryByContent.putIfAbsent(Content.of(entry), entry));
         Set<Content> ambiguous = ambiguous(lastRead.get().sends());
-        Map<ProducerPartition, StoredSend> last = new HashMap<>();
+        Map<ProducerPartition, StoredSend> lastSendByProducer = new HashMap<>();
         // Sends that were not acknowledged are compared too, but they do not count towards the minimum.
         Set<ProducerPartition> acknowledged = new HashSet<>();
         List<String> swapped = new ArrayList<>();
-        List<Integer> where = new ArrayList<>();
+        List<Integer> eventIndices = new ArrayList<>();
         int compared = 0;
         for (Operation send : lastRead.get().sends()) {
-            Event.LogEntry entry = first.get(Content.of(send));
+            Event.LogEntry entry = firstEntryByContent.get(Content.of(send));
             if (entry == null || ambiguous.contains(Content.of(send))) {
                 continue;
             }
             StoredSend stored = new StoredSend(send, entry.offset());
             ProducerPartition producerPartition = new ProducerPartition(send.client(), entry.partition());
-            StoredSend before = last.put(producerPartition, stored);
-            boolean isFirst = !send.isOk() || acknowledged.add(producerPartition);
-            compared += isFirst ? 0 : 1;
+            StoredSend before = lastSendByProducer.put(producerPartition, stored);
+            boolean isNotCounted = !send.isOk() || acknowledged.add(producerPartition);
+            compared += isNotCounted ? 0 : 1;
             if (before != null && before.offset() > stored.offset()) {
                 swapped.add(Texts.of(
                         "{0} at {1}, then {2} at {3}",
                         before.send().request(), before.offset(), send.request(), stored.offset()));
-                where.addAll(List.of(before.send().invoked(), send.invoked()));
+                eventIndices.addAll(List.of(before.send().invoked(), send.invoked()));
             }
         }
         if (!swapped.isEmpty()) {
-            where.add(lastRead.get().index());
+            eventIndices.add(lastRead.get().index());
             return new Judgement.Broken(
                     "the order in which each producer sent",
                     Texts.of("sent in this order: {0}", MinimumEvidence.summarize(swapped)),
-                    where);
+                    eventIndices);
         }
-        int seen = compared;
+        int comparedTotal = compared;
         return minimum(least)
-                .cannotTellIfBelow(seen)
-                .orElseGet(() -> new Judgement.Holds(
-                        Texts.of("{0} records lie in {1} behind those that were sent before them", seen, topic)));
+                .cannotTellIfBelow(comparedTotal)
+                .orElseGet(() -> new Judgement.Holds(Texts.of(
+                        "{0} records lie in {1} behind those that were sent before them", comparedTotal, topic)));
     }
 
     private static Set<Content> ambiguous(List<Operation> sends) {

@@ -66,12 +66,12 @@ public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log
     public List<Operation> lost() {
         Map<Content, Integer> found = counts();
         Map<Position, Content> contentByPosition = contentByPosition();
-        Map<Content, Integer> claimed = new LinkedHashMap<>();
+        Map<Content, Integer> acknowledgedCounts = new LinkedHashMap<>();
         List<Operation> lost = new ArrayList<>();
         for (Operation send : acknowledged()) {
             Content content = Content.of(send);
-            int before = claimed.merge(content, 1, Integer::sum);
-            if (before > found.getOrDefault(content, 0) || isDisplaced(send, contentByPosition)) {
+            int acknowledgedSoFar = acknowledgedCounts.merge(content, 1, Integer::sum);
+            if (acknowledgedSoFar > found.getOrDefault(content, 0) || isDisplaced(send, contentByPosition)) {
                 lost.add(send);
             }
         }

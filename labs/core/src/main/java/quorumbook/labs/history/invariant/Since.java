@@ -31,32 +31,33 @@ public record Since(String noted, Invariant invariant) implements Invariant {
         if (from.isEmpty()) {
             return new Judgement.CannotTell(Texts.of("'{0}' was never noted", noted));
         }
-        List<Integer> kept = kept(history.events(), from.getAsInt());
+        List<Integer> laterIndices = laterEventIndices(history.events(), from.getAsInt());
         History since = new History(
-                history.given(), kept.stream().map(history.events()::get).toList());
+                history.given(),
+                laterIndices.stream().map(history.events()::get).toList());
         Judgement judgement = invariant.judge(since);
         return judgement instanceof Judgement.Broken broken
                 ? new Judgement.Broken(
                         broken.expected(),
                         broken.actual(),
-                        broken.events().stream().map(kept::get).toList())
+                        broken.events().stream().map(laterIndices::get).toList())
                 : judgement;
     }
 
     /** The indices of the events after {@code from}, except for the ends of operations that began earlier. */
-    private static List<Integer> kept(List<Event> events, int from) {
-        Set<Long> before = new HashSet<>();
-        List<Integer> kept = new ArrayList<>();
+    private static List<Integer> laterEventIndices(List<Event> events, int from) {
+        Set<Long> earlierOperations = new HashSet<>();
+        List<Integer> laterIndices = new ArrayList<>();
         for (int index = 0; index < events.size(); index++) {
             Event event = events.get(index);
             if (index <= from) {
                 if (event instanceof Event.Invoked invoked) {
-                    before.add(invoked.operation());
+                    earlierOperations.add(invoked.operation());
                 }
-            } else if (!(event instanceof Event.Ended ended && before.contains(ended.operation()))) {
-                kept.add(index);
+            } else if (!(event instanceof Event.Ended ended && earlierOperations.contains(ended.operation()))) {
+                laterIndices.add(index);
             }
         }
-        return kept;
+        return laterIndices;
     }
 }

@@ -29,12 +29,12 @@ public record ZxidOnlyGrows(int least) implements Invariant {
 
     @Override
     public Judgement look(History history) {
-        List<Operation> known = Operations.of(history).all().stream()
+        List<Operation> operationsWithZxid = Operations.of(history).all().stream()
                 .filter(operation -> zxid(operation).isPresent())
                 .toList();
         int compared = 0;
-        for (Operation later : known) {
-            Optional<Operation> newest = newest(known, later);
+        for (Operation later : operationsWithZxid) {
+            Optional<Operation> newest = newest(operationsWithZxid, later);
             if (newest.isEmpty()) {
                 continue;
             }
@@ -47,19 +47,20 @@ public record ZxidOnlyGrows(int least) implements Invariant {
                         List.of(newest.get().ended(), later.ended()));
             }
         }
-        int seen = compared;
+        int comparedTotal = compared;
         return minimum(least)
-                .cannotTellIfBelow(seen)
-                .orElseGet(() -> new Judgement.Holds(Texts.of("{0} zxids, each as great as it must be", seen)));
+                .cannotTellIfBelow(comparedTotal)
+                .orElseGet(
+                        () -> new Judgement.Holds(Texts.of("{0} zxids, each as great as it must be", comparedTotal)));
     }
 
     /**
      * The operation with the highest zxid among those that ended before {@code later} began and that constrain its zxid. These are the
      * operations of the same client and, if {@code later} is a write, all writes.
      */
-    private static Optional<Operation> newest(List<Operation> known, Operation later) {
+    private static Optional<Operation> newest(List<Operation> operationsWithZxid, Operation later) {
         boolean write = later.request().writesTree();
-        return known.stream()
+        return operationsWithZxid.stream()
                 .filter(earlier -> earlier.precedes(later))
                 .filter(earlier -> earlier.client().equals(later.client())
                         || write && earlier.request().writesTree())
