@@ -24,7 +24,7 @@ public final class AtomicFiles {
 
     /** Writes the file with the default permissions, because other software that the course uses may read it as a different user. */
     public static Path write(Path file, byte[] bytes) throws IOException {
-        return replace(file, draft(file), bytes, StandardOpenOption.CREATE_NEW);
+        return replace(file, temporarySibling(file), bytes, StandardOpenOption.CREATE_NEW);
     }
 
     /** Syncs the content to disk first, so that the file has either the old or the new content even after a power failure. */
@@ -33,7 +33,7 @@ public final class AtomicFiles {
     }
 
     public static Path writeDurably(Path file, byte[] bytes) throws IOException {
-        return replace(file, draft(file), bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+        return replace(file, temporarySibling(file), bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
     }
 
     /** Writes the file so that only its owner can read it: on POSIX systems it gets mode 0600, like all temporary files of the JDK. */
@@ -50,16 +50,16 @@ public final class AtomicFiles {
         }
     }
 
-    private static Path replace(Path file, Path draft, byte[] bytes, OpenOption... options) throws IOException {
+    private static Path replace(Path file, Path temporaryFile, byte[] bytes, OpenOption... options) throws IOException {
         try {
-            Files.write(draft, bytes, options);
-            return Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.write(temporaryFile, bytes, options);
+            return Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(draft);
+            Files.deleteIfExists(temporaryFile);
         }
     }
 
-    private static Path draft(Path file) throws IOException {
+    private static Path temporarySibling(Path file) throws IOException {
         createParent(file);
         return file.resolveSibling("." + UUID.randomUUID() + ".draft");
     }

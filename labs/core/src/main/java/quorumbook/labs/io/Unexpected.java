@@ -14,9 +14,9 @@ public final class Unexpected {
     /** The system property with the path of the log. */
     public static final String LOG_PROPERTY = "quorumbook.log";
 
-    private static final Set<List<StackTraceElement>> SEEN_IN_POLLS = ConcurrentHashMap.newKeySet();
+    private static final Set<List<StackTraceElement>> LOGGED_POLL_TRACES = ConcurrentHashMap.newKeySet();
 
-    private static final Set<List<StackTraceElement>> SEEN_IN_RESULTS = ConcurrentHashMap.newKeySet();
+    private static final Set<List<StackTraceElement>> ANNOUNCED_TRACES = ConcurrentHashMap.newKeySet();
     private static final String LOG_NAME = "workbook.log";
 
     private static volatile Consumer<String> console = message -> {};
@@ -53,7 +53,7 @@ public final class Unexpected {
      * people, who must not see this machine's paths. The full path is printed on the console, once for each distinct stack trace.
      */
     public static String logNameFor(Throwable failure) {
-        if (SEEN_IN_RESULTS.add(List.of(failure.getStackTrace()))) {
+        if (ANNOUNCED_TRACES.add(List.of(failure.getStackTrace()))) {
             console.accept(Texts.of("The stack trace of an internal error is in {0}.", logFile()));
         }
         return LOG_NAME;
@@ -64,8 +64,8 @@ public final class Unexpected {
     }
 
     /** Logs at a level that {@code QUORUMBOOK_LOG} cannot turn off. */
-    public static void log(String what, Throwable failure) {
-        LoggerFactory.getLogger(Unexpected.class).error(what, failure);
+    public static void log(String description, Throwable failure) {
+        LoggerFactory.getLogger(Unexpected.class).error(description, failure);
     }
 
     /**
@@ -87,13 +87,13 @@ public final class Unexpected {
      * Logs the failure of a polling query, usually at debug level, because such a query fails whenever the servers are down. An unchecked
      * exception of the JDK is unexpected, and is logged as an error, but only once per stack trace so that it does not fill the log.
      */
-    public static void logFailedPoll(String what, Exception failure) {
+    public static void logFailedPoll(String description, Exception failure) {
         if (failure instanceof RuntimeException
                 && failure.getClass().getName().startsWith("java.")
-                && SEEN_IN_POLLS.add(List.of(failure.getStackTrace()))) {
-            log(what, failure);
+                && LOGGED_POLL_TRACES.add(List.of(failure.getStackTrace()))) {
+            log(description, failure);
         } else {
-            LoggerFactory.getLogger(Unexpected.class).debug(what, failure);
+            LoggerFactory.getLogger(Unexpected.class).debug(description, failure);
         }
     }
 }
