@@ -51,12 +51,12 @@ public record AnswerType<T>(
         return new AnswerType<>(form, example, parser, choices, regex);
     }
 
-    private AnswerType<T> among(List<String> possible) {
+    private AnswerType<T> withChoices(List<String> possible) {
         return new AnswerType<>(form, example, parser, possible, pattern);
     }
 
     /** Fills in the given values, and removes the choices that name a server that is not in the cluster. */
-    AnswerType<T> in(Given given, List<String> servers) {
+    AnswerType<T> resolvedFor(Given given, List<String> servers) {
         List<String> possible = choices.stream()
                 .filter(choice -> !choice.matches("(zk|kafka)\\d") || servers.contains(choice))
                 .toList();
@@ -103,7 +103,7 @@ public record AnswerType<T>(
                     .ifPresent(meaning -> spellings.putIfAbsent(meaning, word));
         }
         return of(form, example, answer -> Optional.ofNullable(words.get(answer)))
-                .among(List.copyOf(spellings.values()));
+                .withChoices(List.copyOf(spellings.values()));
     }
 
     /** One of these lower-case words. The first is the example. */
@@ -112,7 +112,7 @@ public record AnswerType<T>(
                         Message.of("one of {0}", List.of(words)),
                         words[0],
                         answer -> Optional.of(answer).filter(List.of(words)::contains))
-                .among(List.of(words));
+                .withChoices(List.of(words));
     }
 
     /** A non-negative whole number. "none" is parsed as 0. */
@@ -148,7 +148,7 @@ public record AnswerType<T>(
                                 : match(SERVER, answer)
                                         .flatMap(server ->
                                                 Optional.of(Optional.of(NodeId.zk(Integer.parseInt(server.group(1)))))))
-                .among(Stream.concat(servers("zk"), Stream.of("none")).toList());
+                .withChoices(Stream.concat(servers("zk"), Stream.of("none")).toList());
     }
 
     /** A broker's number. */
@@ -157,7 +157,7 @@ public record AnswerType<T>(
                         "a broker such as kafka1",
                         "kafka1",
                         answer -> match(BROKER, answer).map(broker -> Integer.valueOf(broker.group(1))))
-                .among(servers("kafka").toList());
+                .withChoices(servers("kafka").toList());
     }
 
     private static Stream<String> servers(String kind) {

@@ -30,11 +30,11 @@ public final class Application implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(7);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
-    private static final Duration RETRY = Duration.ofMillis(300);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
 
     private final Client client;
     private final ApplicationLog log = new ApplicationLog();
-    private final ScheduledExecutorService thread =
+    private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-application"));
     private volatile boolean running = true;
 
@@ -61,7 +61,7 @@ public final class Application implements AutoCloseable {
         Application application = new Application(client);
         bench.runInBackground(application);
         application.awaitRound();
-        ScheduledFuture<?> unused = application.thread.scheduleWithFixedDelay(
+        ScheduledFuture<?> unused = application.executor.scheduleWithFixedDelay(
                 application::round, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -102,7 +102,7 @@ public final class Application implements AutoCloseable {
      * @throws Trouble if the servers do not answer, which makes a check unknown
      */
     public void awaitRound() throws InterruptedException {
-        if (!Eventually.look(TIMEOUT, RETRY, () -> onApplicationThread(this::round), Boolean::booleanValue)
+        if (!Eventually.look(TIMEOUT, RETRY_INTERVAL, () -> onApplicationThread(this::round), Boolean::booleanValue)
                 .satisfied()) {
             throw new Trouble("The servers do not answer the application. /logs app shows its errors.");
         }
@@ -110,7 +110,7 @@ public final class Application implements AutoCloseable {
 
     /** Schedules an extra round, and returns without waiting for it. */
     public void requestRound() {
-        thread.execute(this::round);
+        executor.execute(this::round);
     }
 
     /** Reads the client's state between two rounds. */
@@ -134,7 +134,7 @@ public final class Application implements AutoCloseable {
 
     private <T> T onApplicationThread(Callable<T> task) throws InterruptedException {
         try {
-            return thread.submit(task).get();
+            return executor.submit(task).get();
         } catch (ExecutionException e) {
             throw new Trouble(Message.of("The lab's application has failed: {0}", Cause.of(e)), e);
         }
@@ -142,14 +142,14 @@ public final class Application implements AutoCloseable {
 
     @Override
     public void close() {
-        for (Runnable waiting : thread.shutdownNow()) {
+        for (Runnable waiting : executor.shutdownNow()) {
             ((Future<?>) waiting).cancel(false);
         }
         // If the exercise's set-up is cancelled, this method runs on an interrupted thread. Clear the flag so that
         // awaitTermination waits.
         boolean interrupted = Thread.interrupted();
         try {
-            if (thread.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            if (executor.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 client.disconnect();
             }
         } catch (InterruptedException e) {

@@ -15,7 +15,7 @@ import quorumbook.labs.probe.GroupStatus;
  * writing records, until the partitions have moved. These cases spend most of their time waiting, so use {@link Search#startedEarly}.
  */
 public final class BusyMember {
-    static final String ALL_SHARED = "the running members share all partitions";
+    static final String EXPECT_ALL_PARTITIONS_ASSIGNED = "the running members share all partitions";
 
     private static final Duration SLOW_REQUEST = Duration.ofMillis(500);
 
@@ -58,7 +58,7 @@ public final class BusyMember {
     private final ReportingGroup records;
     private final WorkerGroup group;
     private final Repeats repeats;
-    private final Worker first;
+    private final Worker firstMember;
     private volatile Duration recordTime = Duration.ZERO;
     private volatile long slowUntil = System.nanoTime();
     private volatile long nextSlowCommit = System.nanoTime();
@@ -69,7 +69,7 @@ public final class BusyMember {
         this.records = records;
         this.group = records.group();
         this.repeats = repeats;
-        this.first = records.first();
+        this.firstMember = records.first();
         records.slowDownFirst(() -> delay(recordTime));
         if (repeats == Repeats.NONE) {
             records.forbidRepeatsOfLaterRecords();
@@ -77,7 +77,7 @@ public final class BusyMember {
             records.allowRepeatsByANewOwner();
         }
         records.fillBacklog(1);
-        first.start(records.call(first, "a"));
+        firstMember.start(records.call(firstMember, "a"));
         records.awaitDone(() -> false);
     }
 
@@ -88,7 +88,7 @@ public final class BusyMember {
      * @param longestRecord the longest time that the task allows for processing one record
      */
     public void loseAndRegainPartitions(Slow slow, Duration longestRecord) throws Exception {
-        List<String> ofFirst = group.memberIds();
+        List<String> firstMemberIds = group.memberIds();
         Worker second = group.member("member 2").prepare();
         if (slow == Slow.COMMITS) {
             delayCommits();
@@ -107,7 +107,7 @@ public final class BusyMember {
                 "member 2 is killed, so its partitions return to member 1", () -> group.crash(second, member -> false));
         slowDown(slow, longestRecord);
         records.fillBacklog(2);
-        group.evict(second, member -> !ofFirst.contains(member.id()));
+        group.evict(second, member -> !firstMemberIds.contains(member.id()));
         awaitOwners(1);
         run.bench().patience().pause(FIRST_FETCH, "member 1 fetches from its new partitions");
         catchUp();
@@ -120,13 +120,13 @@ public final class BusyMember {
      */
     public void finishRebalanceDuringABatch() throws Exception {
         records.judgeOnlyCommits();
-        group.evict(first, member -> false);
+        group.evict(firstMember, member -> false);
         Worker second = group.member("member 2").prepare();
         endRebalancesDuringARecord();
         // A cooperative rebalance has two rounds.
         slowUntil = System.nanoTime() + MAX_SLOW_TIME.multipliedBy(2).toNanos();
         run.faultStep("{0} starts", () -> second.start(records.call(second, "b")), second.name());
-        Recovery.attempt(run, first, () -> {
+        Recovery.attempt(run, firstMember, () -> {
             awaitOwners(2);
             catchUp();
         });
@@ -141,7 +141,7 @@ public final class BusyMember {
                 delay(SLOW_REQUEST);
             }
         });
-        first.link(NodeId.kafka(1)).meanwhile(RequestKind.SYNC_GROUP, "", () -> {
+        firstMember.link(NodeId.kafka(1)).meanwhile(RequestKind.SYNC_GROUP, "", () -> {
             delay(SEVERAL_BATCHES);
             awaitsRecord.set(true);
             delayWhile(SEVERAL_BATCHES, awaitsRecord::get);
@@ -160,13 +160,13 @@ public final class BusyMember {
     }
 
     private void delayCommits() {
-        first.link(NodeId.kafka(1)).meanwhile(RequestKind.JOIN_GROUP, "", () -> delay(SLOW_REQUEST));
+        firstMember.link(NodeId.kafka(1)).meanwhile(RequestKind.JOIN_GROUP, "", () -> delay(SLOW_REQUEST));
         Trial.Action hold = () -> {
             delay(SLOW_REQUEST);
             nextSlowCommit = System.nanoTime() + BETWEEN_SLOW_COMMITS.toNanos();
         };
         run.disturbAlways(
-                first,
+                firstMember,
                 Disturbance.change("the next commit takes {0} ms to reach the broker", hold, SLOW_REQUEST.toMillis())
                         .beforeRequest()
                         .on(RequestKind.OFFSET_COMMIT)
@@ -204,7 +204,7 @@ public final class BusyMember {
                 owned -> owned.size() == members
                         && owned.stream().noneMatch(List::isEmpty)
                         && owned.stream().mapToInt(List::size).sum() == records.partitions(),
-                ALL_SHARED,
+                EXPECT_ALL_PARTITIONS_ASSIGNED,
                 "the members own {0}");
     }
 

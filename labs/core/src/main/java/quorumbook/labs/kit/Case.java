@@ -174,16 +174,16 @@ public final class Case extends Trial {
             Object... arguments)
             throws Exception {
         Patience patience = bench().patience();
-        Eventually.Sight<T> seen = poll(patience, timeout, value, condition);
-        if (seen.failure().isPresent()) {
-            throw seen.failure().get();
+        Eventually.Sight<T> pollResult = poll(patience, timeout, value, condition);
+        if (pollResult.failure().isPresent()) {
+            throw pollResult.failure().get();
         }
-        if (!seen.satisfied()) {
-            Object[] all =
-                    Stream.concat(Stream.of(seen.value()), Stream.of(arguments)).toArray();
+        if (!pollResult.satisfied()) {
+            Object[] all = Stream.concat(Stream.of(pollResult.value()), Stream.of(arguments))
+                    .toArray();
             violated(Sentence.of(expected, all), Sentence.of(actual, all), Optional.of(patience.waited()));
         }
-        return seen.value();
+        return pollResult.value();
     }
 
     void violated(Sentence expected, Sentence actual, Optional<Waited> timeout) {
@@ -236,9 +236,9 @@ public final class Case extends Trial {
 
     @Override
     public String unique(String name) {
-        String own = super.unique(name);
-        runtime.addName(own);
-        return own;
+        String uniqueName = super.unique(name);
+        runtime.addName(uniqueName);
+        return uniqueName;
     }
 
     /** Declared here because the released API lists it as a member of this class. */

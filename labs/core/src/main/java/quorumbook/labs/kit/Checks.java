@@ -89,7 +89,7 @@ public final class Checks {
         return evidence -> {
             for (String phase : phases) {
                 if (completes(phase).verdict(evidence) instanceof Verdict.Fail) {
-                    return Phases.endedIn(phase);
+                    return Phases.skippedBecauseEndedIn(phase);
                 }
             }
             return completes(phases).judge(evidence);

@@ -16,9 +16,9 @@ import quorumbook.labs.search.Commit;
  * offset; see {@link #valueAt}.
  */
 final class CommitRules {
-    static final String NOT_PAST = "no offset is committed past an unprocessed record";
-    static final String NOT_BACK = "no committed offset moves back";
-    static final String NOT_TWICE = "no record is processed twice";
+    static final String NO_COMMIT_PAST_UNPROCESSED = "no offset is committed past an unprocessed record";
+    static final String NO_COMMIT_MOVES_BACK = "no committed offset moves back";
+    static final String NO_RECORD_PROCESSED_TWICE = "no record is processed twice";
 
     record Violation(Sentence expected, Sentence actual) {
         static Optional<Violation> of(String expected, String actual, Object... arguments) {
@@ -37,13 +37,14 @@ final class CommitRules {
      *
      * @param firstUnprocessed for each partition, the offset of the first unprocessed record, read after the requests were recorded
      */
-    static Optional<Violation> pastUnprocessed(List<Event.Requested> requests, List<Integer> firstUnprocessed) {
+    static Optional<Violation> findCommitPastUnprocessed(
+            List<Event.Requested> requests, List<Integer> firstUnprocessed) {
         return commits(requests).stream()
                 .filter(commit -> commit.partition() < firstUnprocessed.size()
                         && commit.offset() > firstUnprocessed.get(commit.partition()))
                 .findFirst()
                 .flatMap(commit -> Violation.of(
-                        NOT_PAST,
+                        NO_COMMIT_PAST_UNPROCESSED,
                         "{0} committed offset {1} of partition {2}, although {3} was not processed",
                         commit.worker(),
                         commit.offset(),
@@ -51,14 +52,14 @@ final class CommitRules {
                         valueAt(commit.partition(), firstUnprocessed.get(commit.partition()))));
     }
 
-    static Optional<Violation> movedBack(List<Event.Requested> requests, Predicate<String> mayRepeat) {
+    static Optional<Violation> findBackwardCommit(List<Event.Requested> requests, Predicate<String> mayRepeat) {
         Map<Integer, Long> committed = new HashMap<>();
         for (Commit commit : commits(requests)) {
             long before = committed.getOrDefault(commit.partition(), 0L);
             String last = valueAt(commit.partition(), before - 1);
             if (commit.offset() < before && !mayRepeat.test(last)) {
                 return Violation.of(
-                        NOT_BACK,
+                        NO_COMMIT_MOVES_BACK,
                         "{0} moved the offset of partition {1} from {2} back to {3}, so the next owner would repeat {4}",
                         commit.worker(),
                         commit.partition(),
@@ -76,11 +77,12 @@ final class CommitRules {
      *
      * @param mayRepeat selects the values that another member may process again
      */
-    static Optional<Violation> repeated(List<Event.Reported> reports, Predicate<String> mayRepeat) {
+    static Optional<Violation> findRepeatedRecord(List<Event.Reported> reports, Predicate<String> mayRepeat) {
         Set<List<String>> seen = new HashSet<>();
         for (Event.Reported report : reports) {
             if (!seen.add(List.of(report.value(), mayRepeat.test(report.value()) ? report.worker() : ""))) {
-                return Violation.of(NOT_TWICE, "{0} processed {1} again", report.worker(), report.value());
+                return Violation.of(
+                        NO_RECORD_PROCESSED_TWICE, "{0} processed {1} again", report.worker(), report.value());
             }
         }
         return Optional.empty();

@@ -12,13 +12,13 @@ public final class CommonJvm {
     static final String KEEPS_RUNNING = "the JVM keeps running";
 
     private final Case run;
-    private final Worker lab;
+    private final Worker exerciseWorker;
 
     public CommonJvm(Case run) throws NotRunnableException, InterruptedException {
         this.run = run;
         run.runtime().useOneJvm();
         // This worker also keeps the JVM alive between a killed worker and its successor.
-        this.lab = run.worker("lab").prepare();
+        this.exerciseWorker = run.worker("lab").prepare();
     }
 
     /**
@@ -26,7 +26,7 @@ public final class CommonJvm {
      * nothing. If the program has terminated the JVM, the case fails.
      */
     public synchronized String evaluate(Call call) throws NotRunnableException, InterruptedException {
-        Event.Called called = lab.start(call).driver().awaitUnrecorded();
+        Event.Called called = exerciseWorker.start(call).driver().awaitUnrecorded();
         run.expect(called.end() != Event.CallEnd.EXITED, KEEPS_RUNNING, "the JVM {0}", called.value());
         if (called.end() != Event.CallEnd.RETURNED) {
             throw new ClusterException(Message.of(

@@ -147,7 +147,7 @@ public final class ConcurrentCalls<I> {
         private final Call call;
         private final long start;
         private final List<Worker> workers = new ArrayList<>();
-        private Supplier<Optional<Event.Called>> ending = Optional::empty;
+        private Supplier<Optional<Event.Called>> endEvent = Optional::empty;
         private Optional<String> result = Optional.empty();
         private long end = Operation.NEVER;
 
@@ -177,10 +177,10 @@ public final class ConcurrentCalls<I> {
         }
 
         private Started send(Worker worker) throws NotRunnableException, InterruptedException {
-            Supplier<Optional<Event.Called>> ofThisCall =
+            Supplier<Optional<Event.Called>> endOfThisCall =
                     worker.start(call).driver().endOfCurrentCall();
             synchronized (calls) {
-                ending = ofThisCall;
+                endEvent = endOfThisCall;
             }
             return this;
         }
@@ -194,7 +194,7 @@ public final class ConcurrentCalls<I> {
             synchronized (calls) {
                 collectResults();
                 workers.add(worker);
-                ending = Optional::empty;
+                endEvent = Optional::empty;
                 result = Optional.empty();
                 end = Operation.NEVER;
                 isAwaited = false;
@@ -224,7 +224,7 @@ public final class ConcurrentCalls<I> {
         public void abandon() {
             synchronized (calls) {
                 collectResult();
-                ending = Optional::empty;
+                endEvent = Optional::empty;
             }
         }
 
@@ -257,19 +257,19 @@ public final class ConcurrentCalls<I> {
 
         private boolean hasEnded() {
             synchronized (calls) {
-                return result.isPresent() || ending.get().isPresent();
+                return result.isPresent() || endEvent.get().isPresent();
             }
         }
 
         private void collectResult() {
             if (result.isEmpty()) {
-                ending.get()
+                endEvent.get()
                         .filter(called -> called.end() == Event.CallEnd.RETURNED)
-                        .ifPresent(this::returned);
+                        .ifPresent(this::recordReturn);
             }
         }
 
-        private void returned(Event.Called called) {
+        private void recordReturn(Event.Called called) {
             result = Optional.of(called.value());
             end = clock++;
             if (!isAwaited) {

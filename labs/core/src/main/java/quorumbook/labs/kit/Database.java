@@ -20,19 +20,19 @@ import quorumbook.labs.program.Report;
  * workers' {@link CommonJvm}, never in Quorumbook's JVM. Killing a worker rolls back its open transactions.
  */
 public final class Database {
-    private static final String AGENT = "quorumbook.agent.GivenDatabase.";
-    private static final Pattern STEP = Pattern.compile("sql (begins|returns|throws) (\\d+)");
+    private static final String AGENT_CLASS_PREFIX = "quorumbook.agent.GivenDatabase.";
+    private static final Pattern STATEMENT_REPORT = Pattern.compile("sql (begins|returns|throws) (\\d+)");
 
     /** A statement that runs this long counts as blocked. A statement that waits for no lock takes a few milliseconds. */
-    private static final Duration BLOCKED = Duration.ofMillis(400);
+    private static final Duration BLOCKED_AFTER = Duration.ofMillis(400);
 
     private final Case run;
     private final CommonJvm jvm;
     private final String name;
-    private final Map<String, Running> running = new ConcurrentHashMap<>();
+    private final Map<String, RunningStatement> running = new ConcurrentHashMap<>();
     private final Map<Worker, Halt> paused = new ConcurrentHashMap<>();
 
-    private record Running(Worker worker, ReplyHandler handler, long since) {}
+    private record RunningStatement(Worker worker, ReplyHandler handler, long startNanos) {}
 
     /** @param script creates and fills the tables */
     public Database(Case run, String script) throws NotRunnableException, InterruptedException {
@@ -40,7 +40,7 @@ public final class Database {
         this.jvm = new CommonJvm(run);
         this.name = run.unique("database");
         run.closeAtEnd(() -> paused.values().forEach(Halt::goOn));
-        jvm.evaluate(Call.of(AGENT + "create", name, script));
+        jvm.evaluate(Call.of(AGENT_CLASS_PREFIX + "create", name, script));
     }
 
     /**
@@ -49,7 +49,7 @@ public final class Database {
      */
     public Call dataSourceFor(Worker worker) {
         worker.onReport(report -> receive(worker, report));
-        return Call.of(AGENT + "dataSource", name);
+        return Call.of(AGENT_CLASS_PREFIX + "dataSource", name);
     }
 
     /** Whether the request is a database statement rather than a Kafka request. Use it with {@link Disturbance#where}. */
@@ -59,7 +59,7 @@ public final class Database {
 
     /** Runs a query on the committed data. Returns the first column of the rows, joined with commas, or the database's error. */
     public String query(String sql) throws NotRunnableException, InterruptedException {
-        return jvm.evaluate(Call.of(AGENT + "query", name, sql));
+        return jvm.evaluate(Call.of(AGENT_CLASS_PREFIX + "query", name, sql));
     }
 
     /** Pauses the worker before its next statement, which may be the statement that is being disturbed. The worker keeps its locks. */
@@ -75,24 +75,26 @@ public final class Database {
     /** Whether one of the worker's statements has been running for 400 ms, so that it is probably waiting for a lock. */
     public boolean isBlocked(Worker worker) {
         return running.values().stream()
-                .anyMatch(each -> each.worker.equals(worker) && System.nanoTime() - each.since > BLOCKED.toNanos());
+                .anyMatch(each ->
+                        each.worker.equals(worker) && System.nanoTime() - each.startNanos > BLOCKED_AFTER.toNanos());
     }
 
     private void receive(Worker worker, Report report) {
-        Matcher step = STEP.matcher(report.what());
-        if (!step.matches()) {
+        Matcher statementReport = STATEMENT_REPORT.matcher(report.what());
+        if (!statementReport.matches()) {
             return;
         }
-        if (step.group(1).equals("begins")) {
+        if (statementReport.group(1).equals("begins")) {
             ReplyHandler handler = run.runtime()
                     .trafficOf(worker.name())
                     .request(asRequest(report.value()))
                     .orElseThrow(() -> new IllegalStateException("An embedded database has no connection to lose."));
             Optional.ofNullable(paused.get(worker)).ifPresent(Halt::standStill);
-            running.put(step.group(2), new Running(worker, handler, System.nanoTime()));
+            running.put(statementReport.group(2), new RunningStatement(worker, handler, System.nanoTime()));
         } else {
-            Reply reply = new Reply(step.group(1).equals("returns"), report.value());
-            Optional.ofNullable(running.remove(step.group(2))).ifPresent(ended -> ended.handler.passes(reply));
+            Reply reply = new Reply(statementReport.group(1).equals("returns"), report.value());
+            Optional.ofNullable(running.remove(statementReport.group(2)))
+                    .ifPresent(ended -> ended.handler.passes(reply));
         }
     }
 

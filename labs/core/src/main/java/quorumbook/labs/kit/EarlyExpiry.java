@@ -16,7 +16,7 @@ import quorumbook.labs.workload.TreeWalk;
  * reconnects, so a server is available for its recovery. In {@link ZooKeeperFaults}, the server stays unreachable.
  */
 public final class EarlyExpiry {
-    private static final String END = "the server ends the old session, and deletes its znode";
+    private static final String END_DESCRIPTION = "the server ends the old session, and deletes its znode";
 
     /** How long to wait for a request after the expiry. A program need not open a new session, or may open it only after a pause. */
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(3);
@@ -25,7 +25,7 @@ public final class EarlyExpiry {
     private final Worker worker;
     private final ClientLink link;
     private final List<Handshake> sessions;
-    private volatile boolean ended;
+    private volatile boolean endedOnServer;
 
     private EarlyExpiry(Case run, Worker worker, List<Handshake> sessions) {
         this.run = run;
@@ -58,7 +58,9 @@ public final class EarlyExpiry {
     }
 
     private void inject() throws Exception {
-        run.disturb(worker, Disturbance.change(END, this::end).where(request -> hasGivenUp()));
+        run.disturb(
+                worker,
+                Disturbance.change(END_DESCRIPTION, this::endSessionsOnServer).where(request -> hasReceivedExpired()));
         run.faultStep(
                 "{0} gives up reconnecting; the server keeps its session",
                 () -> run.during(new Fault.ClientsCut(link), () -> sessions.forEach(link::abandon)), worker.name());
@@ -67,24 +69,24 @@ public final class EarlyExpiry {
                 .patience()
                 .quiet(
                         RECOVERY_TIME,
-                        () -> (hasGivenUp() && link.requests() > requests)
+                        () -> (hasReceivedExpired() && link.requests() > requests)
                                 || worker.failure().isPresent());
         Idle.await(link);
         run.stopDisturbing();
-        if (!ended) {
-            run.faultStep(END, this::end);
+        if (!endedOnServer) {
+            run.faultStep(END_DESCRIPTION, this::endSessionsOnServer);
         }
     }
 
-    private boolean hasGivenUp() {
+    private boolean hasReceivedExpired() {
         return link.handshakes().stream()
                 .anyMatch(each -> sessions.stream().anyMatch(old -> each.isExpiryOf(old.granted())));
     }
 
-    private void end() throws InterruptedException {
+    private void endSessionsOnServer() throws InterruptedException {
         for (Handshake session : sessions) {
             SessionExpirer.endIfAlive(run.cluster(), session);
         }
-        ended = true;
+        endedOnServer = true;
     }
 }

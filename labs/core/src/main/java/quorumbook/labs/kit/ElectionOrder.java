@@ -18,7 +18,7 @@ import quorumbook.labs.observe.ElectionLog;
  * lines about completed elections exist.
  */
 public final class ElectionOrder {
-    private static final Note<List<String>> LOGGED = Note.words("elections completed so far", " ");
+    private static final Note<List<String>> LOGGED_ELECTIONS = Note.words("elections completed so far", " ");
 
     private ElectionOrder() {}
 
@@ -29,7 +29,7 @@ public final class ElectionOrder {
             ElectionLog.ends(bench.cluster().serverLog(server.id()), Instant.now())
                     .forEach(end -> ids.add(lineId(server.id(), end)));
         }
-        bench.journal().note(at -> LOGGED.event(at, ids));
+        bench.journal().note(at -> LOGGED_ELECTIONS.event(at, ids));
     }
 
     /**
@@ -40,7 +40,7 @@ public final class ElectionOrder {
     public static boolean wasBefore(Evidence evidence, NodeId server, Event logged, Event action) {
         return evidence.whole()
                 .before(action)
-                .find(LOGGED)
+                .find(LOGGED_ELECTIONS)
                 .map(ids -> ids.contains(lineId(server, logged.at())))
                 // Histories written up to version 1.10.0 lack this note. Comparing times keeps their verdicts
                 // unchanged.

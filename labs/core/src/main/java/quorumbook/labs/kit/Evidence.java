@@ -19,14 +19,14 @@ import quorumbook.labs.history.Note;
  * note is missing, a method that does not return an {@code Optional} ends the check with the verdict unknown.
  */
 public final class Evidence {
-    private final History whole;
+    private final History wholeHistory;
     private final int from;
     private final History part;
 
-    private Evidence(History whole, int from, int to) {
-        this.whole = whole;
+    private Evidence(History wholeHistory, int from, int to) {
+        this.wholeHistory = wholeHistory;
         this.from = from;
-        this.part = whole.part(from, to);
+        this.part = wholeHistory.part(from, to);
     }
 
     public static Evidence of(History history) {
@@ -34,7 +34,7 @@ public final class Evidence {
     }
 
     public Evidence whole() {
-        return of(whole);
+        return of(wholeHistory);
     }
 
     /** The events of this part. */
@@ -43,17 +43,17 @@ public final class Evidence {
     }
 
     public Given given() {
-        return whole.given();
+        return wholeHistory.given();
     }
 
     /** The given value of that name. */
     public String given(String name) {
-        return whole.given().value(name);
+        return wholeHistory.given().value(name);
     }
 
     /** The events of this part from index {@code begin}, inclusive, to {@code end}, exclusive. */
     public Evidence part(int begin, int end) {
-        return new Evidence(whole, from + begin, from + end);
+        return new Evidence(wholeHistory, from + begin, from + end);
     }
 
     /** The events that the last {@code /check} recorded. The whole evidence also includes the attempt's earlier trials. */
@@ -98,7 +98,7 @@ public final class Evidence {
      * ended before the phase, and as unknown if a fault in it has no proof. Call it before you read the phase's observations.
      */
     public Evidence phase(String name) {
-        return Phases.completed(lastTrial(), name);
+        return Phases.requireCompleted(lastTrial(), name);
     }
 
     /** The events of that type, in order. */

@@ -122,7 +122,7 @@ public abstract class Exercise implements Lab {
     /** A step that the exercise performs on a {@link Bench}, a {@link Trial} or a similar object. */
     @FunctionalInterface
     public interface Step<T> {
-        void run(T on) throws Exception;
+        void run(T target) throws Exception;
     }
 
     /** Reads the state in which the learner has left the cluster. */
@@ -158,8 +158,8 @@ public abstract class Exercise implements Lab {
          *
          * @param needed the actions on servers that the exercise needs; it does not start on a runtime that lacks one of them
          */
-        public Builder on(ClusterSpec shape, Capability... needed) {
-            cluster = shape;
+        public Builder on(ClusterSpec spec, Capability... needed) {
+            cluster = spec;
             demands = Set.of(needed);
             return this;
         }
@@ -174,9 +174,9 @@ public abstract class Exercise implements Lab {
         }
 
         /** Makes this program exercise one stage of a multi-stage project. The project must list this exercise's id. */
-        public Builder stageOf(Project whole) {
-            whole.headlinesAt(id).forEach(program.headlines::putIfAbsent);
-            program.project = Optional.of(whole);
+        public Builder stageOf(Project project) {
+            project.headlinesAt(id).forEach(program.headlines::putIfAbsent);
+            program.project = Optional.of(project);
             return this;
         }
 
@@ -293,7 +293,7 @@ public abstract class Exercise implements Lab {
          * check's verdict. The hints for their failures are in the lesson's block {@code check extended}.
          */
         public Builder extended(Search... more) {
-            program.extended.addAll(List.of(more));
+            program.extendedSearches.addAll(List.of(more));
             return this;
         }
 
@@ -357,7 +357,7 @@ public abstract class Exercise implements Lab {
     @Override
     public final History trial(Bench bench) throws Exception {
         History history = definition.procedure.run(this, bench);
-        return Revisions.marked(history, revision(), bench.clock().instant());
+        return Revisions.withRevisionNote(history, revision(), bench.clock().instant());
     }
 
     @Override

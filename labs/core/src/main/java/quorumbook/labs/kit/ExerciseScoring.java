@@ -20,27 +20,27 @@ import quorumbook.labs.io.Unexpected;
  */
 record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) implements ScoringRun {
     ExerciseScoring {
-        credit.requireKnown(lab.checks());
+        credit.requireKnownCheckIds(lab.checks());
     }
 
     @Override
     public int shares(Check check) {
-        boolean guardsAgainstDamage = check.isSafety() && !credit.harmless.contains(check.id());
+        boolean guardsAgainstDamage = check.isSafety() && !credit.harmlessSafetyChecks.contains(check.id());
         return guardsAgainstDamage ? 0 : credit.shares.getOrDefault(check.id(), 1);
     }
 
     @Override
-    public List<Event> run(Bench bench, Report failed) throws InterruptedException {
+    public List<Event> run(Bench bench, Report failedReport) throws InterruptedException {
         int begin = bench.history().events().size();
         Trial trial = new Trial(lab, bench);
         trial.note(BEGUN, true);
-        trial.note(ScoringVerdicts.REVISION, (long) credit.earlier.size());
+        trial.note(ScoringVerdicts.REVISION, (long) credit.earlierRevisions.size());
         Optional<History> withSecondTrial = Optional.empty();
-        OpenClaims claims = new OpenClaims(trial, credit, failed, program.searches);
-        ScoringSearches searches = new ScoringSearches(trial, claims, failed);
+        OpenClaims claims = new OpenClaims(trial, credit, failedReport, program.searches);
+        ScoringSearches searches = new ScoringSearches(trial, claims, failedReport);
         try (AutoCloseable cleanUp = trial::close) {
             if (lab.programs() == 0) {
-                withSecondTrial = SecondTrial.run(trial, credit, failed);
+                withSecondTrial = SecondTrial.run(trial, credit, failedReport);
             }
             for (PartialCredit.Script script : credit.scripts) {
                 runScript(trial, claims, script);
@@ -69,10 +69,11 @@ record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) impl
     }
 
     @Override
-    public List<Report.Judged> judge(Report failed, History whole) {
-        int revision = ScoringVerdicts.REVISION.in(whole).orElse(0L).intValue();
-        PartialCredit declared = revision < credit.earlier.size() ? credit.earlier.get(revision) : credit;
-        return new ScoringVerdicts(lab, declared, program.claims, failed, whole).all();
+    public List<Report.Judged> judge(Report failedReport, History wholeHistory) {
+        int revision = ScoringVerdicts.REVISION.in(wholeHistory).orElse(0L).intValue();
+        PartialCredit creditOfRevision =
+                revision < credit.earlierRevisions.size() ? credit.earlierRevisions.get(revision) : credit;
+        return new ScoringVerdicts(lab, creditOfRevision, program.claims, failedReport, wholeHistory).all();
     }
 
     @Override

@@ -16,7 +16,7 @@ public final class Failure {
     private final String expected;
     private final List<Event> events = new ArrayList<>();
     private Optional<String> callEnd = Optional.empty();
-    private String see = "/timeline";
+    private String suggestedCommand = "/timeline";
     private boolean needsReset;
 
     Failure(Evidence evidence, String expected) {
@@ -26,7 +26,7 @@ public final class Failure {
 
     /** The command that shows the problem. The default is {@code /timeline}. */
     public Failure see(String command, Object... arguments) {
-        see = Message.of(command, arguments);
+        suggestedCommand = Message.of(command, arguments);
         return this;
     }
 
@@ -81,7 +81,7 @@ public final class Failure {
         String found = Message.of(template, arguments);
         String actual = callEnd.map(end -> Message.of("{0} (the call ended: {1})", found, end))
                 .orElse(found);
-        return Verdict.fail(expected, needsReset ? Message.of(WITH_RESET, actual) : actual, see)
+        return Verdict.fail(expected, needsReset ? Message.of(WITH_RESET, actual) : actual, suggestedCommand)
                 .at(evidence.whole().history(), events.toArray(Event[]::new));
     }
 }

@@ -38,13 +38,14 @@ import quorumbook.labs.text.Texts;
  * @param showsExpected whether to show the verdict's expected state; false for a wrong prediction, where that is the learner's own answer
  */
 public record Headline(String text, boolean showsExpected) {
-    private static final Pattern STARTER = Pattern.compile("UnsupportedOperationException: (\\w+) is not written yet");
+    private static final Pattern STARTER_CODE_EXCEPTION =
+            Pattern.compile("UnsupportedOperationException: (\\w+) is not written yet");
 
     private static final Pattern EXCEPTION = Pattern.compile("\\w+(Exception|Error)\\b");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
 
     /** The headlines for the expectations of the kit's own helpers, which can fail in any check that uses them. */
-    private static final Map<String, String> SHARED = Map.ofEntries(
+    private static final Map<String, String> KIT_HEADLINES = Map.ofEntries(
             Map.entry(Checks.CALLABLE, "The check could not call your code."),
             Map.entry(CaseContext.CALL_WORKS, "Your code threw an exception."),
             Map.entry(CommonJvm.KEEPS_RUNNING, "The JVM ended while your code was running."),
@@ -56,10 +57,14 @@ public record Headline(String text, boolean showsExpected) {
             Map.entry(WorkerGroup.PROCESSED_VALUES, "Your code did not process exactly the expected records."),
             Map.entry(WorkerGroup.COMMITTED_OFFSETS, "Your code did not commit the expected offsets."),
             Map.entry(ReportingGroup.ALL_PROCESSED, "Your consumers left some records unprocessed."),
-            Map.entry(CommitRules.NOT_PAST, "Your code committed past a record that it had not processed."),
-            Map.entry(CommitRules.NOT_BACK, "Your code moved a committed offset back."),
-            Map.entry(CommitRules.NOT_TWICE, "Your code processed some records twice."),
-            Map.entry(BusyMember.ALL_SHARED, "The group did not become stable with all members and partitions."),
+            Map.entry(
+                    CommitRules.NO_COMMIT_PAST_UNPROCESSED,
+                    "Your code committed past a record that it had not processed."),
+            Map.entry(CommitRules.NO_COMMIT_MOVES_BACK, "Your code moved a committed offset back."),
+            Map.entry(CommitRules.NO_RECORD_PROCESSED_TWICE, "Your code processed some records twice."),
+            Map.entry(
+                    BusyMember.EXPECT_ALL_PARTITIONS_ASSIGNED,
+                    "The group did not become stable with all members and partitions."),
             Map.entry(
                     KafkaFaults.REJOINS_OR_THROWS, "Your consumer stopped without an exception after it was evicted."),
             Map.entry(TopicService.BROKERS_RUN, "Not all brokers are running."),
@@ -76,8 +81,8 @@ public record Headline(String text, boolean showsExpected) {
         List<Texts.Source> keys = keys(report, fail, last);
         return aboutAnAnswer(expected, last.isPresent())
                 .or(() -> last.flatMap(Headline::aboutACall))
-                .or(() -> chargedByExtended(report, judged).flatMap(check -> declared(check, keys)))
-                .or(() -> declared(judged.check(), keys))
+                .or(() -> checkBlamedByExtended(report, judged).flatMap(check -> declaredHeadline(check, keys)))
+                .or(() -> declaredHeadline(judged.check(), keys))
                 .map(text -> new Headline(text, !expected.template().equals(Prediction.MATCHES)))
                 .orElseGet(() -> neutral(judged.check().claim()));
     }
@@ -91,12 +96,12 @@ public record Headline(String text, boolean showsExpected) {
      * The ordinary check to which a failure of the optional extended check was attributed. The extended check reuses the scenarios of
      * ordinary checks, and the ordinary check has the more specific headline.
      */
-    private static Optional<Check> chargedByExtended(Report report, Report.Judged judged) {
+    private static Optional<Check> checkBlamedByExtended(Report report, Report.Judged judged) {
         return report.extended()
                 .filter(judged::equals)
                 .flatMap(any -> report.judged().stream()
                         .map(Report.Judged::check)
-                        .filter(check -> Phases.isCharged(Evidence.of(report.history()), check.id()))
+                        .filter(check -> Phases.isBlamed(Evidence.of(report.history()), check.id()))
                         .findFirst());
     }
 
@@ -116,7 +121,7 @@ public record Headline(String text, boolean showsExpected) {
         if (!(event instanceof Event.Called call)) {
             return Optional.empty();
         }
-        Matcher starter = STARTER.matcher(call.value());
+        Matcher starter = STARTER_CODE_EXCEPTION.matcher(call.value());
         return switch (call.end()) {
             case THREW ->
                 Optional.of(
@@ -136,9 +141,9 @@ public record Headline(String text, boolean showsExpected) {
                 : Message.of("Your method {0} threw an exception.", call.method());
     }
 
-    private static Optional<String> declared(Check check, List<Texts.Source> keys) {
+    private static Optional<String> declaredHeadline(Check check, List<Texts.Source> keys) {
         return keys.stream()
-                .flatMap(key -> Stream.of(check.headlines(), SHARED)
+                .flatMap(key -> Stream.of(check.headlines(), KIT_HEADLINES)
                         .flatMap(each -> Stream.ofNullable(each.get(key.template())))
                         .map(sentence -> Message.of(sentence, key.arguments().toArray())))
                 .findFirst();

@@ -37,21 +37,21 @@ public final class Idle {
      * the prompt, the learner sees that callbacks are still running and checks again.
      */
     static History inspect(Bench bench, Lab lab, Callable<History> inspection) throws Exception {
-        History seen = inspection.call();
+        History history = inspection.call();
         boolean changing = RunnerContext.of(bench).hasLateWork();
         for (int period = 0;
                 period < MAX_PERIODS
                         && changing
-                        && quorumbook.labs.Report.of(lab, seen).outcome() != Verdict.Outcome.PASS;
+                        && quorumbook.labs.Report.of(lab, history).outcome() != Verdict.Outcome.PASS;
                 period++) {
-            List<Znode> before = tree(seen);
+            List<Znode> before = tree(history);
             changing = Eventually.holds(MOMENT, () -> !tree(inspection.call()).equals(before));
-            seen = inspection.call();
+            history = inspection.call();
         }
-        return seen;
+        return history;
     }
 
-    private static List<Znode> tree(History seen) {
-        return seen.last(Event.TreeSeen.class).map(Event.TreeSeen::znodes).orElse(List.of());
+    private static List<Znode> tree(History history) {
+        return history.last(Event.TreeSeen.class).map(Event.TreeSeen::znodes).orElse(List.of());
     }
 }

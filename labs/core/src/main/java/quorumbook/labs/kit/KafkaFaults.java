@@ -28,7 +28,7 @@ public final class KafkaFaults {
     public static final int MANY_FAILURES = 12;
 
     /** A classic member learns of its eviction within heartbeat.interval.ms, by default 3 s. */
-    private static final Duration UNTIL_NEXT_HEARTBEAT = Duration.ofMillis(3500);
+    private static final Duration EVICTION_NOTICE_TIME = Duration.ofMillis(3500);
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
@@ -46,9 +46,9 @@ public final class KafkaFaults {
         void append() throws Exception;
 
         /**
-         * Waits until the records so far are processed, and checks the exercise's invariants. Returns early once {@code excused} is true.
+         * Waits until the records so far are processed, and checks the exercise's invariants. Returns early once {@code stopWaiting} is true.
          */
-        void awaitDone(BooleanSupplier excused) throws Exception;
+        void awaitDone(BooleanSupplier stopWaiting) throws Exception;
 
         /** Waits until a successor has done the work, while the evicted member is still cut off. */
         default void awaitTakeOver() throws Exception {
@@ -73,7 +73,7 @@ public final class KafkaFaults {
     private final Case run;
     private final Service service;
     private final WorkerGroup group;
-    private final Worker first;
+    private final Worker firstMember;
 
     /** Whether the consumer was a group member when it was evicted. False for a consumer that uses {@code assign}. */
     private volatile boolean wasMember;
@@ -85,7 +85,7 @@ public final class KafkaFaults {
         this.run = run;
         this.service = service;
         this.group = service.group();
-        this.first = service.first();
+        this.firstMember = service.first();
     }
 
     /** The searches {@link #processingThrows}, {@link #eviction} and {@link #takeOver}. */
@@ -106,7 +106,7 @@ public final class KafkaFaults {
      * current record or commit is then held for 3.5 s, so that the client notices the eviction.
      */
     public static Search eviction(Scenario... scenarios) {
-        return search("a member is evicted", 3, KafkaFaults::evictAlone, scenarios);
+        return search("a member is evicted", 3, KafkaFaults::evictWithoutSuccessor, scenarios);
     }
 
     /**
@@ -131,10 +131,10 @@ public final class KafkaFaults {
         AtomicReference<ClientRequest> failed = new AtomicReference<>();
         Disturbance failure = Disturbance.changeAt(Commit.PROCESSING_THROWS, step -> {
             failed.set(step);
-            group.throwAt(first, step.details());
+            group.throwAt(firstMember, step.details());
         });
         run.disturb(
-                first,
+                firstMember,
                 service.whileProcessing(failure)
                         .where(step -> failed.get() == null || step.equals(failed.get()))
                         .repeated(times));
@@ -149,12 +149,12 @@ public final class KafkaFaults {
         }
     }
 
-    private void evictAlone() throws Exception {
+    private void evictWithoutSuccessor() throws Exception {
         Disturbance eviction = evictAnywhere(
                 "{0} is evicted from the group",
                 () -> {
                     group.remove(member -> true);
-                    run.bench().patience().pause(UNTIL_NEXT_HEARTBEAT, "the client notices the eviction");
+                    run.bench().patience().pause(EVICTION_NOTICE_TIME, "the client notices the eviction");
                 });
         if (runUntilTheFault()) {
             run.stopDisturbing();
@@ -165,12 +165,12 @@ public final class KafkaFaults {
     }
 
     private void evictAndTakeOver() throws Exception {
-        ClientLink link = first.link(NodeId.kafka(1));
+        ClientLink link = firstMember.link(NodeId.kafka(1));
         evictAnywhere(
                 "{0} is cut off, and is evicted from the group",
                 () -> {
                     link.delay(Duration.ofHours(1));
-                    group.evict(first, member -> true);
+                    group.evict(firstMember, member -> true);
                 });
         if (!runUntilTheFault()) {
             return;
@@ -178,10 +178,10 @@ public final class KafkaFaults {
         run.stopDisturbing();
         Worker second = start("successor", "b");
         service.awaitTakeOver();
-        List<String> ofSecond = group.memberIds();
-        run.faultStep("{0} can reach the broker again", () -> reopen(link), first.name());
-        unlessItThrows(() -> service.expectOfBoth(first, second));
-        group.crash(second, member -> ofSecond.contains(member.id()));
+        List<String> secondMemberIds = group.memberIds();
+        run.faultStep("{0} can reach the broker again", () -> reopen(link), firstMember.name());
+        runUnlessMemberThrows(() -> service.expectOfBoth(firstMember, second));
+        group.crash(second, member -> secondMemberIds.contains(member.id()));
         expectRecovery(this::awaitRejoin);
     }
 
@@ -203,9 +203,9 @@ public final class KafkaFaults {
                     wasMember = !group.memberIds().isEmpty();
                     action.run();
                 },
-                first.name());
+                firstMember.name());
         Disturbance once = eviction.where(request -> !run.wasDisturbed());
-        run.disturb(first, service.whileProcessing(once), atACommit(once));
+        run.disturb(firstMember, service.whileProcessing(once), atACommit(once));
         return eviction;
     }
 
@@ -220,9 +220,9 @@ public final class KafkaFaults {
         }
         Injector injector = run.runtime().injector();
         int earlierFaults = injector.applied();
-        injector.arm(first.name(), fault.rule);
+        injector.arm(firstMember.name(), fault.rule);
         run.step("more records arrive", service::append);
-        unlessItThrows(() -> service.awaitDone(() -> injector.applied() > earlierFaults));
+        runUnlessMemberThrows(() -> service.awaitDone(() -> injector.applied() > earlierFaults));
         run.stopDisturbing();
         expectRecovery(beforeMoreRecords);
     }
@@ -230,8 +230,8 @@ public final class KafkaFaults {
     /** Starts the first member and waits for the fault. Returns false if the member finished the first records without a fault. */
     private boolean runUntilTheFault() throws Exception {
         service.append();
-        first.start(service.call(first, "a"));
-        unlessItThrows(() -> service.awaitDone(run::wasDisturbed));
+        firstMember.start(service.call(firstMember, "a"));
+        runUnlessMemberThrows(() -> service.awaitDone(run::wasDisturbed));
         if (!run.wasDisturbed()) {
             run.stopDisturbing();
         }
@@ -254,21 +254,21 @@ public final class KafkaFaults {
     }
 
     private void expectRecovery(Trial.Action before) throws Exception {
-        unlessItThrows(() -> {
+        runUnlessMemberThrows(() -> {
             before.run();
             run.step("more records arrive", service::append);
             service.awaitDone(() -> false);
         });
         run.stopDisturbing();
         if (hasThrown) {
-            group.evict(first, member -> false);
+            group.evict(firstMember, member -> false);
             start("replacement", "a");
             service.awaitDone(() -> false);
         }
     }
 
-    private void unlessItThrows(Trial.Action steps) throws Exception {
-        hasThrown = hasThrown || !Recovery.attempt(run, first, steps);
+    private void runUnlessMemberThrows(Trial.Action steps) throws Exception {
+        hasThrown = hasThrown || !Recovery.attempt(run, firstMember, steps);
     }
 
     private Worker start(String name, String instance) throws Exception {

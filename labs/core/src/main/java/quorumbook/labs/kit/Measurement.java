@@ -22,10 +22,10 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
     private static final int LABEL_WIDTH = 22;
 
     /** @param latencies in nanoseconds, of all requests or of a sample */
-    public static Measurement of(long records, Duration took, Collection<Long> latencies) {
+    public static Measurement of(long records, Duration duration, Collection<Long> latencies) {
         List<Long> sorted = latencies.stream().sorted().toList();
         return new Measurement(
-                Math.round(records * 1e9 / Math.max(1, took.toNanos())),
+                Math.round(records * 1e9 / Math.max(1, duration.toNanos())),
                 percentile(sorted, 50),
                 percentile(sorted, 99));
     }

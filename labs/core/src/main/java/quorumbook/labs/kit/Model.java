@@ -72,13 +72,14 @@ public final class Model {
     /** Deletes the znode and creates it with a new value and version 0. It uses one transaction, so no read finds it missing. */
     public synchronized void recreate(String name) throws KeeperException, InterruptedException {
         String value = Integer.toString(++lastValue);
-        Transaction both = trial.bench().zooKeeper().transaction();
+        Transaction transaction = trial.bench().zooKeeper().transaction();
         if (contents.put(name, value) != null) {
             trial.describe("another client deletes {0}", name);
-            both.delete(path(name), -1);
+            transaction.delete(path(name), -1);
         }
         trial.describe("another client creates {0} with the value {1}", name, value);
-        both.create(path(name), value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
+        transaction
+                .create(path(name), value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
                 .commit();
     }
 

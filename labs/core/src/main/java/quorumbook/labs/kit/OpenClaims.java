@@ -13,21 +13,21 @@ import quorumbook.labs.search.run.Strategy;
  */
 final class OpenClaims {
     private final PartialCredit credit;
-    private final Set<String> open = ConcurrentHashMap.newKeySet();
-    private final Set<String> failed;
+    private final Set<String> undecidedClaims = ConcurrentHashMap.newKeySet();
+    private final Set<String> failedClaims;
 
     OpenClaims(Trial trial, PartialCredit credit, Report report, List<Search> searches) {
         this.credit = credit;
-        this.failed = trial.failedClaims;
-        credit.basicWork.forEach(basic -> open.add(basic.id()));
+        this.failedClaims = trial.failedClaims;
+        credit.basicWorkClaims.forEach(basic -> undecidedClaims.add(basic.id()));
         for (Report.Judged each : report.judged()) {
             // The trial blames the first claim for any missing method. In a scoring run, only the claims that call the
             // method fail.
             boolean lacksAMethod = report.evidence(each).stream().anyMatch(TrialNotes.NOT_CALLABLE::matches);
             if (each.verdict() instanceof Verdict.Skipped || lacksAMethod) {
-                open.add(each.check().id());
+                undecidedClaims.add(each.check().id());
             } else if (each.verdict() instanceof Verdict.Fail) {
-                failed.add(each.check().id());
+                failedClaims.add(each.check().id());
             }
         }
         // Reopen a claim that passed only because an earlier failure kept its addedLater() search from running.
@@ -37,22 +37,23 @@ final class OpenClaims {
                 .filter(search -> search.mayBeAbsent && !Phases.hasBegun(evidence, search.phase()))
                 .flatMap(Search::claims)
                 .map(Claim::id)
-                .filter(claim -> !failed.contains(claim))
-                .forEach(open::add);
-        open.removeAll(credit.judges.keySet());
+                .filter(claim -> !failedClaims.contains(claim))
+                .forEach(undecidedClaims::add);
+        undecidedClaims.removeAll(credit.substituteJudges.keySet());
     }
 
     boolean isOpen(String claim) {
-        return open.contains(claim);
+        return undecidedClaims.contains(claim);
     }
 
     /** Whether the claim is undecided, and would earn points if it held. */
     boolean isWorthTrying(String claim) {
-        return isOpen(claim) && credit.conditionsOf(claim).stream().noneMatch(each -> failed.containsAll(each.anyOf()));
+        return isOpen(claim)
+                && credit.conditionsOf(claim).stream().noneMatch(each -> failedClaims.containsAll(each.anyOf()));
     }
 
     void fail(String claim) {
-        open.remove(claim);
-        failed.add(claim);
+        undecidedClaims.remove(claim);
+        failedClaims.add(claim);
     }
 }

@@ -28,25 +28,25 @@ import quorumbook.labs.cluster.NodeId;
  */
 public final class PartialCredit {
     final Map<String, Integer> shares = new HashMap<>();
-    final Set<String> independent = new HashSet<>();
-    final Map<String, Judge> judges = new HashMap<>();
+    final Set<String> independentChecks = new HashSet<>();
+    final Map<String, Judge> substituteJudges = new HashMap<>();
     final List<Condition> conditions = new ArrayList<>();
-    final List<Claim> basicWork = new ArrayList<>();
+    final List<Claim> basicWorkClaims = new ArrayList<>();
     final List<Search> searches = new ArrayList<>();
     final List<Script> scripts = new ArrayList<>();
     Exercise.Step<Trial> beforeSearches = trial -> {};
-    final Set<String> harmless = new HashSet<>();
+    final Set<String> harmlessSafetyChecks = new HashSet<>();
     final Map<String, List<UsualResult<?>>> predictions = new HashMap<>();
     final Map<String, List<Judge>> parts = new HashMap<>();
     final Map<String, Judge> excuses = new HashMap<>();
-    final Map<String, Work> work = new HashMap<>();
+    final Map<String, RequiredWork> work = new HashMap<>();
     final Set<String> finishedByLastStep = new HashSet<>();
     LastStep lastStep = bench -> false;
 
     /** The declarations before each call of {@link #revised}, oldest first. */
-    final List<PartialCredit> earlier = new ArrayList<>();
+    final List<PartialCredit> earlierRevisions = new ArrayList<>();
 
-    record Work(String missing, Predicate<Evidence> isDone) {}
+    record RequiredWork(String reasonIfMissing, Predicate<Evidence> isDone) {}
 
     /** The check earns its share only if at least one check in {@code anyOf} passes. */
     record Condition(String check, List<String> anyOf) {}
@@ -70,7 +70,7 @@ public final class PartialCredit {
 
     /** Judges these checks even if the check that they depend on has not passed. */
     public PartialCredit independent(String... checks) {
-        independent.addAll(List.of(checks));
+        independentChecks.addAll(List.of(checks));
         return this;
     }
 
@@ -81,7 +81,7 @@ public final class PartialCredit {
 
     /** Sets a substitute judge for a check that was skipped, such as a prediction whose experiment did not run because of a failure. */
     public PartialCredit ifSkipped(String check, Judge judge) {
-        judges.put(check, judge);
+        substituteJudges.put(check, judge);
         return this;
     }
 
@@ -105,8 +105,8 @@ public final class PartialCredit {
      * @param work says what the scenario shows, such as "increment writes the counter"
      */
     public PartialCredit onlyIf(String work, Search.Scenario scenario, Claim... claims) {
-        Claim basic = Claim.of("basic-work-" + (basicWork.size() + 1), work);
-        basicWork.add(basic);
+        Claim basic = Claim.of("basic-work-" + (basicWorkClaims.size() + 1), work);
+        basicWorkClaims.add(basic);
         searches.add(basic.holdsWhen(work, scenario));
         Stream.of(claims).forEach(claim -> onlyWith(claim, basic));
         return this;
@@ -147,7 +147,7 @@ public final class PartialCredit {
      * only {@code count} shares, and not all.
      */
     public PartialCredit harmless(int count, String safetyCheck) {
-        harmless.add(safetyCheck);
+        harmlessSafetyChecks.add(safetyCheck);
         return shares(count, safetyCheck);
     }
 
@@ -189,10 +189,10 @@ public final class PartialCredit {
     /**
      * For a check that also passes if the learner does nothing: it earns its share only if {@code isDone} is true for the history.
      *
-     * @param missing completes "it earns no points, because …"
+     * @param reasonIfMissing completes "it earns no points, because …"
      */
-    public PartialCredit onlyAfter(String check, Predicate<Evidence> isDone, String missing) {
-        work.put(check, new Work(missing, isDone));
+    public PartialCredit onlyAfter(String check, Predicate<Evidence> isDone, String reasonIfMissing) {
+        work.put(check, new RequiredWork(reasonIfMissing, isDone));
         return this;
     }
 
@@ -213,42 +213,42 @@ public final class PartialCredit {
      */
     public PartialCredit revised() {
         PartialCredit before = new PartialCredit();
-        before.independent.addAll(independent);
-        before.judges.putAll(judges);
+        before.independentChecks.addAll(independentChecks);
+        before.substituteJudges.putAll(substituteJudges);
         before.conditions.addAll(conditions);
-        before.basicWork.addAll(basicWork);
+        before.basicWorkClaims.addAll(basicWorkClaims);
         before.work.putAll(work);
         predictions.forEach((check, results) -> before.predictions.put(check, List.copyOf(results)));
-        earlier.add(before);
+        earlierRevisions.add(before);
         return this;
     }
 
     Optional<String> missingWork(String check, Evidence evidence) {
         return Optional.ofNullable(work.get(check))
                 .filter(each -> !when(each.isDone()).passes(evidence))
-                .map(Work::missing);
+                .map(RequiredWork::reasonIfMissing);
     }
 
     List<Condition> conditionsOf(String check) {
         return conditions.stream().filter(each -> each.check().equals(check)).toList();
     }
 
-    void requireKnown(List<Check> checks) {
-        List<String> known = checks.stream().map(Check::id).toList();
-        Set<String> named = new HashSet<>(shares.keySet());
-        named.addAll(independent);
-        named.addAll(judges.keySet());
+    void requireKnownCheckIds(List<Check> checks) {
+        List<String> checkIds = checks.stream().map(Check::id).toList();
+        Set<String> unknownIds = new HashSet<>(shares.keySet());
+        unknownIds.addAll(independentChecks);
+        unknownIds.addAll(substituteJudges.keySet());
         Stream.of(predictions.keySet(), parts.keySet(), excuses.keySet(), work.keySet(), finishedByLastStep)
-                .forEach(named::addAll);
+                .forEach(unknownIds::addAll);
         for (Condition condition : conditions) {
-            named.add(condition.check());
-            named.addAll(condition.anyOf());
+            unknownIds.add(condition.check());
+            unknownIds.addAll(condition.anyOf());
         }
-        known.forEach(named::remove);
-        basicWork.forEach(basic -> named.remove(basic.id()));
-        if (!named.isEmpty()) {
+        checkIds.forEach(unknownIds::remove);
+        basicWorkClaims.forEach(basic -> unknownIds.remove(basic.id()));
+        if (!unknownIds.isEmpty()) {
             throw new IllegalArgumentException(
-                    "partialCredit() names %s, but the exercise's checks are %s.".formatted(named, known));
+                    "partialCredit() names %s, but the exercise's checks are %s.".formatted(unknownIds, checkIds));
         }
     }
 

@@ -24,22 +24,23 @@ final class PartialShares {
 
     private final Lab lab;
     private final PartialCredit credit;
-    private final Report scored;
-    private final Optional<Report> second;
+    private final Report scoredReport;
+    private final Optional<Report> secondTrialReport;
     private final History history;
 
-    PartialShares(Lab lab, PartialCredit credit, Report scored) {
+    PartialShares(Lab lab, PartialCredit credit, Report scoredReport) {
         this.lab = lab;
         this.credit = credit;
-        this.scored = scored;
-        History whole = scored.history().withoutOutput();
-        this.second = SecondTrial.in(lab, whole);
-        this.history = second.map(Report::history).orElseGet(() -> ScoringRun.withoutScoringRun(whole));
+        this.scoredReport = scoredReport;
+        History wholeHistory = scoredReport.history().withoutOutput();
+        this.secondTrialReport = SecondTrial.in(lab, wholeHistory);
+        this.history =
+                secondTrialReport.map(Report::history).orElseGet(() -> ScoringRun.withoutScoringRun(wholeHistory));
     }
 
     Map<String, PartialShare> all() {
         Map<String, PartialShare> shares = new HashMap<>();
-        for (Report.Judged each : scored.judged()) {
+        for (Report.Judged each : scoredReport.judged()) {
             boolean hasNotPassed = each.verdict() instanceof Verdict.Fail || each.verdict() instanceof Verdict.Skipped;
             if (hasNotPassed) {
                 PartialShare share = earnedBy(each.check());
@@ -68,14 +69,17 @@ final class PartialShares {
         }
         boolean dependsOnLastStep = credit.finishedByLastStep.contains(check.id());
         if (dependsOnLastStep
-                && second.filter(report -> passesWithoutDamage(report, check)).isPresent()) {
+                && secondTrialReport
+                        .filter(report -> passesWithoutDamage(report, check))
+                        .isPresent()) {
             return ALL_BUT_THE_LAST_STEP;
         }
         List<Judge> parts = new ArrayList<>(credit.parts.getOrDefault(check.id(), List.of()));
         credit.predictions.getOrDefault(check.id(), List.of()).forEach(result -> parts.add(result.judge(lab)));
-        int right = (int) parts.stream().filter(part -> passes(check, part)).count();
+        int rightParts =
+                (int) parts.stream().filter(part -> passes(check, part)).count();
         return new PartialShare(
-                right, Math.max(parts.size(), right + 1), dependsOnLastStep && hadInfrastructureFailure());
+                rightParts, Math.max(parts.size(), rightParts + 1), dependsOnLastStep && hadInfrastructureFailure());
     }
 
     private boolean passes(Check check, Judge judge) {
@@ -91,8 +95,8 @@ final class PartialShares {
     }
 
     private boolean hadInfrastructureFailure() {
-        return ScoringRun.TROUBLE.in(scored.history()).isPresent()
-                || second.stream()
+        return ScoringRun.TROUBLE.in(scoredReport.history()).isPresent()
+                || secondTrialReport.stream()
                         .flatMap(report -> report.judged().stream())
                         .anyMatch(each -> each.verdict() instanceof Verdict.Unknown);
     }

@@ -18,11 +18,11 @@ import quorumbook.labs.worker.WorkerExpectations;
 /** Finds a phase (a named section) in a trial's history, and judges the failures that any phase can have, such as a timeout. */
 final class Phases {
     /** The id of the check that a search's failure counts against; see {@link Case#charge}. */
-    static final Note<String> CHARGED = Note.text("failed check");
+    static final Note<String> BLAMED_CHECK = Note.text("failed check");
 
-    static final Judge CHARGED_FAILURE = evidence -> {
+    static final Judge BLAMED_CHECK_JUDGE = evidence -> {
         Event.Phase last = evidence.last(Event.Phase.class);
-        return whyItEnded(evidence.since(last), Message.of(last.name()));
+        return judgeEarlyEnd(evidence.since(last), Message.of(last.name()));
     };
 
     private static final int MAX_ARGUMENT_LENGTH = 110;
@@ -37,8 +37,8 @@ final class Phases {
 
     private Phases() {}
 
-    static boolean isCharged(Evidence evidence, String check) {
-        return evidence.lastTrial().find(CHARGED).equals(Optional.of(check));
+    static boolean isBlamed(Evidence evidence, String check) {
+        return evidence.lastTrial().find(BLAMED_CHECK).equals(Optional.of(check));
     }
 
     static boolean hasBegun(Evidence evidence, String name) {
@@ -52,7 +52,7 @@ final class Phases {
                         .anyMatch(each -> each.cause() == Event.Intervention.DISCONNECTION);
     }
 
-    static Evidence completed(Evidence trial, String name) {
+    static Evidence requireCompleted(Evidence trial, String name) {
         List<Event> events = trial.history().events();
         int begin = 0;
         while (begin < events.size()
@@ -68,7 +68,7 @@ final class Phases {
         }
         Evidence phase = trial.part(begin, end);
         if (TrialNotes.endedEarly(phase.history())) {
-            throw stopWith(phase.has(CHARGED) ? endedIn(name) : whyItEnded(phase, name));
+            throw stopWith(phase.has(BLAMED_CHECK) ? skippedBecauseEndedIn(name) : judgeEarlyEnd(phase, name));
         }
         require(end < events.size() || phase.has(TrialNotes.END), "the phase \"{0}\" did not finish", name);
         require(
@@ -90,7 +90,7 @@ final class Phases {
     }
 
     /** Judges the last call, wait or violation of the phase, because a trial ends directly after the event that failed. */
-    private static Verdict whyItEnded(Evidence phase, String name) {
+    private static Verdict judgeEarlyEnd(Evidence phase, String name) {
         if (Checks.whyNotCallable(phase).isPresent()) {
             return skipped("your program cannot be called");
         }
@@ -133,11 +133,11 @@ final class Phases {
                 ConnectionErrors.isNamedIn(call.value()) && !hasConnectionFault(phase)
                         ? unknown("{0} lost its connection, and the lab did not cause that", call.worker())
                         : failure.actual("it threw {0}", call.value());
-            case RETURNED -> endedIn(name);
+            case RETURNED -> skippedBecauseEndedIn(name);
         };
     }
 
-    static Verdict endedIn(String name) {
+    static Verdict skippedBecauseEndedIn(String name) {
         return skipped("another problem stopped the check during the test \"{0}\"", name);
     }
 

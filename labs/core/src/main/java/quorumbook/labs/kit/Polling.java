@@ -53,7 +53,7 @@ public final class Polling {
     /** Waits until the link has carried no request for {@code silence}. Stops after six times that long, or once {@code giveUp} is true. */
     public static Result listen(Trial trial, ClientLink link, Duration silence, BooleanSupplier giveUp)
             throws InterruptedException {
-        Patience whole = trial.bench().patience();
+        Patience overallWait = trial.bench().patience();
         long first = link.requests();
         long end = System.nanoTime() + silence.multipliedBy(MAX_QUIET_PERIODS).toNanos();
         do {
@@ -62,9 +62,9 @@ public final class Polling {
             if (link.requests() == from) {
                 return new Result(from, 0, quiet);
             }
-            whole.goesOn();
+            overallWait.goesOn();
         } while (System.nanoTime() < end && !giveUp.getAsBoolean());
-        return new Result(first, link.requests() - first, whole.waited());
+        return new Result(first, link.requests() - first, overallWait.waited());
     }
 
     /**

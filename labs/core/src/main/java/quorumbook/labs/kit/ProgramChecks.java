@@ -29,7 +29,7 @@ final class ProgramChecks {
 
     /** The optional extended check, or empty if it has no searches. Any failure in those searches fails this check, whatever its claim. */
     static Optional<Check> extended(
-            List<Claim> claims, List<Search> ordinary, List<Search> searches, Map<String, String> headlines) {
+            List<Claim> claims, List<Search> ordinarySearches, List<Search> searches, Map<String, String> headlines) {
         if (searches.isEmpty()) {
             return Optional.empty();
         }
@@ -42,7 +42,7 @@ final class ProgramChecks {
                         .formatted(search.phase()));
             }
         }
-        requireDistinct(Stream.concat(ordinary.stream(), searches.stream())
+        requireDistinct(Stream.concat(ordinarySearches.stream(), searches.stream())
                 .map(Search::phase)
                 .toList());
         requireDistinct(Stream.concat(claims.stream(), Stream.of(Claim.EXTENDED))
@@ -51,8 +51,8 @@ final class ProgramChecks {
         Check check = check(Claim.EXTENDED, List.of(), searches, headlines);
         return Optional.of(check.judgedBy(history -> {
             Evidence trial = Evidence.of(history).lastTrial();
-            return trial.has(Phases.CHARGED)
-                    ? Phases.CHARGED_FAILURE.verdict(trial)
+            return trial.has(Phases.BLAMED_CHECK)
+                    ? Phases.BLAMED_CHECK_JUDGE.verdict(trial)
                     : check.judge().apply(history);
         }));
     }
@@ -82,7 +82,8 @@ final class ProgramChecks {
         }
     }
 
-    private static Check check(Claim claim, List<Claim> earlier, List<Search> searches, Map<String, String> headlines) {
+    private static Check check(
+            Claim claim, List<Claim> earlierClaims, List<Search> searches, Map<String, String> headlines) {
         Judge judge = judge(claim, searches);
         Check check = Exercise.check(
                 claim.id(),
@@ -95,7 +96,7 @@ final class ProgramChecks {
             check = check.onFailure(each.getKey(), each.getValue());
         }
         Optional<Claim> prerequisite = claim.prerequisite();
-        if (prerequisite.isPresent() && !earlier.contains(prerequisite.get())) {
+        if (prerequisite.isPresent() && !earlierClaims.contains(prerequisite.get())) {
             throw mistake("The claim %s comes after %s. List that one before it in program(…)."
                     .formatted(claim.id(), prerequisite.get().id()));
         }
@@ -120,7 +121,7 @@ final class ProgramChecks {
     }
 
     private static Judge judgeByAll(Claim claim, List<Search> searches) {
-        Optional<Judge> searched = Stream.concat(
+        Optional<Judge> searchJudge = Stream.concat(
                         phases(searches, search -> search.claim.equals(Optional.of(claim)))
                                 .map(Checks::completes)
                                 .stream(),
@@ -128,8 +129,10 @@ final class ProgramChecks {
                 .reduce(Judge::and);
         return claim.judge()
                 // The claim's own judge runs again last, because a pass shows the evidence of the last judge.
-                .map(own -> searched.map(cases -> own.and(cases).and(own)).orElse(own))
-                .or(() -> searched)
+                .map(ownJudge -> searchJudge
+                        .map(cases -> ownJudge.and(cases).and(ownJudge))
+                        .orElse(ownJudge))
+                .or(() -> searchJudge)
                 .orElseThrow(
                         () -> mistake("Nothing proves the claim %s. Add a search with holdsWhen(…), or give it a judge."
                                 .formatted(claim.id())));

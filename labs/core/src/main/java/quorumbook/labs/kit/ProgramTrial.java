@@ -16,7 +16,7 @@ import quorumbook.labs.history.Event;
 /** The definition of a program exercise as {@link Exercise.Builder} collects it. It derives the checks and runs the trial. */
 final class ProgramTrial {
     final Map<String, String> headlines = new LinkedHashMap<>();
-    final List<Search> extended = new ArrayList<>();
+    final List<Search> extendedSearches = new ArrayList<>();
     List<Claim> claims = List.of();
     List<Search> searches = List.of();
     Exercise.Step<Trial> script = trial -> {};
@@ -27,7 +27,7 @@ final class ProgramTrial {
     }
 
     Optional<Check> extendedCheck() {
-        return ProgramChecks.extended(claims, searches, extended, headlines);
+        return ProgramChecks.extended(claims, searches, extendedSearches, headlines);
     }
 
     /** The required method signatures of the first claim that has any. The program can be checked without the methods of later claims. */
@@ -41,7 +41,7 @@ final class ProgramTrial {
 
     void run(Trial trial) throws Exception {
         script.run(trial);
-        List<Search> requested = trial.bench().isExtendedCheckRequested() ? extended : List.of();
+        List<Search> requested = trial.bench().isExtendedCheckRequested() ? extendedSearches : List.of();
         try (TrialSearches runner = new TrialSearches(trial)) {
             runner.run(searches);
             if (!requested.isEmpty() && beginExtended(trial)) {

@@ -13,9 +13,9 @@ public final class Project {
     private final LabId id;
     private final List<LabId> stages;
     private final List<Action> actions;
-    private final List<Promise> promises;
+    private final List<StageExpectation> stageExpectations;
 
-    private record Promise(LabId stage, String expectation, String headline) {}
+    private record StageExpectation(LabId stage, String expectation, String headline) {}
 
     /** Returns the first call for the instance of the program with that name. */
     @FunctionalInterface
@@ -47,11 +47,11 @@ public final class Project {
         }
     }
 
-    private Project(LabId id, List<LabId> stages, List<Action> actions, List<Promise> promises) {
+    private Project(LabId id, List<LabId> stages, List<Action> actions, List<StageExpectation> stageExpectations) {
         this.id = id;
         this.stages = stages;
         this.actions = actions;
-        this.promises = promises;
+        this.stageExpectations = stageExpectations;
     }
 
     /** {@code of("shop/till", "sell", "refund")} has the stages {@code shop/till-sell} and {@code shop/till-refund}. */
@@ -84,7 +84,7 @@ public final class Project {
                 stages,
                 Stream.concat(actions.stream(), Stream.of(new Action(usage, description, handler)))
                         .toList(),
-                promises);
+                stageExpectations);
     }
 
     /**
@@ -92,7 +92,7 @@ public final class Project {
      * later stage, the headline also names the stage that introduced it.
      */
     public Project promise(String stage, String expectation, String headline) {
-        Promise added = new Promise(LabId.of(id + "-" + stage), expectation, headline);
+        StageExpectation added = new StageExpectation(LabId.of(id + "-" + stage), expectation, headline);
         if (!stages.contains(added.stage())) {
             throw new IllegalArgumentException("%s is not among the stages %s.".formatted(added.stage(), stages));
         }
@@ -100,7 +100,7 @@ public final class Project {
                 id,
                 stages,
                 actions,
-                Stream.concat(promises.stream(), Stream.of(added)).toList());
+                Stream.concat(stageExpectations.stream(), Stream.of(added)).toList());
     }
 
     Map<String, String> headlinesAt(LabId stage) {
@@ -108,9 +108,9 @@ public final class Project {
             throw new IllegalArgumentException(
                     "%s is not among the stages %s. Add it to Project.of(…).".formatted(stage, stages));
         }
-        return promises.stream()
+        return stageExpectations.stream()
                 .collect(Collectors.toMap(
-                        Promise::expectation,
+                        StageExpectation::expectation,
                         promise -> stages.indexOf(promise.stage()) < stages.indexOf(stage)
                                 ? Message.of(
                                         "{0} That breaks a promise from the stage {1}.",

@@ -28,6 +28,6 @@ final class Questions {
     Optional<AnswerType<?>> typeIn(String id, Given given, ClusterSpec cluster) {
         List<String> servers =
                 cluster.nodes().stream().map(node -> node.id().toString()).toList();
-        return type(id).map(type -> type.in(given, servers));
+        return type(id).map(type -> type.resolvedFor(given, servers));
     }
 }

@@ -35,13 +35,13 @@ public class ReportingGroup implements KafkaFaults.Service {
 
     private final Case run;
     private final WorkerGroup group;
-    private final Worker first;
+    private final Worker firstMember;
     private final BiFunction<String, String, Call> call;
     private final KafkaProducer<String, String> producer;
-    private final int[] ends;
+    private final int[] endOffsets;
     private final List<String> values = new ArrayList<>();
 
-    private volatile Runnable work = () -> {};
+    private volatile Runnable firstMemberWork = () -> {};
 
     /** Selects the records that another member may process again. Empty while any member may repeat any record. */
     private Optional<Predicate<String>> mayRepeat = Optional.empty();
@@ -52,9 +52,9 @@ public class ReportingGroup implements KafkaFaults.Service {
     public ReportingGroup(Case run, int partitions, BiFunction<String, String, Call> call) throws Exception {
         this.run = run;
         this.group = new WorkerGroup(run, Topics.fresh(run, "case", partitions));
-        this.first = group.member("member 1", () -> work.run());
+        this.firstMember = group.member("member 1", () -> firstMemberWork.run());
         this.call = call;
-        this.ends = new int[partitions];
+        this.endOffsets = new int[partitions];
         this.producer = Topics.producer(run.bench(), Map.of("linger.ms", 10_000, "enable.metrics.push", false));
         run.closeAtEnd(() -> producer.close(Duration.ZERO));
     }
@@ -66,12 +66,12 @@ public class ReportingGroup implements KafkaFaults.Service {
 
     @Override
     public Worker first() {
-        return first;
+        return firstMember;
     }
 
     /** Runs {@code slowWork} inside each report of the first member, before the reported record counts as processed. */
     void slowDownFirst(Runnable slowWork) {
-        work = slowWork;
+        firstMemberWork = slowWork;
     }
 
     @Override
@@ -86,8 +86,8 @@ public class ReportingGroup implements KafkaFaults.Service {
 
     /** The timeout starts again with each record that is processed, so the size of a backlog does not matter. */
     @Override
-    public void awaitDone(BooleanSupplier excused) throws Exception {
-        while (!group.hasProcessed(values) && !excused.getAsBoolean()) {
+    public void awaitDone(BooleanSupplier stopWaiting) throws Exception {
+        while (!group.hasProcessed(values) && !stopWaiting.getAsBoolean()) {
             long before = progress();
             await(
                     Worker.CALL_TIMEOUT,
@@ -95,7 +95,7 @@ public class ReportingGroup implements KafkaFaults.Service {
                             .filter(value -> !isProcessed(value))
                             .limit(MAX_SHOWN)
                             .toList(),
-                    missing -> missing.isEmpty() || excused.getAsBoolean() || progress() > before,
+                    missing -> missing.isEmpty() || stopWaiting.getAsBoolean() || progress() > before,
                     ALL_PROCESSED,
                     "these are missing: {0}");
         }
@@ -111,19 +111,19 @@ public class ReportingGroup implements KafkaFaults.Service {
     }
 
     int partitions() {
-        return ends.length;
+        return endOffsets.length;
     }
 
     /** Writes to each partition until it has that number of unprocessed records. */
     void fillBacklog(int records) throws Exception {
-        write(partition -> firstUnprocessed(partition) + records - ends[partition]);
+        write(partition -> firstUnprocessed(partition) + records - endOffsets[partition]);
     }
 
     void write(IntUnaryOperator countOfPartition) throws Exception {
         List<Future<RecordMetadata>> sends = new ArrayList<>();
-        for (int partition = 0; partition < ends.length; partition++) {
+        for (int partition = 0; partition < endOffsets.length; partition++) {
             for (int left = countOfPartition.applyAsInt(partition); left > 0; left--) {
-                String value = CommitRules.valueAt(partition, ends[partition]++);
+                String value = CommitRules.valueAt(partition, endOffsets[partition]++);
                 values.add(value);
                 sends.add(producer.send(new ProducerRecord<>(group.id(), partition, value, value)));
             }
@@ -175,17 +175,19 @@ public class ReportingGroup implements KafkaFaults.Service {
     void enforceRules() throws InterruptedException {
         Evidence evidence = run.evidence();
         List<Event.Requested> requests = evidence.all(Event.Requested.class);
-        List<Integer> unprocessed =
-                IntStream.range(0, ends.length).mapToObj(this::firstUnprocessed).toList();
-        Optional<Violation> ofACommit = CommitRules.pastUnprocessed(requests, unprocessed)
-                .or(() -> mayRepeat.flatMap(allowed -> CommitRules.movedBack(requests, allowed)));
-        if (ofACommit.isPresent() && commitsInTheBackground()) {
-            ofACommit = Optional.empty();
+        List<Integer> unprocessed = IntStream.range(0, endOffsets.length)
+                .mapToObj(this::firstUnprocessed)
+                .toList();
+        Optional<Violation> commitViolation = CommitRules.findCommitPastUnprocessed(requests, unprocessed)
+                .or(() -> mayRepeat.flatMap(allowed -> CommitRules.findBackwardCommit(requests, allowed)));
+        if (commitViolation.isPresent() && commitsInTheBackground()) {
+            commitViolation = Optional.empty();
         }
-        ofACommit
+        commitViolation
                 .or(() -> mayRepeat
                         .filter(allowed -> !judgesOnlyCommits)
-                        .flatMap(allowed -> CommitRules.repeated(evidence.reports(WorkerGroup.PROCESSED), allowed)))
+                        .flatMap(allowed ->
+                                CommitRules.findRepeatedRecord(evidence.reports(WorkerGroup.PROCESSED), allowed)))
                 .ifPresent(broken -> run.violated(broken.expected(), broken.actual(), Optional.empty()));
     }
 
@@ -194,17 +196,17 @@ public class ReportingGroup implements KafkaFaults.Service {
      * not the learner's mistake, so such a program is judged only by the records that it loses or repeats.
      */
     private boolean commitsInTheBackground() throws InterruptedException {
-        return first.kafkaClients().stream()
+        return firstMember.kafkaClients().stream()
                 .anyMatch(
                         client -> client.value("enable.auto.commit").orElse("").equals("true")
                                 && client.value("group.protocol").orElse("").equalsIgnoreCase("consumer"));
     }
 
     private int firstUnprocessed(int partition) {
-        return IntStream.range(0, ends[partition])
+        return IntStream.range(0, endOffsets[partition])
                 .filter(offset -> !isProcessed(CommitRules.valueAt(partition, offset)))
                 .findFirst()
-                .orElse(ends[partition]);
+                .orElse(endOffsets[partition]);
     }
 
     private boolean isProcessed(String value) {

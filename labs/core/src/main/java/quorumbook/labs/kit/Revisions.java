@@ -22,7 +22,7 @@ final class Revisions {
     }
 
     /** Adds the revision note if it is missing. A trial records it when it begins, but an inspection does not. */
-    static History marked(History history, int revision, Instant now) {
+    static History withRevisionNote(History history, int revision, Instant now) {
         if (of(history) == revision) {
             return history;
         }
@@ -32,12 +32,12 @@ final class Revisions {
                 Stream.concat(history.events().stream(), Stream.of(note)).toList());
     }
 
-    static List<Check> checksFor(History history, List<Check> checks, List<Map<String, Judge>> earlier) {
+    static List<Check> checksFor(History history, List<Check> checks, List<Map<String, Judge>> earlierJudges) {
         int index = of(history) - 1;
-        Map<String, Judge> judges = index >= 0 && index < earlier.size() ? earlier.get(index) : Map.of();
+        Map<String, Judge> judges = index >= 0 && index < earlierJudges.size() ? earlierJudges.get(index) : Map.of();
         Evidence evidence = Evidence.of(history);
         return checks.stream()
-                .map(check -> TrialChecks.fitted(check, evidence, judges))
+                .map(check -> TrialChecks.adaptedToTrial(check, evidence, judges))
                 .toList();
     }
 }

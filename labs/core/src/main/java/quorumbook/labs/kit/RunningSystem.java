@@ -76,7 +76,7 @@ public final class RunningSystem implements AutoCloseable {
 
     /** Calls a method in that instance, and returns a sentence that says how the call ended. The previous call must have ended. */
     public String call(String name, Call call) throws NotRunnableException, InterruptedException {
-        Instance instance = alive(name);
+        Instance instance = requireAlive(name);
         require(!instance.paused, "{0} is paused. /system resume {0} lets it continue.", name);
         require(
                 instance.program.awaitEnd(Timeouts.REACTION).isPresent(),
@@ -118,27 +118,27 @@ public final class RunningSystem implements AutoCloseable {
     }
 
     String kill(String name) throws InterruptedException {
-        Instance instance = alive(name);
+        Instance instance = requireAlive(name);
         instance.kill();
         return instance.describe();
     }
 
     String pause(String name) throws InterruptedException {
-        Instance instance = alive(name);
+        Instance instance = requireAlive(name);
         instance.program.pause();
         instance.paused = true;
         return instance.describe();
     }
 
     String resume(String name) throws InterruptedException {
-        Instance instance = alive(name);
+        Instance instance = requireAlive(name);
         require(instance.paused, "{0} is not paused.", name);
         instance.program.resume();
         instance.paused = false;
         return instance.describe();
     }
 
-    private Instance alive(String name) {
+    private Instance requireAlive(String name) {
         return Optional.ofNullable(instances.get(name))
                 .filter(Instance::isAlive)
                 .orElseThrow(() -> new IllegalArgumentException(

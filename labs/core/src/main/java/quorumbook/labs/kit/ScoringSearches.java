@@ -38,20 +38,20 @@ final class ScoringSearches {
     private final List<Search> searches = new ArrayList<>();
     private final Map<Search, Long> casesPassed = new HashMap<>();
     private final Map<Search, String> errors = new HashMap<>();
-    private final Set<String> chargedExceptions = ConcurrentHashMap.newKeySet();
+    private final Set<String> knownExceptions = ConcurrentHashMap.newKeySet();
     private final LongAdder requests = new LongAdder();
 
-    ScoringSearches(Trial trial, OpenClaims claims, Report failed) {
+    ScoringSearches(Trial trial, OpenClaims claims, Report failedReport) {
         this.trial = trial;
         this.claims = claims;
-        this.trialEvidence = Evidence.of(failed.history().withoutOutput());
+        this.trialEvidence = Evidence.of(failedReport.history().withoutOutput());
         this.deadline = trial.bench().clock().instant().plus(TIME_LIMIT);
-        failed.judged().forEach(each -> failed.evidence(each).forEach(this::rememberException));
+        failedReport.judged().forEach(each -> failedReport.evidence(each).forEach(this::rememberException));
     }
 
-    void run(PartialCredit credit, List<Search> ofExercise) throws Exception {
+    void run(PartialCredit credit, List<Search> exerciseSearches) throws Exception {
         searches.addAll(credit.searches);
-        for (Search search : ofExercise) {
+        for (Search search : exerciseSearches) {
             if (search.spec.strategy() instanceof Strategy.Systematic) {
                 searches.add(search);
             }
@@ -59,10 +59,10 @@ final class ScoringSearches {
                 casesPassed.put(search, Checks.casesPassed(trialEvidence.phase(search.phase())));
             }
         }
-        if (!remaining().isEmpty()) {
+        if (!remainingSearches().isEmpty()) {
             credit.beforeSearches.run(trial);
         }
-        for (List<Search> round = remaining(); !round.isEmpty(); round = remaining()) {
+        for (List<Search> round = remainingSearches(); !round.isEmpty(); round = remainingSearches()) {
             runRound(round);
         }
         claimsToTry().forEach(this::recordResult);
@@ -76,7 +76,7 @@ final class ScoringSearches {
         return searches.stream().flatMap(Search::claims).distinct().filter(claim -> claims.isWorthTrying(claim.id()));
     }
 
-    private List<Search> remaining() {
+    private List<Search> remainingSearches() {
         List<Search> needed =
                 claimsToTry().flatMap(claim -> searchesOf(claim).stream()).toList();
         return searches.stream()
@@ -87,14 +87,14 @@ final class ScoringSearches {
 
     /** The claim's own searches or, if it has none, the searches that also test it. */
     private List<Search> searchesOf(Claim claim) {
-        List<Search> own = searches.stream()
+        List<Search> ownSearches = searches.stream()
                 .filter(search -> search.claim.equals(Optional.of(claim)))
                 .toList();
-        return own.isEmpty()
+        return ownSearches.isEmpty()
                 ? searches.stream()
                         .filter(search -> search.alsoTested.contains(claim))
                         .toList()
-                : own;
+                : ownSearches;
     }
 
     private void runRound(List<Search> round) throws InterruptedException {
@@ -125,21 +125,21 @@ final class ScoringSearches {
         if (isUndisturbed && result.timedOut() && mode == RunMode.SHORT_TIMEOUTS) {
             return result;
         }
-        String claim = chargedClaim(search, result);
+        String claim = blamedClaim(search, result);
         boolean repeatsException = !isUndisturbed
                 && result.lastEvent()
                         .flatMap(ScoringSearches::kindOfException)
-                        .filter(chargedExceptions::contains)
+                        .filter(knownExceptions::contains)
                         .isPresent();
         return !claims.isOpen(claim) || repeatsException ? result.excused(claim) : result;
     }
 
-    private static String chargedClaim(Search search, CaseResult result) {
+    private static String blamedClaim(Search search, CaseResult result) {
         return result.check().orElseGet(() -> search.claim.orElseThrow().id());
     }
 
     private void rememberException(Event failure) {
-        kindOfException(failure).ifPresent(chargedExceptions::add);
+        kindOfException(failure).ifPresent(knownExceptions::add);
     }
 
     /**
@@ -155,11 +155,11 @@ final class ScoringSearches {
     }
 
     private void recordFailure(Search search, CaseResult result) {
-        String claim = chargedClaim(search, result);
+        String claim = blamedClaim(search, result);
         claims.fail(claim);
         result.lastEvent().ifPresent(this::rememberException);
         trial.bench().note(ScoringVerdicts.SECTION.event(result.began(), List.of(claim)));
-        new SearchHistory(trial, List.of(search)).failed(new SearchRunner.Failure(0, result, true));
+        new SearchHistory(trial, List.of(search)).recordFailure(new SearchRunner.Failure(0, result, true));
         trial.output().addCase(result.output().events());
     }
 

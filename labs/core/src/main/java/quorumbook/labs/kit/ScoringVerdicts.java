@@ -34,45 +34,45 @@ final class ScoringVerdicts {
     static final Note<Boolean> NO_REQUEST = Note.flag("the program sent no request");
 
     private final Lab lab;
-    private final Evidence whole;
+    private final Evidence wholeHistory;
     private final Optional<Report> secondTrial;
     private final PartialCredit credit;
     private final List<Claim> claims;
-    private final Report failed;
+    private final Report failedReport;
     private final Optional<Verdict> infrastructureFailure;
     private final Map<String, Evidence> sections = new HashMap<>();
 
     /** The verdicts by check id, before the conditions of {@link PartialCredit#onlyWith} are applied. */
-    private final Map<String, Judged> judged = new HashMap<>();
+    private final Map<String, Judged> judgedById = new HashMap<>();
 
-    ScoringVerdicts(Lab lab, PartialCredit credit, List<Claim> claims, Report failed, History whole) {
+    ScoringVerdicts(Lab lab, PartialCredit credit, List<Claim> claims, Report failedReport, History wholeHistory) {
         this.lab = lab;
-        this.whole = Evidence.of(whole);
-        this.secondTrial = SecondTrial.in(lab, whole);
+        this.wholeHistory = Evidence.of(wholeHistory);
+        this.secondTrial = SecondTrial.in(lab, wholeHistory);
         this.credit = credit;
         this.claims = claims;
-        this.failed = failed;
-        this.infrastructureFailure = ScoringRun.TROUBLE.in(whole).map(ScoringVerdicts::unknown);
-        for (Evidence rest = Evidence.of(whole); rest.has(SECTION); rest = rest.before(SECTION)) {
+        this.failedReport = failedReport;
+        this.infrastructureFailure = ScoringRun.TROUBLE.in(wholeHistory).map(ScoringVerdicts::unknown);
+        for (Evidence rest = Evidence.of(wholeHistory); rest.has(SECTION); rest = rest.before(SECTION)) {
             Evidence section = rest.since(SECTION);
             section.get(SECTION).forEach(claim -> sections.put(claim, section));
         }
     }
 
     List<Judged> all() {
-        for (Claim basic : credit.basicWork) {
+        for (Claim basic : credit.basicWorkClaims) {
             Verdict notTried = skipped("another mistake stopped the cases of this check");
             decide(new Judged(Check.check(basic.id(), basic.text(), history -> notTried), notTried));
         }
-        failed.judged().forEach(this::decide);
-        List<Judged> scored = failed.judged().stream()
+        failedReport.judged().forEach(this::decide);
+        List<Judged> scored = failedReport.judged().stream()
                 .map(each -> withConditions(get(each.check().id())))
                 .toList();
         if (scored.stream().anyMatch(each -> each.verdict() instanceof Verdict.Fail)) {
             return scored;
         }
         // No claim failed in the scoring run, which can happen if a method is missing. Keep the trial's failure.
-        return failed.judged().stream()
+        return failedReport.judged().stream()
                 .map(each -> each.verdict() instanceof Verdict.Fail
                         ? each
                         : withConditions(get(each.check().id())))
@@ -80,7 +80,7 @@ final class ScoringVerdicts {
     }
 
     private Judged get(String check) {
-        return Objects.requireNonNull(judged.get(check));
+        return Objects.requireNonNull(judgedById.get(check));
     }
 
     private void decide(Judged inTrial) {
@@ -89,18 +89,18 @@ final class ScoringVerdicts {
         try {
             Evidence section = sections.get(check.id());
             if (section != null) {
-                Verdict found = ((Judge) evidence -> ofSection(check.id(), evidence)).verdict(section);
+                Verdict found = ((Judge) evidence -> judgeSection(check.id(), evidence)).verdict(section);
                 verdict = Optional.of(found instanceof Verdict.Pass ? found : infrastructureFailure.orElse(found));
             } else if (inTrial.verdict() instanceof Verdict.Skipped) {
-                verdict = ofSkipped(check);
+                verdict = judgeSkipped(check);
             }
         } catch (RuntimeException e) {
-            verdict = Optional.of(ofException(check, e));
+            verdict = Optional.of(verdictForException(check, e));
         }
-        judged.put(check.id(), verdict.map(each -> replaced(check, each)).orElse(inTrial));
+        judgedById.put(check.id(), verdict.map(each -> withVerdict(check, each)).orElse(inTrial));
     }
 
-    private Verdict ofSection(String claim, Evidence section) {
+    private Verdict judgeSection(String claim, Evidence section) {
         if (section.has(TrialNotes.ERROR)) {
             return unknown(section.get(TrialNotes.ERROR));
         }
@@ -109,7 +109,7 @@ final class ScoringVerdicts {
                 .findFirst()
                 .ifPresent(signatures -> Checks.requireCallable(section, signatures));
         if (section.all(Event.Searched.class).stream().anyMatch(Event.Searched::endedEarly)) {
-            return Phases.CHARGED_FAILURE.judge(section);
+            return Phases.BLAMED_CHECK_JUDGE.judge(section);
         }
         if (section.has(CASES_PASSED)) {
             long cases = section.get(CASES_PASSED);
@@ -117,10 +117,10 @@ final class ScoringVerdicts {
                     ? pass("as expected apart from the mistakes of other checks; cases passed: {0}", cases)
                     : skipped("another mistake stopped the cases of this check");
         }
-        return ofScript(claim, section);
+        return judgeScript(claim, section);
     }
 
-    private Verdict ofScript(String id, Evidence section) {
+    private Verdict judgeScript(String id, Evidence section) {
         Claim claim =
                 claims.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
         Optional<Judged> unmet = claim.prerequisite()
@@ -133,17 +133,17 @@ final class ScoringVerdicts {
                 : claim.judge().orElseThrow().judge(section);
     }
 
-    private Optional<Verdict> ofSkipped(Check check) {
+    private Optional<Verdict> judgeSkipped(Check check) {
         Optional<Verdict> repeated = secondTrial.stream()
                 .flatMap(report -> report.judged().stream())
                 .filter(each -> each.check().id().equals(check.id()))
                 .map(Judged::verdict)
                 .findFirst();
         return repeated.filter(this::countsFromSecondTrial)
-                .or(() -> ofPredictions(check))
-                .or(() -> fromTheTrial(check, failed.history()))
+                .or(() -> judgePredictions(check))
+                .or(() -> judgeOnTrialEvents(check, failedReport.history()))
                 .or(() -> secondTrial
-                        .flatMap(report -> fromTheTrial(check, report.history()))
+                        .flatMap(report -> judgeOnTrialEvents(check, report.history()))
                         .filter(this::countsFromSecondTrial))
                 .or(() -> infrastructureFailure)
                 .or(() -> repeated.filter(Verdict.Unknown.class::isInstance))
@@ -154,12 +154,12 @@ final class ScoringVerdicts {
         return verdict instanceof Verdict.Pass || (verdict instanceof Verdict.Fail && infrastructureFailure.isEmpty());
     }
 
-    private Optional<Verdict> ofPredictions(Check check) {
+    private Optional<Verdict> judgePredictions(Check check) {
         return credit.predictions.getOrDefault(check.id(), List.of()).stream()
                 .map(result -> result.judge(lab))
                 .reduce(Judge::and)
                 .map(all -> Corrections.judge(
-                        check.judgedBy(history -> all.verdict(Evidence.of(history))), failed.history()));
+                        check.judgedBy(history -> all.verdict(Evidence.of(history))), failedReport.history()));
     }
 
     /**
@@ -167,10 +167,10 @@ final class ScoringVerdicts {
      * one check failed.
      */
     private Optional<Verdict> whyTheExperimentDidNotRun(Check check) {
-        if (lab.programs() > 0 || check.needs().isPresent() || !TrialNotes.endedEarly(failed.history())) {
+        if (lab.programs() > 0 || check.needs().isPresent() || !TrialNotes.endedEarly(failedReport.history())) {
             return Optional.empty();
         }
-        List<String> causes = secondTrial.orElse(failed).judged().stream()
+        List<String> causes = secondTrial.orElse(failedReport).judged().stream()
                 .filter(each -> each.verdict() instanceof Verdict.Fail)
                 .map(each -> each.check().claim())
                 .toList();
@@ -185,10 +185,10 @@ final class ScoringVerdicts {
     }
 
     /** Judges a skipped check on the events of the trial. Returns empty if these events do not decide the check. */
-    private Optional<Verdict> fromTheTrial(Check check, History trial) {
-        Judge other = credit.judges.get(check.id());
+    private Optional<Verdict> judgeOnTrialEvents(Check check, History trial) {
+        Judge other = credit.substituteJudges.get(check.id());
         boolean canBeJudged = other != null
-                || credit.independent.contains(check.id())
+                || credit.independentChecks.contains(check.id())
                 || check.needs().map(this::get).filter(ScoringVerdicts::holds).isPresent();
         if (!canBeJudged) {
             return Optional.empty();
@@ -201,7 +201,7 @@ final class ScoringVerdicts {
     /** Whether this failure is not already in the report. Every judge that reads a failed phase repeats that phase's failure. */
     private boolean isNewFailure(Verdict verdict) {
         return verdict instanceof Verdict.Fail
-                && failed.judged().stream().map(Judged::verdict).noneMatch(verdict::equals);
+                && failedReport.judged().stream().map(Judged::verdict).noneMatch(verdict::equals);
     }
 
     private Judged withConditions(Judged each) {
@@ -212,10 +212,10 @@ final class ScoringVerdicts {
         try {
             missingWork = holds(each) ? missingWork(each.check().id()) : Optional.empty();
         } catch (RuntimeException e) {
-            return replaced(each.check(), ofException(each.check(), e));
+            return withVerdict(each.check(), verdictForException(each.check(), e));
         }
         if (missingWork.isPresent()) {
-            return replaced(
+            return withVerdict(
                     each.check(), skipped("this check holds, but it earns no points, because {0}", missingWork.get()));
         }
         Judged result = each;
@@ -233,13 +233,13 @@ final class ScoringVerdicts {
                 String needed = others.stream()
                         .map(other -> Message.of("\"{0}\"", other.check().claim()))
                         .collect(Texts.joining(" or "));
-                return replaced(
+                return withVerdict(
                         each.check(),
                         skipped(
                                 "this check can hold without any work, so it earns points only together with {0}",
                                 needed));
             }
-            result = replaced(each.check(), unknownVerdict.get());
+            result = withVerdict(each.check(), unknownVerdict.get());
         }
         return result;
     }
@@ -247,10 +247,10 @@ final class ScoringVerdicts {
     private Optional<String> missingWork(String check) {
         boolean isProvedByCases = claims.stream()
                 .anyMatch(claim -> claim.id().equals(check) && claim.judge().isEmpty());
-        if (isProvedByCases && whole.has(NO_REQUEST)) {
+        if (isProvedByCases && wholeHistory.has(NO_REQUEST)) {
             return Optional.of(Message.of("your program sent no request to the servers"));
         }
-        return credit.missingWork(check, whole);
+        return credit.missingWork(check, wholeHistory);
     }
 
     private static boolean holds(Judged each) {
@@ -258,7 +258,7 @@ final class ScoringVerdicts {
     }
 
     /** Pairs the check with a new verdict, and drops the check's prerequisite, which is not the reason for that verdict. */
-    private static Judged replaced(Check check, Verdict verdict) {
+    private static Judged withVerdict(Check check, Verdict verdict) {
         return new Judged(TrialChecks.withoutPrerequisite(check), verdict);
     }
 
@@ -266,7 +266,7 @@ final class ScoringVerdicts {
         return Verdict.unknown(why, "grade this submission again");
     }
 
-    private static Verdict ofException(Check check, RuntimeException e) {
+    private static Verdict verdictForException(Check check, RuntimeException e) {
         return Verdict.unknown(
                 Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e));
     }

@@ -100,13 +100,13 @@ public final class Search {
 
     /** Also runs the random walks with these numbers, such as a failing walk that {@code prove --walks} has found. */
     public Search keep(Integer... walks) {
-        if (!(spec.strategy() instanceof Strategy.Walks usual)) {
+        if (!(spec.strategy() instanceof Strategy.Walks strategy)) {
             throw new IllegalStateException(
                     "The search \"%s\" has no walks. Create it with Claim.holdsInWalks(…).".formatted(phase()));
         }
         List<Integer> kept =
-                Stream.concat(usual.kept().stream(), Stream.of(walks)).toList();
-        return with(spec.with(new Strategy.Walks(usual.count(), kept)));
+                Stream.concat(strategy.kept().stream(), Stream.of(walks)).toList();
+        return with(spec.with(new Strategy.Walks(strategy.count(), kept)));
     }
 
     /**
@@ -171,12 +171,12 @@ public final class Search {
      * The same search, with its failures explicitly attributed to its claim. A search that an exercise's script starts needs this, because
      * no check is derived from such a search.
      */
-    Search chargingItsClaim() {
-        List<Scenario> charging = scenarios.stream()
+    Search blamingItsClaim() {
+        List<Scenario> blamingScenarios = scenarios.stream()
                 .map(scenario -> claim.<Scenario>map(proved -> run -> run.charge(proved, () -> scenario.run(run)))
                         .orElse(scenario))
                 .toList();
-        return new Search(spec, charging, claim, alsoTested, mayBeAbsent);
+        return new Search(spec, blamingScenarios, claim, alsoTested, mayBeAbsent);
     }
 
     private Search with(SearchSpec other) {

@@ -19,7 +19,7 @@ final class SearchHistory implements SearchLog {
 
     private final Trial trial;
     private final List<Search> searches;
-    private final List<Event.SearchedCase> tried = new ArrayList<>();
+    private final List<Event.SearchedCase> finishedCases = new ArrayList<>();
     private long undisturbedRequests;
 
     SearchHistory(Trial trial, List<Search> searches) {
@@ -62,7 +62,7 @@ final class SearchHistory implements SearchLog {
     public void confirming(int search, CaseResult first) {
         trial.bench().phase(Message.of("repeating a case, when {0}", phase(search)));
         if (first.failure().isPresent()) {
-            RunnerContext.of(trial.bench()).searchListener().confirming(() -> provisional(first));
+            RunnerContext.of(trial.bench()).searchListener().confirming(() -> provisionalReport(first));
         }
     }
 
@@ -74,7 +74,7 @@ final class SearchHistory implements SearchLog {
     @Override
     public void casePassed(CaseResult result, CaseOutcome outcome) {
         result.notes().forEach(trial::record);
-        tried.add(new Event.SearchedCase(result.trace().plan().id(), outcome));
+        finishedCases.add(new Event.SearchedCase(result.trace().plan().id(), outcome));
         if (result.trace().plan().isUndisturbed()) {
             undisturbedRequests += result.requests();
         }
@@ -82,13 +82,13 @@ final class SearchHistory implements SearchLog {
 
     @Override
     public void searchPassed() {
-        trial.record(at -> new Event.Searched(at, tried));
+        trial.record(at -> new Event.Searched(at, finishedCases));
         trial.note(Trial.REQUESTS, undisturbedRequests);
-        tried.clear();
+        finishedCases.clear();
         undisturbedRequests = 0;
     }
 
-    void failed(SearchRunner.Failure failure) {
+    void recordFailure(SearchRunner.Failure failure) {
         CaseResult result = failure.result();
         Optional<String> check = result.check();
         if (failure.retried()) {
@@ -98,9 +98,9 @@ final class SearchHistory implements SearchLog {
             check = check.or(() -> searches.get(failure.search()).claim.map(Claim::id));
         }
         result.notes().forEach(note -> trial.bench().note(note.apply(result.began())));
-        failure(result).forEach(trial.bench()::note);
+        failureEvents(result).forEach(trial.bench()::note);
         trial.bench().note(result.writes().apply(result.failure().orElseThrow()));
-        check.ifPresent(id -> trial.note(Phases.CHARGED, id));
+        check.ifPresent(id -> trial.note(Phases.BLAMED_CHECK, id));
     }
 
     private String phase(int search) {
@@ -108,18 +108,18 @@ final class SearchHistory implements SearchLog {
     }
 
     /** The report that would result if the trial ended with this failure. Nothing is recorded. */
-    private Report provisional(CaseResult result) {
+    private Report provisionalReport(CaseResult result) {
         Instant now = trial.bench().clock().instant();
-        List<Event> events = failure(result);
-        result.check().ifPresent(id -> events.add(Phases.CHARGED.event(now, id)));
+        List<Event> events = failureEvents(result);
+        result.check().ifPresent(id -> events.add(Phases.BLAMED_CHECK.event(now, id)));
         events.add(Trial.END.event(now, Trial.End.EARLY));
         return Report.of(trial.lab(), trial.bench().historyWith(events));
     }
 
-    private List<Event> failure(CaseResult result) {
-        List<Event.SearchedCase> cases = new ArrayList<>(tried);
+    private List<Event> failureEvents(CaseResult result) {
+        List<Event.SearchedCase> cases = new ArrayList<>(finishedCases);
         cases.add(new Event.SearchedCase(result.trace().plan().id(), CaseOutcome.FAILED));
-        List<Event> kept = new ArrayList<>(List.of(new Event.Searched(result.began(), cases)));
+        List<Event> keptEvents = new ArrayList<>(List.of(new Event.Searched(result.began(), cases)));
         List<Event> events = result.output().withSources(result.failure().orElseThrow());
         for (int index = 0; index < events.size(); index++) {
             Event event = events.get(index);
@@ -127,9 +127,9 @@ final class SearchHistory implements SearchLog {
                     || index >= events.size() - MAX_EVENTS / 2
                     || event instanceof Event.Intervened
                     || event instanceof Event.Inflicted) {
-                kept.add(event);
+                keptEvents.add(event);
             }
         }
-        return kept;
+        return keptEvents;
     }
 }

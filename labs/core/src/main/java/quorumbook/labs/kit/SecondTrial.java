@@ -18,35 +18,35 @@ final class SecondTrial {
     private SecondTrial() {}
 
     /** Runs the second trial, and returns the attempt's history including it. Returns empty if no second trial is needed. */
-    static Optional<History> run(Trial scoring, PartialCredit credit, Report failed) throws Exception {
-        Bench bench = scoring.bench();
-        if (!credit.lastStep.take(bench) && !waitsForAnAnswer(scoring.lab(), credit, failed)) {
+    static Optional<History> run(Trial scoringTrial, PartialCredit credit, Report failedReport) throws Exception {
+        Bench bench = scoringTrial.bench();
+        if (!credit.lastStep.take(bench) && !waitsForAnAnswer(scoringTrial.lab(), credit, failedReport)) {
             return Optional.empty();
         }
-        scoring.note(BEGUN, true);
-        return Optional.of(scoring.lab().trial(bench));
+        scoringTrial.note(BEGUN, true);
+        return Optional.of(scoringTrial.lab().trial(bench));
     }
 
-    private static boolean waitsForAnAnswer(Lab lab, PartialCredit credit, Report failed) {
-        History history = failed.history();
+    private static boolean waitsForAnAnswer(Lab lab, PartialCredit credit, Report failedReport) {
+        History history = failedReport.history();
         boolean isAnswered =
                 lab.questions().keySet().stream().allMatch(question -> Trial.hasReadableAnswer(lab, history, question));
-        boolean needsExperiment = failed.judged().stream()
+        boolean needsExperiment = failedReport.judged().stream()
                 .anyMatch(each -> each.verdict() instanceof Verdict.Skipped
                         && !credit.predictions.containsKey(each.check().id()));
         return TrialNotes.endedEarly(history) && !isAnswered && needsExperiment;
     }
 
     /** The ordinary verdicts of the second trial, if there was one. */
-    static Optional<Report> in(Lab lab, History whole) {
-        if (BEGUN.in(whole).isEmpty()) {
+    static Optional<Report> in(Lab lab, History wholeHistory) {
+        if (BEGUN.in(wholeHistory).isEmpty()) {
             return Optional.empty();
         }
         // With ScoringRun.BEGUN in the history, Report.of would judge the first trial. Replace that event instead of
         // removing it, so that the other events keep their indices.
-        List<Event> events = whole.events().stream()
+        List<Event> events = wholeHistory.events().stream()
                 .map(event -> ScoringRun.BEGUN.matches(event) ? BEGUN.event(event.at(), true) : event)
                 .toList();
-        return Optional.of(Report.of(lab, new History(whole.given(), events)));
+        return Optional.of(Report.of(lab, new History(wholeHistory.given(), events)));
     }
 }

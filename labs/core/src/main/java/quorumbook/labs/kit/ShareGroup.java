@@ -71,16 +71,16 @@ public final class ShareGroup {
     }
 
     /**
-     * Waits until the broker has no record of that partition left to deliver, or until {@code excused} is true. The workers have at least
+     * Waits until the broker has no record of that partition left to deliver, or until {@code stopWaiting} is true. The workers have at least
      * 40 seconds, which lets a record's lock expire twice.
      *
      * @param addRecord runs up to twice while the lag stays above 0. Acknowledgements that arrive together can be stored out of order, and
      *     Kafka 4.3 then reports a lag until the next acknowledgement (apache/kafka pull request 23112).
      */
     public void awaitNoLag(
-            WorkerGroup workers, TopicPartition partition, Trial.Action addRecord, BooleanSupplier excused)
+            WorkerGroup workers, TopicPartition partition, Trial.Action addRecord, BooleanSupplier stopWaiting)
             throws Exception {
-        Callable<String> lag = () -> Eventually.holds(WorkerGroup.POLL_INTERVAL, excused::getAsBoolean)
+        Callable<String> lag = () -> Eventually.holds(WorkerGroup.POLL_INTERVAL, stopWaiting::getAsBoolean)
                 ? "0"
                 : lag(partition).map(String::valueOf).orElse("the share group has acknowledged no record");
         for (Duration wait : List.of(Worker.REACTION_TIMEOUT, LOCK_DURATION)) {

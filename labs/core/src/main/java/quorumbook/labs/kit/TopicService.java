@@ -25,7 +25,7 @@ public final class TopicService {
     static final String BROKERS_RUN = "all brokers run";
     static final String APPLICATION_RUNS = "the application runs";
 
-    private static final Duration BROKER_START = Duration.ofSeconds(60);
+    private static final Duration BROKER_START_TIMEOUT = Duration.ofSeconds(60);
     private static final int COMPARED_PER_PARTITION = 100;
     private static final Note<List<String>> DOWN = Note.words("not running", " ");
     private static final Note<Boolean> APP_RUNS = Note.flag("the application runs");
@@ -68,29 +68,29 @@ public final class TopicService {
 
     /**
      * For {@link Exercise.Builder#inspect}: examines the brokers and the topic. If the brokers run and the topic is still
-     * there, this lets the application do a round, and then runs {@code more}.
+     * there, this lets the application do a round, and then runs {@code furtherInspection}.
      */
-    public static Exercise.Inspection inspection(Exercise.Inspection more) {
+    public static Exercise.Inspection inspection(Exercise.Inspection furtherInspection) {
         return bench -> {
             Instant now = bench.clock().instant();
             List<String> down = Replication.nodesDown(bench);
             Application application = Application.of(bench);
-            List<Event> seen =
+            List<Event> events =
                     new ArrayList<>(List.of(DOWN.event(now, down), APP_RUNS.event(now, application.isRunning())));
             if (!down.isEmpty()) {
-                return seen;
+                return events;
             }
-            Readiness.confirm(bench.cluster(), BROKER_START);
+            Readiness.confirm(bench.cluster(), BROKER_START_TIMEOUT);
             Baseline baseline = bench.background(Baseline.class);
             Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
             boolean replaced = !topic.id().equals(baseline.topicId());
-            seen.add(REPLACED.event(now, replaced));
+            events.add(REPLACED.event(now, replaced));
             if (!replaced) {
-                seen.add(DELETED.event(now, deleted(bench, topic, baseline)));
+                events.add(DELETED.event(now, countDeletedRecords(bench, topic, baseline)));
                 application.awaitRound();
-                seen.addAll(more.inspect(bench));
+                events.addAll(furtherInspection.inspect(bench));
             }
-            return seen;
+            return events;
         };
     }
 
@@ -98,7 +98,7 @@ public final class TopicService {
      * Counts deleted records. Retention and {@code kafka-delete-records} move the start offsets. Compaction does not, but it removes the
      * oldest records first, so those are compared.
      */
-    private static long deleted(Bench bench, Event.TopicSeen topic, Baseline baseline)
+    private static long countDeletedRecords(Bench bench, Event.TopicSeen topic, Baseline baseline)
             throws ExecutionException, InterruptedException {
         long beforeStart = startOffsets(bench, topic) - baseline.startOffsets();
         if (beforeStart > 0) {

@@ -79,7 +79,7 @@ public sealed class Trial permits Case {
     private final List<WorkerDriver> workers = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
     private final ScenarioContext context;
-    private final Map<Class<?>, Object> shared;
+    private final Map<Class<?>, Object> sharedObjects;
     private final String suffix;
     final Set<String> failedClaims;
     final AtomicInteger lastCaseNumber = new AtomicInteger();
@@ -89,7 +89,7 @@ public sealed class Trial permits Case {
         this.lab = lab;
         this.number = bench.history().timesNoted(NUMBER.name()) + 1;
         this.random = new Random(bench.given().seed() + number);
-        this.shared = new ConcurrentHashMap<>();
+        this.sharedObjects = new ConcurrentHashMap<>();
         this.suffix = "-" + number;
         this.context = new ScenarioContext(bench);
     }
@@ -100,7 +100,7 @@ public sealed class Trial permits Case {
         this.failedClaims = parent.failedClaims;
         this.number = parent.number;
         this.random = new Random(seed);
-        this.shared = parent.shared;
+        this.sharedObjects = parent.sharedObjects;
         this.suffix = parent.suffix + "-" + serial;
         this.context = context;
     }
@@ -189,12 +189,12 @@ public sealed class Trial permits Case {
 
     /** Hands an object from a program's script to the cases of its searches, which get it with {@link #shared(Class)}. */
     public void share(Object object) {
-        shared.put(object.getClass(), object);
+        sharedObjects.put(object.getClass(), object);
     }
 
     /** The object of that type that the script has passed to {@link #share}. */
     public <T> T shared(Class<T> type) {
-        return type.cast(Objects.requireNonNull(shared.get(type), () -> "not shared: " + type.getSimpleName()));
+        return type.cast(Objects.requireNonNull(sharedObjects.get(type), () -> "not shared: " + type.getSimpleName()));
     }
 
     /**
@@ -212,7 +212,7 @@ public sealed class Trial permits Case {
      */
     public void search(Search... searches) throws Exception {
         TrialSearches.runForScript(
-                this, Stream.of(searches).map(Search::chargingItsClaim).toList());
+                this, Stream.of(searches).map(Search::blamingItsClaim).toList());
     }
 
     /** The name with a suffix that no other trial or case of this attempt has. */

@@ -20,13 +20,13 @@ final class TrialChecks {
             return evidence.lastTrial()
                     .find(TrialNotes.ERROR)
                     .map(why -> Verdict.unknown(why, "see /cluster, then /check again"))
-                    .orElseGet(
-                            () -> (Phases.isCharged(evidence, id) ? Phases.CHARGED_FAILURE : judge).verdict(evidence));
+                    .orElseGet(() ->
+                            (Phases.isBlamed(evidence, id) ? Phases.BLAMED_CHECK_JUDGE : judge).verdict(evidence));
         };
     }
 
     /** @param earlierJudges the judges of the revision that recorded the trial, by check id; empty for the current revision */
-    static Check fitted(Check check, Evidence evidence, Map<String, Judge> earlierJudges) {
+    static Check adaptedToTrial(Check check, Evidence evidence, Map<String, Judge> earlierJudges) {
         Judge earlier = earlierJudges.get(check.id());
         if (earlier != null) {
             // Drop the headlines, because they describe the failures of the current judge, not of the earlier judge.
@@ -34,7 +34,7 @@ final class TrialChecks {
         }
         // A failure that was attributed to this check ended the trial, perhaps before the check's prerequisite could
         // pass.
-        return Phases.isCharged(evidence, check.id()) ? withoutPrerequisite(check) : check;
+        return Phases.isBlamed(evidence, check.id()) ? withoutPrerequisite(check) : check;
     }
 
     static Check withoutPrerequisite(Check check) {

@@ -29,16 +29,16 @@ final class TrialSearches implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TrialSearches.class);
 
     /** A processor counts as idle if an extra thread gets this fraction of it. With two busy processors, it would still get two thirds. */
-    private static final double IDLE_SHARE = 0.85;
+    private static final double IDLE_CPU_FRACTION = 0.85;
 
     private final Trial trial;
-    private volatile CaseJvms shared;
+    private volatile CaseJvms sharedJvms;
     private boolean jvmsAreUsed;
 
     TrialSearches(Trial trial) throws InterruptedException {
         CaseData.deleteZnodesOfLastFailure(trial.bench());
         this.trial = trial;
-        this.shared = newJvms();
+        this.sharedJvms = newJvms();
     }
 
     /**
@@ -70,7 +70,7 @@ final class TrialSearches implements AutoCloseable {
                 jvmsAreUsed);
         jvmsAreUsed = true;
         Optional<SearchRunner.Failure> failure = runner.run(bench.given().seed(), retryable);
-        failure.ifPresent(history::failed);
+        failure.ifPresent(history::recordFailure);
         trial.continueIf(failure.isEmpty());
     }
 
@@ -94,14 +94,14 @@ final class TrialSearches implements AutoCloseable {
 
     @Override
     public void close() {
-        shared.close();
+        sharedJvms.close();
     }
 
     /** Runs each case on its own thread, even a case that runs alone, so that Ctrl-C cancels the case instead of interrupting it. */
     private final class CaseThreads implements CaseExecutor {
         private final List<Search> searches;
         private final CaseFilter filter;
-        private final Semaphore ended = new Semaphore(0);
+        private final Semaphore endedCases = new Semaphore(0);
         private Pace pace = Pace.start();
 
         CaseThreads(List<Search> searches, CaseFilter filter) {
@@ -126,7 +126,7 @@ final class TrialSearches implements AutoCloseable {
                 } catch (RuntimeException | Error e) {
                     run.result().completeExceptionally(e);
                 }
-                ended.release();
+                endedCases.release();
                 LOG.debug("The case {} of \"{}\" has ended.", run.plan().id(), search.phase());
             });
         }
@@ -134,7 +134,7 @@ final class TrialSearches implements AutoCloseable {
         private CaseResult runCase(CaseRun run, Search.Scenario scenario) {
             try (CaseJvms own = newJvms()) {
                 RunMode mode = run.mode();
-                CaseJvms jvms = mode == RunMode.ISOLATED ? own : shared;
+                CaseJvms jvms = mode == RunMode.ISOLATED ? own : sharedJvms;
                 var setting = new CaseSetting(
                         run.plan(),
                         run.number(),
@@ -148,8 +148,8 @@ final class TrialSearches implements AutoCloseable {
 
         @Override
         public void awaitAnyEnd(Duration longest) throws InterruptedException {
-            if (ended.tryAcquire(longest.toNanos(), TimeUnit.NANOSECONDS)) {
-                ended.drainPermits();
+            if (endedCases.tryAcquire(longest.toNanos(), TimeUnit.NANOSECONDS)) {
+                endedCases.drainPermits();
             }
         }
 
@@ -161,16 +161,17 @@ final class TrialSearches implements AutoCloseable {
         @Override
         public boolean hasIdleProcessor() {
             pace.sample();
-            boolean idle = pace.spared().toMillis() > IDLE_SHARE * pace.time().toMillis();
+            boolean idle =
+                    pace.spared().toMillis() > IDLE_CPU_FRACTION * pace.time().toMillis();
             pace = Pace.start();
             return idle;
         }
 
         @Override
         public void discard(CaseResult failed) throws InterruptedException {
-            shared.close();
+            sharedJvms.close();
             CaseData.deleteZnodesOf(trial.bench(), failed.failure().map(failed.writes()));
-            shared = newJvms();
+            sharedJvms = newJvms();
         }
     }
 }

@@ -39,7 +39,7 @@ public final class Walk {
 
     private Walk(CaseRuntime runtime) {
         this.runtime = runtime;
-        this.walker = new Walker(runtime, () -> actions.values().stream().map(WalkAction::declared));
+        this.walker = new Walker(runtime, () -> actions.values().stream().map(WalkAction::toWalkerAction));
     }
 
     static Search.Scenario asCase(Scenario scenario) {

@@ -47,7 +47,7 @@ public final class WalkAction {
         return this;
     }
 
-    Walker.Action declared() {
+    Walker.Action toWalkerAction() {
         return new Walker.Action(kind, id, weight, needsIdle, isPossible, effect);
     }
 }

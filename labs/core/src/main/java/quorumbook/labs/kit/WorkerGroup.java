@@ -48,7 +48,7 @@ public final class WorkerGroup {
     private final String id;
     private final List<Worker> members = new CopyOnWriteArrayList<>();
     private final Set<String> processed = ConcurrentHashMap.newKeySet();
-    private final Set<String> thrown = ConcurrentHashMap.newKeySet();
+    private final Set<String> thrownValues = ConcurrentHashMap.newKeySet();
     private final Map<ReportKey, String> lastReports = new ConcurrentHashMap<>();
     private final AtomicInteger processedReports = new AtomicInteger();
     private final AtomicInteger otherReports = new AtomicInteger();
@@ -147,14 +147,14 @@ public final class WorkerGroup {
 
     /** Makes the worker's current report, which has that value, throw. */
     void throwAt(Worker worker, String value) {
-        thrown.add(value);
+        thrownValues.add(value);
         forget(value);
         worker.driver().failReport();
     }
 
     /** Whether the extended check has made the processing of that value throw. */
     public boolean hasThrownAt(String value) {
-        return thrown.contains(value);
+        return thrownValues.contains(value);
     }
 
     /** Waits up to 20 s until the members have reported all of these values as processed. */
@@ -163,30 +163,30 @@ public final class WorkerGroup {
     }
 
     /**
-     * Like {@link #awaitProcessed(List)}, but the wait also succeeds once {@code excused} is true, for example after a disturbance has
+     * Like {@link #awaitProcessed(List)}, but the wait also succeeds once {@code stopWaiting} is true, for example after a disturbance has
      * killed the member.
      */
-    public void awaitProcessed(List<String> values, BooleanSupplier excused) throws InterruptedException {
+    public void awaitProcessed(List<String> values, BooleanSupplier stopWaiting) throws InterruptedException {
         await(
                 PROCESSED_VALUES,
                 Message.of("{0}", values),
                 Worker.CALL_TIMEOUT,
                 () -> Message.of(
                         "{0}",
-                        excused.getAsBoolean()
+                        stopWaiting.getAsBoolean()
                                 ? values
                                 : values.stream().filter(processed::contains).toList()));
     }
 
-    /** Waits until {@link #committed} returns these offsets, or until {@code excused} holds. */
-    public void awaitCommitted(String topic, List<Long> offsets, Duration timeout, BooleanSupplier excused)
+    /** Waits until {@link #committed} returns these offsets, or until {@code stopWaiting} holds. */
+    public void awaitCommitted(String topic, List<Long> offsets, Duration timeout, BooleanSupplier stopWaiting)
             throws InterruptedException {
         await(
                 COMMITTED_OFFSETS,
                 byPartition(offsets),
                 timeout,
                 () -> byPartition(
-                        Eventually.holds(POLL_INTERVAL, excused::getAsBoolean)
+                        Eventually.holds(POLL_INTERVAL, stopWaiting::getAsBoolean)
                                 ? offsets
                                 : withOffByOneExcused(committed(topic, offsets.size()), offsets)));
     }
@@ -242,24 +242,25 @@ public final class WorkerGroup {
     public void await(String subject, String expected, Duration timeout, Callable<String> actual)
             throws InterruptedException {
         Patience patience = trial.bench().patience();
-        Eventually.Sight<String> seen = trial.poll(
+        Eventually.Sight<String> pollResult = trial.poll(
                 patience,
                 timeout,
                 actual,
                 text -> text.equals(expected) || failedMember().isPresent());
-        if (seen.failure().isPresent()) {
+        if (pollResult.failure().isPresent()) {
             throw new ClusterException(
                     Message.of("The broker did not describe group {0}. Look at /cluster: does it run?", id),
-                    seen.failure().get());
+                    pollResult.failure().get());
         }
         Optional<Worker> failed = failedMember();
         if (failed.isPresent()) {
             failed.get().awaitReturn();
         }
-        boolean met = seen.value().equals(expected);
+        boolean met = pollResult.value().equals(expected);
         Optional<Waited> waited = met ? Optional.empty() : Optional.of(patience.waited());
         boolean returned = members.stream().anyMatch(member -> member.end().isPresent());
-        String text = !met && returned ? Message.of("{0}; your method has returned", seen.value()) : seen.value();
+        String text =
+                !met && returned ? Message.of("{0}; your method has returned", pollResult.value()) : pollResult.value();
         trial.record(at -> new Event.Awaited(at, Message.of("group {0}", id), subject, expected, text, waited));
         trial.continueIf(met);
     }

@@ -37,10 +37,10 @@ public final class ZooKeeperFaults {
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(15);
 
     private static final Duration SHORT_OUTAGE = Duration.ofSeconds(3);
-    private static final Duration AFTER_EXPIRY = Duration.ofSeconds(2);
+    private static final Duration OUTAGE_AFTER_EXPIRY = Duration.ofSeconds(2);
 
     /** Programs often wait 10 s for a new connection, and then give up. */
-    private static final Duration LONG_AFTER_EXPIRY = Duration.ofSeconds(11);
+    private static final Duration LONG_OUTAGE_AFTER_EXPIRY = Duration.ofSeconds(11);
 
     /** An extra pause before a second outage, for a program that retries until the znode of its old session is gone. */
     private static final Duration BETWEEN_OUTAGES = Duration.ofSeconds(1);
@@ -53,7 +53,7 @@ public final class ZooKeeperFaults {
 
     private final Case run;
     private final BiFunction<ZooKeeperFaults, Worker, List<Disturbance>> faults;
-    private final Map<Worker, WorkerOutages> exposed = new ConcurrentHashMap<>();
+    private final Map<Worker, WorkerOutages> outagesByWorker = new ConcurrentHashMap<>();
     private final AtomicReference<Trial.Action> idleAction = new AtomicReference<>(() -> {});
     private final AtomicBoolean isFirstRequest = new AtomicBoolean(true);
     private volatile boolean repeatsAnOutage;
@@ -81,8 +81,8 @@ public final class ZooKeeperFaults {
             search(
                     "an outage continues long after Expired",
                     6,
-                    (faults, worker) -> faults.asFirstFault(
-                            faults.expiryWhileIdle(worker, LONG_AFTER_EXPIRY).once()),
+                    (faults, worker) -> faults.asFirstFault(faults.expiryWhileIdle(worker, LONG_OUTAGE_AFTER_EXPIRY)
+                            .once()),
                     scenarios)
         };
     }
@@ -95,9 +95,9 @@ public final class ZooKeeperFaults {
         Search.Scenario[] exposing = Stream.of(scenarios)
                 .<Search.Scenario>map(scenario -> run -> {
                     run.runtime().context().waitAtLeast(RECOVERY_TIME);
-                    ZooKeeperFaults own = new ZooKeeperFaults(run, faults);
-                    scenario.run(run, own);
-                    if (own.exposed.isEmpty()) {
+                    ZooKeeperFaults caseFaults = new ZooKeeperFaults(run, faults);
+                    scenario.run(run, caseFaults);
+                    if (caseFaults.outagesByWorker.isEmpty()) {
                         throw new IllegalStateException("The scenario tries no fault. Call expose(worker) in it.");
                     }
                 })
@@ -135,14 +135,14 @@ public final class ZooKeeperFaults {
     }
 
     private List<Disturbance> longOutages(Worker worker) {
-        Trial.Action outage = () -> outages(worker).losingSessions(AFTER_EXPIRY, () -> {});
+        Trial.Action outage = () -> outages(worker).losingSessions(OUTAGE_AFTER_EXPIRY, () -> {});
         String atReply = "this reply is lost, and an outage outlasts the session";
         Trial.Action nowAndInTheRetry = () -> {
             repeatsAnOutage = true;
             outage.run();
             run.runtime().injector().arm(worker.name(), Disturbance.disconnection(atReply, outage).rule);
         };
-        IdleOutage idle = expiryWhileIdle(worker, AFTER_EXPIRY);
+        IdleOutage idle = expiryWhileIdle(worker, OUTAGE_AFTER_EXPIRY);
         List<Disturbance> all = new ArrayList<>(asFirstFault(
                 Disturbance.disconnection(atReply, outage),
                 Disturbance.disconnection("this request is lost, and an outage outlasts the session", outage)
@@ -214,7 +214,7 @@ public final class ZooKeeperFaults {
     /** Starts the worker. From now on, a fault may happen at any of its requests. Do not {@link Case#disturb} it yourself. */
     public void expose(Worker worker) throws Exception {
         worker.prepare();
-        exposed.computeIfAbsent(
+        outagesByWorker.computeIfAbsent(
                 worker, any -> run.closeAtEnd(new WorkerOutages(run.runtime().context(), worker.driver())));
         run.disturb(worker, faults.apply(this, worker).toArray(Disturbance[]::new));
     }
@@ -246,7 +246,7 @@ public final class ZooKeeperFaults {
     }
 
     private boolean isReconnected() {
-        return exposed.values().stream().allMatch(WorkerOutages::isReconnected);
+        return outagesByWorker.values().stream().allMatch(WorkerOutages::isReconnected);
     }
 
     /**
@@ -265,6 +265,6 @@ public final class ZooKeeperFaults {
     }
 
     private WorkerOutages outages(Worker worker) {
-        return Objects.requireNonNull(exposed.get(worker), "Call expose(worker) first.");
+        return Objects.requireNonNull(outagesByWorker.get(worker), "Call expose(worker) first.");
     }
 }

@@ -13,8 +13,9 @@ class CommitRulesTest {
     void aCommitMayNameTheFirstUnprocessedRecordButNotPassIt() {
         var commits = List.of(commit("a", "p0=2 p1=3", true));
 
-        assertThat(CommitRules.pastUnprocessed(commits, List.of(2, 3))).isEmpty();
-        assertThat(CommitRules.pastUnprocessed(commits, List.of(2, 2))
+        assertThat(CommitRules.findCommitPastUnprocessed(commits, List.of(2, 3)))
+                .isEmpty();
+        assertThat(CommitRules.findCommitPastUnprocessed(commits, List.of(2, 2))
                         .orElseThrow()
                         .actual())
                 .hasToString("a committed offset 3 of partition 1, although record-p1-2 was not processed");
@@ -24,27 +25,30 @@ class CommitRulesTest {
     void aRefusedCommitBreaksNoRule() {
         var commits = List.of(commit("a", "p0=2", true), commit("b", "p0=9", false), commit("b", "p0=1", false));
 
-        assertThat(CommitRules.pastUnprocessed(commits, List.of(2))).isEmpty();
-        assertThat(CommitRules.movedBack(commits, value -> false)).isEmpty();
+        assertThat(CommitRules.findCommitPastUnprocessed(commits, List.of(2))).isEmpty();
+        assertThat(CommitRules.findBackwardCommit(commits, value -> false)).isEmpty();
     }
 
     @Test
     void anOffsetMayMoveBackOnlyOverRecordsThatMayBeRepeated() {
         var commits = List.of(commit("b", "p0=5", true), commit("a", "p0=4 p1=1", true));
 
-        assertThat(CommitRules.movedBack(commits, "record-p0-4"::equals)).isEmpty();
-        assertThat(CommitRules.movedBack(commits, value -> false).orElseThrow().actual())
+        assertThat(CommitRules.findBackwardCommit(commits, "record-p0-4"::equals))
+                .isEmpty();
+        assertThat(CommitRules.findBackwardCommit(commits, value -> false)
+                        .orElseThrow()
+                        .actual())
                 .hasToString(
                         "a moved the offset of partition 0 from 5 back to 4, so the next owner would repeat record-p0-4");
     }
 
     @Test
     void onlyANewOwnerMayRepeatARecord() {
-        assertThat(CommitRules.repeated(List.of(report("a"), report("b")), value -> true))
+        assertThat(CommitRules.findRepeatedRecord(List.of(report("a"), report("b")), value -> true))
                 .isEmpty();
-        assertThat(CommitRules.repeated(List.of(report("a"), report("b")), value -> false))
+        assertThat(CommitRules.findRepeatedRecord(List.of(report("a"), report("b")), value -> false))
                 .isPresent();
-        assertThat(CommitRules.repeated(List.of(report("a"), report("a")), value -> true))
+        assertThat(CommitRules.findRepeatedRecord(List.of(report("a"), report("a")), value -> true))
                 .isPresent();
     }
 
