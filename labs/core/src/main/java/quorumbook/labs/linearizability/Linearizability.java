@@ -51,35 +51,38 @@ public final class Linearizability {
      */
     public static <S, I, O> Optional<Violation<I, O>> check(
             SequentialModel<S, I, O> model, List<Operation<I, O>> calls, Duration timeout) throws TimeoutException {
-        BooleanSupplier isLate = after(timeout);
-        Deque<List<Operation<I, O>>> undecided = new ArrayDeque<>(calls.stream()
+        BooleanSupplier isTimedOut = startTimer(timeout);
+        Deque<List<Operation<I, O>>> undecidedGroups = new ArrayDeque<>(calls.stream()
                 .sorted(Comparator.comparingLong(Operation::start))
                 .collect(
                         Collectors.groupingBy(call -> model.key(call.input()), LinkedHashMap::new, Collectors.toList()))
                 .values());
         // The keys get growing time slices in turn, so that one key's slow search does not hide a simple violation for
         // another key.
-        for (Duration timeSlice = FIRST_TIME_SLICE; !undecided.isEmpty(); timeSlice = timeSlice.multipliedBy(4)) {
-            for (int keys = undecided.size(); keys > 0; keys--) {
-                List<Operation<I, O>> ofKey = undecided.removeFirst();
-                BooleanSupplier isOver = after(undecided.isEmpty() ? timeout : timeSlice);
+        for (Duration timeSlice = FIRST_TIME_SLICE; !undecidedGroups.isEmpty(); timeSlice = timeSlice.multipliedBy(4)) {
+            for (int remainingKeys = undecidedGroups.size(); remainingKeys > 0; remainingKeys--) {
+                List<Operation<I, O>> callsOfKey = undecidedGroups.removeFirst();
+                BooleanSupplier isTimeSliceOver = startTimer(undecidedGroups.isEmpty() ? timeout : timeSlice);
                 try {
-                    if (OrderSearch.find(model, ofKey, () -> isOver.getAsBoolean() || isLate.getAsBoolean())
+                    if (OrderSearch.find(
+                                    model,
+                                    callsOfKey,
+                                    () -> isTimeSliceOver.getAsBoolean() || isTimedOut.getAsBoolean())
                             .isEmpty()) {
-                        return Optional.of(Shrinker.shrink(model, ofKey, isLate));
+                        return Optional.of(Shrinker.shrink(model, callsOfKey, isTimedOut));
                     }
                 } catch (TimeoutException e) {
-                    if (isLate.getAsBoolean() || undecided.isEmpty() || timeSlice.compareTo(timeout) > 0) {
+                    if (isTimedOut.getAsBoolean() || undecidedGroups.isEmpty() || timeSlice.compareTo(timeout) > 0) {
                         throw e;
                     }
-                    undecided.addLast(ofKey);
+                    undecidedGroups.addLast(callsOfKey);
                 }
             }
         }
         return Optional.empty();
     }
 
-    private static BooleanSupplier after(Duration time) {
+    private static BooleanSupplier startTimer(Duration time) {
         long began = System.nanoTime();
         return () -> System.nanoTime() - began >= time.toNanos();
     }

@@ -22,17 +22,17 @@ final class OrderSearch<S, I, O> {
     private final SequentialModel<S, I, O> model;
     private final List<Operation<I, O>> calls;
     private final Set<Position<S>> visited = new HashSet<>();
-    private final Deque<Prefix<S>> open = new ArrayDeque<>();
+    private final Deque<Prefix<S>> pendingPrefixes = new ArrayDeque<>();
 
     /** A call, by its index, and the state after it. */
-    record Applied<S>(int call, S state) {}
+    record AppliedCall<S>(int call, S state) {}
 
     private record Position<S>(BitSet done, S state) {}
 
     /** The beginning of an order, as a linked list. A call that is assumed not to have happened counts as done, but adds no link. */
     private record Prefix<S>(Position<S> position, @Nullable Link<S> last) {}
 
-    private record Link<S>(Applied<S> applied, @Nullable Link<S> before) {}
+    private record Link<S>(AppliedCall<S> applied, @Nullable Link<S> before) {}
 
     private OrderSearch(SequentialModel<S, I, O> model, List<Operation<I, O>> calls) {
         this.model = model;
@@ -44,23 +44,23 @@ final class OrderSearch<S, I, O> {
      *
      * @param calls sorted by their start
      */
-    static <S, I, O> Optional<List<Applied<S>>> find(
-            SequentialModel<S, I, O> model, List<Operation<I, O>> calls, BooleanSupplier isLate)
+    static <S, I, O> Optional<List<AppliedCall<S>>> find(
+            SequentialModel<S, I, O> model, List<Operation<I, O>> calls, BooleanSupplier isTimedOut)
             throws TimeoutException {
-        return new OrderSearch<>(model, calls).run(isLate);
+        return new OrderSearch<>(model, calls).run(isTimedOut);
     }
 
-    private Optional<List<Applied<S>>> run(BooleanSupplier isLate) throws TimeoutException {
+    private Optional<List<AppliedCall<S>>> run(BooleanSupplier isTimedOut) throws TimeoutException {
         int lastWithOutput = calls.size() - 1;
         while (lastWithOutput >= 0 && calls.get(lastWithOutput).output().isEmpty()) {
             lastWithOutput--;
         }
-        open.push(new Prefix<>(new Position<>(new BitSet(), model.initial()), null));
-        while (!open.isEmpty()) {
-            if (isLate.getAsBoolean() || visited.size() > MAX_POSITIONS) {
+        pendingPrefixes.push(new Prefix<>(new Position<>(new BitSet(), model.initial()), null));
+        while (!pendingPrefixes.isEmpty()) {
+            if (isTimedOut.getAsBoolean() || visited.size() > MAX_POSITIONS) {
                 throw new TimeoutException();
             }
-            Prefix<S> prefix = open.pop();
+            Prefix<S> prefix = pendingPrefixes.pop();
             if (hasAllOutputs(prefix.position().done(), lastWithOutput)) {
                 return Optional.of(order(prefix));
             }
@@ -106,7 +106,7 @@ final class OrderSearch<S, I, O> {
         if (call.output()
                 .map(step.output()::equals)
                 .orElseGet(() -> !step.state().equals(state))) {
-            push(prefix, index, step.state(), new Link<>(new Applied<>(index, step.state()), prefix.last()));
+            push(prefix, index, step.state(), new Link<>(new AppliedCall<>(index, step.state()), prefix.last()));
         }
         // Assume that the call did not happen. This matters only once its end blocks later calls from being ordered.
         if (call.output().isEmpty() && call.end() == firstEnd && firstEnd != Operation.NEVER) {
@@ -119,12 +119,12 @@ final class OrderSearch<S, I, O> {
         done.set(index);
         Position<S> position = new Position<>(done, state);
         if (visited.add(position)) {
-            open.push(new Prefix<>(position, last));
+            pendingPrefixes.push(new Prefix<>(position, last));
         }
     }
 
-    private static <S> List<Applied<S>> order(Prefix<S> prefix) {
-        Deque<Applied<S>> order = new ArrayDeque<>();
+    private static <S> List<AppliedCall<S>> order(Prefix<S> prefix) {
+        Deque<AppliedCall<S>> order = new ArrayDeque<>();
         for (Link<S> link = prefix.last(); link != null; link = link.before()) {
             order.addFirst(link.applied());
         }

@@ -16,44 +16,44 @@ import quorumbook.labs.linearizability.Linearizability.Violation;
  */
 final class Shrinker<S, I, O> {
     private final SequentialModel<S, I, O> model;
-    private final List<Operation<I, O>> original;
-    private final BooleanSupplier isLate;
+    private final List<Operation<I, O>> originalCalls;
+    private final BooleanSupplier isTimedOut;
     private final List<Operation<I, O>> calls;
 
-    private Shrinker(SequentialModel<S, I, O> model, List<Operation<I, O>> original, BooleanSupplier isLate) {
+    private Shrinker(SequentialModel<S, I, O> model, List<Operation<I, O>> originalCalls, BooleanSupplier isTimedOut) {
         this.model = model;
-        this.original = original;
-        this.isLate = isLate;
-        this.calls = new ArrayList<>(original);
+        this.originalCalls = originalCalls;
+        this.isTimedOut = isTimedOut;
+        this.calls = new ArrayList<>(originalCalls);
     }
 
     /** Returns a small violation. If the time runs out, the violation is still valid, but may have more calls than necessary. */
     static <S, I, O> Violation<I, O> shrink(
-            SequentialModel<S, I, O> model, List<Operation<I, O>> calls, BooleanSupplier isLate) {
-        return new Shrinker<>(model, calls, isLate).run();
+            SequentialModel<S, I, O> model, List<Operation<I, O>> calls, BooleanSupplier isTimedOut) {
+        return new Shrinker<>(model, calls, isTimedOut).run();
     }
 
     private Violation<I, O> run() {
         // Remove the results of the latest calls first, so that the earliest violation remains.
-        withOutput().stream()
+        indexesWithOutput().stream()
                 .sorted(Comparator.comparingLong(
                                 (Integer index) -> calls.get(index).end())
                         .reversed())
                 .forEachOrdered(this::forgetOutputIfUnneeded);
-        List<Integer> needed = withOutput();
-        int last = needed.stream()
+        List<Integer> neededIndexes = indexesWithOutput();
+        int last = neededIndexes.stream()
                 .max(Comparator.comparingLong(index -> calls.get(index).end()))
                 .orElseThrow();
         return new Violation<>(
-                original.get(last),
-                needed.stream()
+                originalCalls.get(last),
+                neededIndexes.stream()
                         .filter(index -> index != last)
-                        .map(original::get)
+                        .map(originalCalls::get)
                         .toList(),
-                source(last));
+                findSource(last));
     }
 
-    private List<Integer> withOutput() {
+    private List<Integer> indexesWithOutput() {
         return IntStream.range(0, calls.size())
                 .filter(index -> calls.get(index).output().isPresent())
                 .boxed()
@@ -61,30 +61,32 @@ final class Shrinker<S, I, O> {
     }
 
     private void forgetOutputIfUnneeded(int index) {
-        calls.set(index, original.get(index).withoutOutput());
+        calls.set(index, originalCalls.get(index).withoutOutput());
         try {
-            if (OrderSearch.find(model, calls, isLate).isEmpty()) {
+            if (OrderSearch.find(model, calls, isTimedOut).isEmpty()) {
                 return;
             }
         } catch (TimeoutException e) {
             // The search did not prove that the result is unneeded, so the call keeps its result.
         }
-        calls.set(index, original.get(index));
+        calls.set(index, originalCalls.get(index));
     }
 
     /** Finds an order of the calls that ended before the wrong call, and returns the last call in it that made the wrong result valid. */
-    private Optional<Operation<I, O>> source(int wrong) {
-        Operation<I, O> call = original.get(wrong);
-        List<Operation<I, O>> earlier = original.stream()
+    private Optional<Operation<I, O>> findSource(int wrongIndex) {
+        Operation<I, O> call = originalCalls.get(wrongIndex);
+        List<Operation<I, O>> earlier = originalCalls.stream()
                 .map(each -> each.end() < call.end() ? each : each.withoutOutput())
                 .toList();
         Optional<Operation<I, O>> source = Optional.empty();
         try {
             S state = model.initial();
-            for (OrderSearch.Applied<S> applied :
-                    OrderSearch.find(model, earlier, isLate).orElse(List.of())) {
-                if (applied.call() != wrong && !fits(call, state) && fits(call, applied.state())) {
-                    source = Optional.of(original.get(applied.call()));
+            for (OrderSearch.AppliedCall<S> applied :
+                    OrderSearch.find(model, earlier, isTimedOut).orElse(List.of())) {
+                if (applied.call() != wrongIndex
+                        && !hasValidOutputIn(call, state)
+                        && hasValidOutputIn(call, applied.state())) {
+                    source = Optional.of(originalCalls.get(applied.call()));
                 }
                 state = applied.state();
             }
@@ -94,7 +96,7 @@ final class Shrinker<S, I, O> {
         return source;
     }
 
-    private boolean fits(Operation<I, O> call, S state) {
+    private boolean hasValidOutputIn(Operation<I, O> call, S state) {
         return call.output().equals(Optional.of(model.apply(state, call.input()).output()));
     }
 }
