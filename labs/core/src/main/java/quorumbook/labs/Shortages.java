@@ -47,7 +47,7 @@ final class Shortages {
         return serverShortage
                 .get()
                 .or(() -> machine.causeOf(verdicts + report.history().all(Event.Diagnostic.class)))
-                .or(() -> report.outcome() == Verdict.Outcome.FAIL ? Optional.empty() : machine.exhausted());
+                .or(() -> report.outcome() == Verdict.Outcome.FAIL ? Optional.empty() : machine.findExhausted());
     }
 
     /** The history with the shortage in it, so that a replay gives the same verdicts. */

@@ -16,7 +16,7 @@ import quorumbook.repl.engine.launch.JvmSpec;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it opens /dev/stdin")
 class SlowOwnNameTest {
     public static void main(String[] arguments) {
-        OwnNameLookup.prepareIn(Path.of(arguments[0]));
+        OwnNameLookup.writeHostsFileIn(Path.of(arguments[0]));
         new JvmSpec(JvmSpec.ownJavaHome(), List.of(), 64, Optional.empty(), List.of())
                 .command()
                 .forEach(System.out::println);

@@ -64,7 +64,7 @@ final class DiskSpace {
             out.write(new byte[1 << 20]);
             return false;
         } catch (IOException e) {
-            return Files.isWritable(folder) && !Resource.OPEN_FILES.isNamedIn(e.toString());
+            return Files.isWritable(folder) && !Resource.OPEN_FILES.hasErrorIn(e.toString());
         } finally {
             probe.delete();
         }

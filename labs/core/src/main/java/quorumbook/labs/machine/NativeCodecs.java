@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class NativeCodecs {
     private static final List<String> FOLDER_PROPERTIES = List.of("org.xerial.snappy.tempdir", "ZstdTempFolder");
 
-    private static volatile Optional<Path> chosen = Optional.empty();
+    private static volatile Optional<Path> chosenFolder = Optional.empty();
 
     private NativeCodecs() {}
 
@@ -25,7 +25,7 @@ public final class NativeCodecs {
      */
     public static void unpackInto(Path folder) {
         if (!temporaryFolderWorks() && allowsExecution(folder)) {
-            chosen = Optional.of(folder.toAbsolutePath());
+            chosenFolder = Optional.of(folder.toAbsolutePath());
             FOLDER_PROPERTIES.forEach(
                     name -> System.setProperty(name, folder.toAbsolutePath().toString()));
         }
@@ -33,22 +33,22 @@ public final class NativeCodecs {
 
     /** Undoes {@link #unpackInto}. Call it before that folder is removed. */
     public static void stopUsing(Path folder) {
-        if (chosen.equals(Optional.of(folder.toAbsolutePath()))) {
-            chosen = Optional.empty();
+        if (chosenFolder.equals(Optional.of(folder.toAbsolutePath()))) {
+            chosenFolder = Optional.empty();
             FOLDER_PROPERTIES.forEach(System::clearProperty);
         }
     }
 
     /** The JVM options that pass the chosen folder to a child process. */
     public static List<String> options() {
-        return chosen.stream()
+        return chosenFolder.stream()
                 .flatMap(folder -> FOLDER_PROPERTIES.stream().map(name -> "-D" + name + "=" + folder))
                 .toList();
     }
 
-    /** Returns a shortage if neither the folder for Quorumbook's own files ({@code state}) nor the temporary folder allows execution. */
-    public static Optional<Shortage> problem(Path state) {
-        return allowsExecution(state) || temporaryFolderWorks()
+    /** Returns a shortage if neither the folder for Quorumbook's own files ({@code stateFolder}) nor the temporary folder allows execution. */
+    public static Optional<Shortage> findShortage(Path stateFolder) {
+        return allowsExecution(stateFolder) || temporaryFolderWorks()
                 ? Optional.empty()
                 : Optional.of(new Shortage(
                         "Snappy and zstd cannot be loaded, because the state folder and the temporary folder are mounted noexec.",

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OwnNameLookup {
     private static final long SLOW_MILLIS = 1_000;
-    private static final CompletableFuture<Boolean> SLOW = measure();
+    private static final CompletableFuture<Boolean> IS_SLOW = measure();
 
     private static volatile Optional<Path> hostsFile = Optional.empty();
 
@@ -26,11 +26,11 @@ public final class OwnNameLookup {
 
     /** Whether the lookup takes longer than a second. Returns at most one second after the first use of this class. */
     public static boolean isSlow() {
-        return SLOW.join();
+        return IS_SLOW.join();
     }
 
     /** Writes the hosts file into the folder of this run of Quorumbook. Does not wait for the lookup. */
-    public static void prepareIn(Path folder) {
+    public static void writeHostsFileIn(Path folder) {
         String hosts = "127.0.0.1 localhost\n" + SystemFiles.OF_THIS_MACHINE.text("etc/hosts");
         try {
             hostsFile = Optional.of(Files.writeString(folder.toAbsolutePath().resolve("hosts"), hosts));

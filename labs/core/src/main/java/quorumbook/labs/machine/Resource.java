@@ -35,7 +35,7 @@ public enum Resource {
     }
 
     /** Whether the text contains an error that the JVM reports when this resource runs out. */
-    public boolean isNamedIn(String text) {
+    public boolean hasErrorIn(String text) {
         return errors.matcher(text).find();
     }
 

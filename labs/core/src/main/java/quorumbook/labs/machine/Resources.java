@@ -24,7 +24,7 @@ public final class Resources {
     private static final Amount UNLIMITED = new Amount(Long.MAX_VALUE, 0);
 
     private final SystemFiles system;
-    private final Optional<Path> state;
+    private final Optional<Path> stateFolder;
 
     private record Amount(long limit, long used) {
         long free() {
@@ -32,14 +32,14 @@ public final class Resources {
         }
     }
 
-    Resources(SystemFiles system, Optional<Path> state) {
+    Resources(SystemFiles system, Optional<Path> stateFolder) {
         this.system = system;
-        this.state = state;
+        this.stateFolder = stateFolder;
     }
 
-    /** @param state a folder on the disk that the servers write to */
-    public static Resources of(Path state) {
-        return new Resources(SystemFiles.OF_THIS_MACHINE, Optional.of(state));
+    /** @param stateFolder a folder on the disk that the servers write to */
+    public static Resources of(Path stateFolder) {
+        return new Resources(SystemFiles.OF_THIS_MACHINE, Optional.of(stateFolder));
     }
 
     public static Resources withoutDisk() {
@@ -79,7 +79,7 @@ public final class Resources {
     /** The shortage that explains these error messages. Empty if the machine has enough, as when a leak in the program caused the error. */
     public Optional<Shortage> causeOf(String errors) {
         return Stream.of(Resource.values())
-                .filter(each -> each.isNamedIn(errors))
+                .filter(each -> each.hasErrorIn(errors))
                 .flatMap(each -> findShortage(each).stream())
                 .findFirst();
     }
@@ -102,18 +102,19 @@ public final class Resources {
     }
 
     /** Finds a resource that is exhausted right now. Logs cannot show that, because a server cannot log that its disk is full. */
-    public Optional<Shortage> exhausted() {
+    public Optional<Shortage> findExhausted() {
         return Stream.of(Resource.DISK, Resource.THREADS, Resource.TASKS)
                 .flatMap(each -> findShortage(each, EXHAUSTED_BELOW).stream())
                 .findFirst()
-                .or(() -> state.filter(DiskSpace::refusesWrites)
+                .or(() -> stateFolder
+                        .filter(DiskSpace::refusesWrites)
                         .map(any -> Resource.DISK.shortage(0, Resource.DISK.recommended())));
     }
 
     private Amount amount(Resource resource) {
         return switch (resource) {
-            case DISK -> new Amount(state.map(DiskSpace::freeMegabytes).orElse(Long.MAX_VALUE), 0);
-            case OPEN_FILES -> new Amount(openFiles(), 0);
+            case DISK -> new Amount(stateFolder.map(DiskSpace::freeMegabytes).orElse(Long.MAX_VALUE), 0);
+            case OPEN_FILES -> new Amount(openFileLimit(), 0);
             case THREADS -> threads();
             case TASKS -> tasks();
             case MEMORY -> new Amount(memory() >> 20, 0);
@@ -125,7 +126,7 @@ public final class Resources {
         return number(system.text("proc/self/limits"), "Max " + name);
     }
 
-    private long openFiles() {
+    private long openFileLimit() {
         return limit("open files")
                 .orElseGet(() -> ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                         ? unix.getMaxFileDescriptorCount()
@@ -152,8 +153,8 @@ public final class Resources {
     private Amount tasks() {
         return controlGroups("pids")
                 .map(group -> new Amount(
-                        value(group + "/pids.max").orElse(Long.MAX_VALUE),
-                        value(group + "/pids.current").orElse(0)))
+                        numberInFile(group + "/pids.max").orElse(Long.MAX_VALUE),
+                        numberInFile(group + "/pids.current").orElse(0)))
                 .min(Comparator.comparingLong(Amount::free))
                 .orElse(UNLIMITED);
     }
@@ -165,11 +166,11 @@ public final class Resources {
         return (number(info, "SwapFree:").orElse(0) << 10)
                 + controlGroups("memory")
                         .flatMap(group -> Stream.of(group + "/memory.max", group + "/memory.limit_in_bytes"))
-                        .flatMapToLong(file -> value(file).stream())
+                        .flatMapToLong(file -> numberInFile(file).stream())
                         .reduce(available, Math::min);
     }
 
-    private OptionalLong value(String file) {
+    private OptionalLong numberInFile(String file) {
         return number(system.text(file), "");
     }
 

@@ -62,17 +62,17 @@ record WindowsSuspension(Process process) implements Suspension {
         }
     }
 
-    private interface HandleUse {
+    private interface HandleAction {
         void accept(Pointer handle) throws IOException;
     }
 
     /** Opens a handle by process id for the action. Windows cannot have reused the id, because {@link Process} holds its own handle. */
-    private static void withHandle(Process process, HandleUse use) throws IOException {
+    private static void withHandle(Process process, HandleAction action) throws IOException {
         int rights = PROCESS_TERMINATE | PROCESS_SET_QUOTA | PROCESS_SUSPEND_RESUME | PROCESS_QUERY_INFORMATION;
         try {
             Pointer handle = open("OpenProcess", rights, false, (int) process.pid());
             try {
-                use.accept(handle);
+                action.accept(handle);
             } finally {
                 callKernel("CloseHandle", handle);
             }

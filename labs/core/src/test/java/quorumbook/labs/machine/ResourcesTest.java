@@ -43,7 +43,7 @@ class ResourcesTest {
 
         with("proc/8/status", "Uid:\t1000\nThreads:\t2045");
         assertThat(machine.causeOf(NO_THREAD).orElseThrow().remedy()).contains("ulimit -u 3072");
-        assertThat(machine.exhausted()).isPresent();
+        assertThat(machine.findExhausted()).isPresent();
     }
 
     @Test

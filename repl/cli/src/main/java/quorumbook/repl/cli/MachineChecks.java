@@ -64,7 +64,7 @@ final class MachineChecks {
         Resources resources = Resources.of(state);
         List<Finding> findings = Stream.concat(
                         Stream.of(Resource.values()).map(resources::findShortage),
-                        Stream.of(NativeCodecs.problem(state)))
+                        Stream.of(NativeCodecs.findShortage(state)))
                 .flatMap(Optional::stream)
                 .map(shortage -> new Finding(Level.NOTE, LIMITS, shortage.problem(), shortage.remedy()))
                 .toList();

@@ -69,7 +69,7 @@ public final class AppContext implements AutoCloseable {
     public static AppContext begin(Places places, RuntimeChoice choice) {
         AppContext app = new AppContext(places, choice, Run.begin(places.state()));
         NativeCodecs.unpackInto(app.run.folder());
-        OwnNameLookup.prepareIn(app.run.folder());
+        OwnNameLookup.writeHostsFileIn(app.run.folder());
         ZooKeeperPreload.begin();
         Runtime.getRuntime().addShutdownHook(new Thread(app::close, "quorumbook-closing"));
         return app;

@@ -132,7 +132,7 @@ final class ContainerDriver implements ClusterDriver {
 
     @Override
     public Optional<Shortage> causeOfDeath(NodeId id, String log) {
-        if (Resource.DISK.isNamedIn(log)) {
+        if (Resource.DISK.hasErrorIn(log)) {
             return Optional.of(new Shortage(
                     Texts.of("Docker's disk is full, and the labs need up to {0} MB.", Resource.DISK.recommended()),
                     "Free some space there (docker system df shows what uses it), or use --runtime processes."));

@@ -110,7 +110,7 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
     public Optional<Shortage> causeOfDeath(NodeId id, String log) {
         return machineResources()
                 .causeOf(log)
-                .or(machineResources()::exhausted)
+                .or(machineResources()::findExhausted)
                 .or(() -> resources.node(id).endedBySigkill()
                         ? machineResources().findShortage(Resource.MEMORY)
                         : Optional.empty());

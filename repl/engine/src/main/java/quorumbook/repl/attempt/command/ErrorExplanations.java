@@ -50,7 +50,7 @@ final class ErrorExplanations {
 
     private static Optional<Shortage> shortageBehind(AttemptSession session, String errors) {
         if (errors.contains("UnsatisfiedLinkError") || errors.contains("failed to map segment")) {
-            return NativeCodecs.problem(Places.ofThisUser().state());
+            return NativeCodecs.findShortage(Places.ofThisUser().state());
         }
         return Resources.withoutDisk()
                 .causeOf(errors)
