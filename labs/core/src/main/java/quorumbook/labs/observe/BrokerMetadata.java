@@ -83,20 +83,28 @@ public record BrokerMetadata(List<Partition> partitions) {
     List<PartitionSight> withOffsets(Map<Integer, Endpoint> brokers, Duration timeout, ReplicaOffsets.FetchAt fetchAt) {
         Map<Integer, Map<TopicPartition, ReplicaOffsets>> offsets = new HashMap<>();
         brokers.forEach((broker, endpoint) -> {
-            List<TopicPartition> held = partitions.stream()
+            List<TopicPartition> hostedPartitions = partitions.stream()
                     .filter(each -> each.replicas().contains(broker))
                     .map(Partition::id)
                     .toList();
-            offsets.put(broker, held.isEmpty() ? Map.of() : ReplicaOffsets.of(endpoint, held, timeout, fetchAt));
+            offsets.put(
+                    broker,
+                    hostedPartitions.isEmpty()
+                            ? Map.of()
+                            : ReplicaOffsets.of(endpoint, hostedPartitions, timeout, fetchAt));
         });
         List<PartitionSight> observations = new ArrayList<>();
         for (Partition each : partitions) {
             List<ReplicaSight> replicas = new ArrayList<>();
             for (int broker : each.replicas()) {
-                ReplicaOffsets own =
+                ReplicaOffsets replicaOffsets =
                         offsets.getOrDefault(broker, Map.of()).getOrDefault(each.id(), ReplicaOffsets.UNKNOWN);
                 replicas.add(new ReplicaSight(
-                        broker, each.isr().contains(broker), own.logEnd(), own.highWatermark(), own.logStart()));
+                        broker,
+                        each.isr().contains(broker),
+                        replicaOffsets.logEnd(),
+                        replicaOffsets.highWatermark(),
+                        replicaOffsets.logStart()));
             }
             observations.add(new PartitionSight(each.id().topic(), each.id().partition(), each.leader(), replicas));
         }

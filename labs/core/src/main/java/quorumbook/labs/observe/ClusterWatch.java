@@ -43,13 +43,13 @@ public final class ClusterWatch implements AutoCloseable {
 
     private final Cluster cluster;
     private final Clock clock;
-    private final Optional<KafkaRolePoller> kafka;
+    private final Optional<KafkaRolePoller> kafkaPoller;
     private final List<Consumer<Observation>> subscribers = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread;
     private final Map<NodeId, ServerReply> lastReplies = new HashMap<>();
     private final Map<NodeId, Integer> missedQueries = new HashMap<>();
-    private final AtomicInteger waiting = new AtomicInteger();
-    private Future<?> next = CompletableFuture.completedFuture(null);
+    private final AtomicInteger waitingCallers = new AtomicInteger();
+    private Future<?> nextPoll = CompletableFuture.completedFuture(null);
     private volatile Observation latest;
 
     /** A server's reply, and the time of the query, which is the earliest moment that the reply can describe. */
@@ -58,7 +58,7 @@ public final class ClusterWatch implements AutoCloseable {
     private ClusterWatch(Cluster cluster, Clock clock) {
         this.cluster = cluster;
         this.clock = clock;
-        this.kafka =
+        this.kafkaPoller =
                 cluster.bootstrapServers().isEmpty() ? Optional.empty() : Optional.of(new KafkaRolePoller(cluster));
         this.latest = observation(clock.instant(), Map.of(), KafkaRolePoller.Roles.NONE);
         this.thread = DaemonThreads.scheduler("cluster-watch", 1);
@@ -78,24 +78,24 @@ public final class ClusterWatch implements AutoCloseable {
      * still report the previous controller.
      */
     public Runnable hurry() {
-        if (kafka.isPresent()) {
+        if (kafkaPoller.isPresent()) {
             return () -> {};
         }
-        waiting.incrementAndGet();
+        waitingCallers.incrementAndGet();
         schedulePoll(Duration.ZERO);
-        return waiting::decrementAndGet;
+        return waitingCallers::decrementAndGet;
     }
 
     private synchronized void schedulePoll(Duration pause) {
-        next.cancel(false);
+        nextPoll.cancel(false);
         if (!thread.isShutdown()) {
-            next = thread.schedule(this::pollAndReschedule, pause.toMillis(), TimeUnit.MILLISECONDS);
+            nextPoll = thread.schedule(this::pollAndReschedule, pause.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
     private void pollAndReschedule() {
         poll();
-        schedulePoll(waiting.get() > 0 ? FAST_POLL_INTERVAL : POLL_INTERVAL);
+        schedulePoll(waitingCallers.get() > 0 ? FAST_POLL_INTERVAL : POLL_INTERVAL);
     }
 
     /** The most recent observation. Does not block. */
@@ -115,14 +115,14 @@ public final class ClusterWatch implements AutoCloseable {
     private void poll() {
         try {
             Instant asked = clock.instant();
-            Map<NodeId, Condition> before = cluster.conditions();
-            Map<NodeId, Endpoint> servers = reachableServers(before);
+            Map<NodeId, Condition> conditionsBeforePoll = cluster.conditions();
+            Map<NodeId, Endpoint> servers = reachableServers(conditionsBeforePoll);
             Map<NodeId, ServerReply> replies =
                     withRecentReplies(asked, servers.keySet(), FourLetterWords.ask("srvr", servers, QUERY_TIMEOUT));
-            KafkaRolePoller.Roles brokers = kafka.isPresent() && anyBrokerRuns(before)
-                    ? kafka.get().poll(QUERY_TIMEOUT)
+            KafkaRolePoller.Roles kafkaRoles = kafkaPoller.isPresent() && anyBrokerRuns(conditionsBeforePoll)
+                    ? kafkaPoller.get().poll(QUERY_TIMEOUT)
                     : KafkaRolePoller.Roles.NONE;
-            latest = observation(asked, replies, brokers);
+            latest = observation(asked, replies, kafkaRoles);
             subscribers.forEach(subscriber -> notifySubscriber(subscriber, latest));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -160,7 +160,7 @@ public final class ClusterWatch implements AutoCloseable {
     private Map<NodeId, Endpoint> reachableServers(Map<NodeId, Condition> conditions) {
         Map<NodeId, Endpoint> servers = new HashMap<>();
         conditions.forEach((node, condition) -> {
-            if (node.kind() == NodeId.Kind.ZK && runs(condition)) {
+            if (node.kind() == NodeId.Kind.ZK && isRunning(condition)) {
                 servers.put(node, cluster.client(node));
             }
         });
@@ -169,18 +169,18 @@ public final class ClusterWatch implements AutoCloseable {
 
     private static boolean anyBrokerRuns(Map<NodeId, Condition> conditions) {
         return conditions.entrySet().stream()
-                .anyMatch(node -> node.getKey().kind() == NodeId.Kind.KAFKA && runs(node.getValue()));
+                .anyMatch(node -> node.getKey().kind() == NodeId.Kind.KAFKA && isRunning(node.getValue()));
     }
 
-    private Observation observation(Instant asked, Map<NodeId, ServerReply> servers, KafkaRolePoller.Roles brokers) {
+    private Observation observation(Instant asked, Map<NodeId, ServerReply> servers, KafkaRolePoller.Roles kafkaRoles) {
         // Read the conditions again, because a server may have exited during the query. For a container, the condition
         // shows the exit immediately only if Quorumbook caused the exit.
         Map<NodeId, Condition> conditions = cluster.conditions();
         return new Observation(
                 servers.values().stream().map(ServerReply::asked).reduce(asked, ClusterWatch::earlier),
                 cluster.spec().nodes().stream()
-                        .map(node ->
-                                serverState(node, Objects.requireNonNull(conditions.get(node.id())), servers, brokers))
+                        .map(node -> serverState(
+                                node, Objects.requireNonNull(conditions.get(node.id())), servers, kafkaRoles))
                         .toList());
     }
 
@@ -189,10 +189,10 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     private static ServerSight serverState(
-            NodeSpec node, Condition condition, Map<NodeId, ServerReply> servers, KafkaRolePoller.Roles brokers) {
+            NodeSpec node, Condition condition, Map<NodeId, ServerReply> servers, KafkaRolePoller.Roles kafkaRoles) {
         Optional<Srvr> srvr = Optional.ofNullable(servers.get(node.id())).map(ServerReply::answer);
         Role role =
-                node.id().kind() == NodeId.Kind.ZK ? srvr.map(Srvr::role).orElse(Role.SILENT) : brokers.roleOf(node);
+                node.id().kind() == NodeId.Kind.ZK ? srvr.map(Srvr::role).orElse(Role.SILENT) : kafkaRoles.roleOf(node);
         return switch (condition) {
             case STOPPED, DIED -> new ServerSight(node.id(), condition, Role.DOWN, Optional.empty());
             case PAUSED -> new ServerSight(node.id(), condition, Role.SILENT, Optional.empty());
@@ -200,7 +200,7 @@ public final class ClusterWatch implements AutoCloseable {
         };
     }
 
-    private static boolean runs(Condition condition) {
+    private static boolean isRunning(Condition condition) {
         return condition == Condition.RUNNING || condition == Condition.ISOLATED;
     }
 
@@ -211,6 +211,6 @@ public final class ClusterWatch implements AutoCloseable {
         synchronized (this) {
             thread.shutdownNow();
         }
-        kafka.ifPresent(KafkaRolePoller::close);
+        kafkaPoller.ifPresent(KafkaRolePoller::close);
     }
 }

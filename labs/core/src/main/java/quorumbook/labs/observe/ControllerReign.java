@@ -24,9 +24,10 @@ public record ControllerReign(Instant at, long epoch) {
     public static List<ControllerReign> all(List<String> lines, Instant now) {
         List<ControllerReign> terms = new ArrayList<>();
         for (String line : lines) {
-            Matcher begun = TERM_START.matcher(line);
-            if (begun.matches()) {
-                terms.add(new ControllerReign(LogTime.toInstant(begun.group(1), now), Long.parseLong(begun.group(2))));
+            Matcher termStart = TERM_START.matcher(line);
+            if (termStart.matches()) {
+                terms.add(new ControllerReign(
+                        LogTime.toInstant(termStart.group(1), now), Long.parseLong(termStart.group(2))));
             }
         }
         return List.copyOf(terms);

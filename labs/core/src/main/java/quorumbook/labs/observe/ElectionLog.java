@@ -33,7 +33,7 @@ public record ElectionLog(
         List<Meeting> meetings,
         List<Reign> earlierReigns,
         boolean isCut) {
-    private static final String STARTED = "QuorumPeerMain - Starting quorum peer";
+    private static final String PROCESS_START_TEXT = "QuorumPeerMain - Starting quorum peer";
     private static final Pattern VOTE = Pattern.compile(
             "^(\\S+) .*Notification: my state:\\w+; n\\.sid:(\\d+), n\\.state:LOOKING, n\\.leader:(\\d{1,9}), "
                     + "n\\.round:0x(\\p{XDigit}+), n\\.peerEpoch:0x(\\p{XDigit}+), n\\.zxid:0x(\\p{XDigit}+).*");
@@ -95,15 +95,15 @@ public record ElectionLog(
      * @param now when the log was read; it supplies the date, which log lines lack
      */
     public static ElectionLog of(int sid, List<String> lines, Instant now) {
-        OptionalInt start = start(lines);
-        List<String> last = lines.subList(start.orElse(0), lines.size());
-        List<Line> steps = steps(sid, last, now);
+        OptionalInt start = lastStartIndex(lines);
+        List<String> lastProcessLines = lines.subList(start.orElse(0), lines.size());
+        List<Line> electionLines = electionLines(sid, lastProcessLines, now);
         return new ElectionLog(
-                ballots(steps),
-                epochs(QUORUM, steps, Reign::new),
-                epochs(JOINED, steps, Joining::new),
-                meetings(last, now),
-                epochs(QUORUM, steps(sid, lines.subList(0, start.orElse(0)), now), Reign::new),
+                ballots(electionLines),
+                epochEvents(QUORUM, electionLines, Reign::new),
+                epochEvents(JOINED, electionLines, Joining::new),
+                meetings(lastProcessLines, now),
+                epochEvents(QUORUM, electionLines(sid, lines.subList(0, start.orElse(0)), now), Reign::new),
                 start.isEmpty() && !lines.isEmpty());
     }
 
@@ -112,7 +112,7 @@ public record ElectionLog(
         List<ElectionLog> logs = new ArrayList<>();
         int begin = -1;
         for (int at = 0; at <= lines.size(); at++) {
-            if (at == lines.size() || lines.get(at).contains(STARTED)) {
+            if (at == lines.size() || lines.get(at).contains(PROCESS_START_TEXT)) {
                 if (begin >= 0) {
                     logs.add(of(sid, lines.subList(begin, at), now));
                 }
@@ -133,7 +133,7 @@ public record ElectionLog(
      * The lines with the server's own votes and the ends of its elections. Other lines come from concurrent threads, so their times are not
      * in order.
      */
-    private static List<Line> steps(int sid, List<String> lines, Instant now) {
+    private static List<Line> electionLines(int sid, List<String> lines, Instant now) {
         return LogTime.inOrder(
                 lines.stream()
                         .filter(line -> isVoteOf(sid, line) || endsElection(line))
@@ -150,9 +150,10 @@ public record ElectionLog(
         return JOINED.matcher(line).matches() || QUORUM.matcher(line).matches();
     }
 
-    private static <T> List<T> epochs(Pattern pattern, List<Line> steps, BiFunction<Instant, Long, T> factory) {
+    private static <T> List<T> epochEvents(
+            Pattern pattern, List<Line> electionLines, BiFunction<Instant, Long, T> factory) {
         List<T> found = new ArrayList<>();
-        for (Line line : steps) {
+        for (Line line : electionLines) {
             Matcher matcher = pattern.matcher(line.text());
             if (matcher.matches()) {
                 long epoch = Zxid.parse(matcher.group(2)).epoch();
@@ -174,9 +175,9 @@ public record ElectionLog(
     }
 
     /** The index of the line at which the last process started, or empty if the log has no such line. */
-    private static OptionalInt start(List<String> lines) {
+    private static OptionalInt lastStartIndex(List<String> lines) {
         return IntStream.iterate(lines.size() - 1, at -> at >= 0, at -> at - 1)
-                .filter(at -> lines.get(at).contains(STARTED))
+                .filter(at -> lines.get(at).contains(PROCESS_START_TEXT))
                 .findFirst();
     }
 
@@ -184,10 +185,10 @@ public record ElectionLog(
      * Merges repeated votes, but only within one election. A server that rejoins its old leader resets its round, so its next election may
      * begin with an identical vote, which is still a new ballot.
      */
-    private static List<Ballot> ballots(List<Line> steps) {
+    private static List<Ballot> ballots(List<Line> electionLines) {
         List<Ballot> ballots = new ArrayList<>();
         Optional<Ballot> latest = Optional.empty();
-        for (Line line : steps) {
+        for (Line line : electionLines) {
             Matcher vote = VOTE.matcher(line.text());
             if (vote.matches()) {
                 Ballot next = ballot(vote, line.at());

@@ -11,7 +11,7 @@ import quorumbook.labs.observe.TxnLog.Txn;
 
 /** A znode that a server has deleted by itself: an empty container, an idle TTL znode, or an ephemeral znode of an expired session. */
 public record Expiry(String path, Zxid created, Zxid deleted) {
-    static List<Expiry> in(Stream<Txn> operations) {
+    static List<Expiry> findIn(Stream<Txn> operations) {
         Map<String, Txn> creations = new HashMap<>();
         Map<String, Txn> ephemerals = new TreeMap<>();
         List<Expiry> expiries = new ArrayList<>();

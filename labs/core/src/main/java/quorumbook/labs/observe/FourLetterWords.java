@@ -31,21 +31,21 @@ public final class FourLetterWords {
 
     /** Returns the complete reply of each server that answered in time. The other servers are not in the map. */
     public static Map<NodeId, String> ask(String word, Map<NodeId, Endpoint> servers, Duration timeout) {
-        long end = System.nanoTime() + timeout.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         Map<NodeId, String> answers = new HashMap<>();
         try (Selector selector = Selector.open()) {
             try {
                 servers.forEach((node, endpoint) -> connect(selector, new Query(node, word), endpoint));
-                long left = end - System.nanoTime();
-                while (!selector.keys().isEmpty() && left > 0) {
-                    selector.select(Math.max(1, left / 1_000_000));
+                long nanosLeft = deadline - System.nanoTime();
+                while (!selector.keys().isEmpty() && nanosLeft > 0) {
+                    selector.select(Math.max(1, nanosLeft / 1_000_000));
                     for (Iterator<SelectionKey> ready = selector.selectedKeys().iterator(); ready.hasNext(); ) {
                         advance(ready.next(), answers);
                         ready.remove();
                     }
                     // A closed channel's key is removed from the key set only by the next selection.
                     selector.selectNow();
-                    left = end - System.nanoTime();
+                    nanosLeft = deadline - System.nanoTime();
                 }
             } finally {
                 for (SelectionKey key : selector.keys()) {

@@ -45,7 +45,7 @@ final class KafkaRolePoller implements AutoCloseable {
     private final boolean inZooKeeperMode;
     private Optional<Admin> admin = Optional.empty();
     private Optional<CompletableFuture<Roles>> pendingQuery = Optional.empty();
-    private Roles last = Roles.NONE;
+    private Roles lastResult = Roles.NONE;
     private boolean closed;
 
     KafkaRolePoller(Cluster cluster) {
@@ -56,11 +56,11 @@ final class KafkaRolePoller implements AutoCloseable {
     /**
      * The registered brokers and the controllers that fetch from the quorum, by {@code node.id}. Both sets are empty if no node answers.
      *
-     * @param nanos the {@link System#nanoTime} of the reply about the brokers
+     * @param brokerNanos the {@link System#nanoTime} of the reply about the brokers
      * @param quorumNanos the {@link System#nanoTime} of the reply about the controllers
      */
     record Roles(
-            long nanos,
+            long brokerNanos,
             long quorumNanos,
             Set<Integer> brokers,
             Set<Integer> controllers,
@@ -69,9 +69,11 @@ final class KafkaRolePoller implements AutoCloseable {
 
         /** If this result has no active controller, copies the controllers from {@code older}, unless they are too old to reuse. */
         private Roles withControllersFrom(Roles older) {
-            boolean useful = activeController.isEmpty() && nanos - older.quorumNanos() < MAX_RESULT_AGE.toNanos();
-            return useful
-                    ? new Roles(nanos, older.quorumNanos(), brokers, older.controllers(), older.activeController())
+            boolean copiesControllers =
+                    activeController.isEmpty() && brokerNanos - older.quorumNanos() < MAX_RESULT_AGE.toNanos();
+            return copiesControllers
+                    ? new Roles(
+                            brokerNanos, older.quorumNanos(), brokers, older.controllers(), older.activeController())
                     : this;
         }
 
@@ -96,7 +98,7 @@ final class KafkaRolePoller implements AutoCloseable {
         CompletableFuture<Roles> query = pendingQuery.orElseGet(this::startQuery);
         pendingQuery = Optional.of(query);
         try {
-            last = query.get(timeout.toMillis(), TimeUnit.MILLISECONDS).withControllersFrom(last);
+            lastResult = query.get(timeout.toMillis(), TimeUnit.MILLISECONDS).withControllersFrom(lastResult);
             pendingQuery = Optional.empty();
         } catch (TimeoutException notYet) {
             return recentResult();
@@ -104,15 +106,17 @@ final class KafkaRolePoller implements AutoCloseable {
             pendingQuery = Optional.empty();
             return recentResult();
         }
-        return last;
+        return lastResult;
     }
 
     private Roles recentResult() {
-        return System.nanoTime() - last.nanos() > MAX_RESULT_AGE.toNanos() ? withoutAdminClient() : last;
+        return System.nanoTime() - lastResult.brokerNanos() > MAX_RESULT_AGE.toNanos()
+                ? queryBrokersDirectly()
+                : lastResult;
     }
 
     /** If a node is paused, queries each running broker directly, because the admin client may be waiting for the paused node. */
-    private Roles withoutAdminClient() {
+    private Roles queryBrokersDirectly() {
         if (!cluster.conditions().containsValue(Condition.PAUSED)) {
             return Roles.NONE;
         }
@@ -164,7 +168,7 @@ final class KafkaRolePoller implements AutoCloseable {
             return KafkaOnZooKeeper.canMigrate(cluster.spec())
                     ? nodes.thenCombineAsync(
                             reportedController,
-                            this::duringMigration,
+                            this::rolesDuringMigration,
                             work -> DaemonThreads.start("migration-watch", work))
                     : nodes.thenCombine(
                             reportedController,
@@ -183,7 +187,7 @@ final class KafkaRolePoller implements AutoCloseable {
      * Determines the roles during a migration from ZooKeeper to KRaft. The reported controller is used only while a broker is the
      * controller. After the KRaft controller has taken over, brokers report a random broker as the controller.
      */
-    private Roles duringMigration(Collection<Node> brokers, @Nullable Node reportedController) {
+    private Roles rolesDuringMigration(Collection<Node> brokers, @Nullable Node reportedController) {
         MigrationSight migration = new MigrationSight(cluster);
         Set<Integer> leader =
                 migration.controllerLeads() ? Set.of(KafkaOnZooKeeper.KRAFT_CONTROLLER.serverId()) : Set.of();
@@ -198,13 +202,13 @@ final class KafkaRolePoller implements AutoCloseable {
             return roles(brokers, Set.of(), OptionalInt.empty());
         }
         QuorumInfo info = quorum.get();
-        long newest = info.voters().stream()
+        long newestFetch = info.voters().stream()
                 .mapToLong(KafkaRolePoller::lastFetch)
                 .max()
                 .orElse(0);
         Set<Integer> fetching = new HashSet<>(Set.of(info.leaderId()));
         info.voters().stream()
-                .filter(voter -> newest - lastFetch(voter) < MAX_FETCH_AGE.toMillis())
+                .filter(voter -> newestFetch - lastFetch(voter) < MAX_FETCH_AGE.toMillis())
                 .forEach(voter -> fetching.add(voter.replicaId()));
         return roles(brokers, fetching, OptionalInt.of(info.leaderId()));
     }

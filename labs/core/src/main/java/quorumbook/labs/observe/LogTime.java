@@ -22,7 +22,7 @@ final class LogTime {
      * minute later than {@code now}, because another machine's clock may be ahead.
      */
     static Instant toInstant(String time, Instant now) {
-        return lastUpTo(now.plus(TOLERANCE), time).orElse(now);
+        return latestInstantUpTo(now.plus(TOLERANCE), time).orElse(now);
     }
 
     record Line(Instant at, String text) {}
@@ -36,21 +36,21 @@ final class LogTime {
         Instant limit = now.plus(TOLERANCE);
         for (int index = lines.size() - 1; index >= 0; index--) {
             String line = lines.get(index);
-            limit = lastUpTo(limit, line.split(" ", 2)[0]).orElse(dated.isEmpty() ? now : limit);
+            limit = latestInstantUpTo(limit, line.split(" ", 2)[0]).orElse(dated.isEmpty() ? now : limit);
             dated.addFirst(new Line(limit, line));
         }
         return List.copyOf(dated);
     }
 
-    private static Optional<Instant> lastUpTo(Instant limit, String time) {
-        return read(time)
-                .map(read -> limit.atOffset(read.getOffset())
-                        .with(read.toLocalTime())
+    private static Optional<Instant> latestInstantUpTo(Instant limit, String time) {
+        return parseTime(time)
+                .map(parsedTime -> limit.atOffset(parsedTime.getOffset())
+                        .with(parsedTime.toLocalTime())
                         .toInstant())
                 .map(sameDay -> sameDay.isAfter(limit) ? sameDay.minus(Duration.ofDays(1)) : sameDay);
     }
 
-    private static Optional<OffsetTime> read(String time) {
+    private static Optional<OffsetTime> parseTime(String time) {
         try {
             return Optional.of(OffsetTime.parse(time, TIME));
         } catch (DateTimeParseException e) {

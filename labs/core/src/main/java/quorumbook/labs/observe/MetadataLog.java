@@ -26,23 +26,23 @@ public final class MetadataLog {
 
     /** Waits until every registered broker has all metadata that was committed before the call. Returns false after a timeout. */
     public static boolean isKnownToAll(Admin admin, Duration timeout) throws InterruptedException {
-        return isKnown(admin, timeout, () -> registered(admin));
+        return awaitCaughtUp(admin, timeout, () -> registeredBrokers(admin));
     }
 
     /** Like {@link #isKnownToAll}, for the brokers with these ids, even if the controller has fenced one of them. */
     public static boolean isKnownTo(Collection<Integer> brokers, Admin admin, Duration timeout)
             throws InterruptedException {
-        return isKnown(admin, timeout, () -> brokers);
+        return awaitCaughtUp(admin, timeout, () -> brokers);
     }
 
-    private static boolean isKnown(Admin admin, Duration timeout, Callable<Collection<Integer>> brokers)
+    private static boolean awaitCaughtUp(Admin admin, Duration timeout, Callable<Collection<Integer>> brokers)
             throws InterruptedException {
         Eventually.Sight<Long> committed = Eventually.look(timeout, () -> lastCommittedOffset(admin), any -> true);
         return committed.satisfied()
                 && Eventually.holds(timeout, () -> lowestBrokerOffset(admin, brokers.call()) >= committed.value());
     }
 
-    private static List<Integer> registered(Admin admin) throws ExecutionException, InterruptedException {
+    private static List<Integer> registeredBrokers(Admin admin) throws ExecutionException, InterruptedException {
         DescribeClusterOptions options = new DescribeClusterOptions().timeoutMs(QUERY_TIMEOUT_MS);
         return admin.describeCluster(options).nodes().get().stream()
                 .map(Node::id)

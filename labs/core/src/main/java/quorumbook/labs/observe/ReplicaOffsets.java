@@ -35,8 +35,8 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalL
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaOffsets.class);
     // Request versions that brokers from 3.0 to 4.x support, and that identify topics by name.
-    private static final short LIST_OFFSETS = 7;
-    private static final short FETCH = 12;
+    private static final short LIST_OFFSETS_VERSION = 7;
+    private static final short FETCH_VERSION = 12;
 
     /** The offset at which the fetch request for the high watermark begins. A fetch at the end of the log returns no records. */
     enum FetchAt {
@@ -56,9 +56,9 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalL
                     .collect(Collectors.toMap(
                             partition -> partition,
                             partition -> new ReplicaOffsets(
-                                    known(ends.getOrDefault(partition, -1L)),
-                                    known(watermarks.getOrDefault(partition, -1L)),
-                                    known(starts.getOrDefault(partition, -1L)))));
+                                    unlessNegative(ends.getOrDefault(partition, -1L)),
+                                    unlessNegative(watermarks.getOrDefault(partition, -1L)),
+                                    unlessNegative(starts.getOrDefault(partition, -1L)))));
         } catch (IOException e) {
             LOG.debug("{} does not tell its offsets", broker, e);
             return Map.of();
@@ -79,9 +79,9 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalL
                                 .toList()))
                 .toList();
         ListOffsetsResponse answer = (ListOffsetsResponse) connection.send(
-                ListOffsetsRequest.Builder.forReplica(LIST_OFFSETS, ListOffsetsRequest.DEBUGGING_REPLICA_ID)
+                ListOffsetsRequest.Builder.forReplica(LIST_OFFSETS_VERSION, ListOffsetsRequest.DEBUGGING_REPLICA_ID)
                         .setTargetTimes(topics)
-                        .build(LIST_OFFSETS));
+                        .build(LIST_OFFSETS_VERSION));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (ListOffsetsResponseData.ListOffsetsTopicResponse topic : answer.topics()) {
             topic.partitions().stream()
@@ -94,12 +94,13 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalL
 
     private static Map<TopicPartition, Long> highWatermarks(
             BrokerConnection connection, Map<TopicPartition, Long> starts) throws IOException {
-        Map<TopicPartition, FetchRequest.PartitionData> wanted = new LinkedHashMap<>();
-        starts.forEach((partition, start) ->
-                wanted.put(partition, new FetchRequest.PartitionData(Uuid.ZERO_UUID, start, -1, 1, Optional.empty())));
-        FetchResponse answer = (FetchResponse) connection.send(FetchRequest.Builder.forConsumer(FETCH, 0, 0, wanted)
-                .setMaxBytes(1)
-                .build(FETCH));
+        Map<TopicPartition, FetchRequest.PartitionData> fetchPositions = new LinkedHashMap<>();
+        starts.forEach((partition, start) -> fetchPositions.put(
+                partition, new FetchRequest.PartitionData(Uuid.ZERO_UUID, start, -1, 1, Optional.empty())));
+        FetchResponse answer =
+                (FetchResponse) connection.send(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, fetchPositions)
+                        .setMaxBytes(1)
+                        .build(FETCH_VERSION));
         Map<TopicPartition, Long> watermarks = new HashMap<>();
         for (FetchResponseData.FetchableTopicResponse topic : answer.data().responses()) {
             topic.partitions().stream()
@@ -110,7 +111,7 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalL
         return watermarks;
     }
 
-    private static OptionalLong known(long offset) {
+    private static OptionalLong unlessNegative(long offset) {
         return offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 }

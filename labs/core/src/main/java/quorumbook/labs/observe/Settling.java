@@ -17,37 +17,39 @@ public final class Settling {
     private Settling() {}
 
     /** Whether the cluster has settled in the observation. The members of the ensemble are the initial members in {@code spec}. */
-    public static boolean isOver(ClusterSpec spec, Observation seen) {
-        return isOver(Members.atFirst(spec), seen);
+    public static boolean isOver(ClusterSpec spec, Observation observation) {
+        return isOver(Members.atFirst(spec), observation);
     }
 
     /** Like {@link #isOver(ClusterSpec, Observation)}, for an ensemble whose members may have changed. */
-    public static boolean isOver(Members members, Observation seen) {
-        return isOver(members, running(seen, NodeId.Kind.ZK)) && brokersServe(seen);
+    public static boolean isOver(Members members, Observation observation) {
+        return isOver(members, running(observation, NodeId.Kind.ZK)) && brokersServe(observation);
     }
 
-    private static boolean isOver(Members configured, List<ServerSight> running) {
+    private static boolean isOver(Members configuredMembers, List<ServerSight> running) {
         // Ignore standalone servers, which take part in no election. This includes a member that runs standalone by
         // misconfiguration.
         List<ServerSight> members = running.stream()
                 .filter(server -> server.role() != Role.STANDALONE)
                 .toList();
-        if (configured.votersAmong(members.stream().map(ServerSight::node).toList()) < configured.majority()) {
+        if (configuredMembers.votersAmong(
+                        members.stream().map(ServerSight::node).toList())
+                < configuredMembers.majority()) {
             return members.stream().allMatch(server -> server.role() == Role.LOOKING);
         }
         return count(members, Role.LEADER) == 1
                 && 1 + count(members, Role.FOLLOWER) + count(members, Role.OBSERVER) == members.size();
     }
 
-    private static boolean brokersServe(Observation seen) {
-        List<ServerSight> nodes = seen.servers().stream()
+    private static boolean brokersServe(Observation observation) {
+        List<ServerSight> nodes = observation.servers().stream()
                 .filter(server -> server.node().kind() != NodeId.Kind.ZK && server.condition() == Condition.RUNNING)
                 .toList();
         return count(nodes, Role.SILENT) == 0 && (nodes.isEmpty() || count(nodes, Role.ACTIVE_CONTROLLER) == 1);
     }
 
-    private static List<ServerSight> running(Observation seen, NodeId.Kind kind) {
-        return seen.servers().stream()
+    private static List<ServerSight> running(Observation observation, NodeId.Kind kind) {
+        return observation.servers().stream()
                 .filter(server -> server.node().kind() == kind && server.condition() == Condition.RUNNING)
                 .toList();
     }
@@ -61,27 +63,27 @@ public final class Settling {
         try (ClusterWatch watch = ClusterWatch.over(cluster)) {
             Runnable unused = watch.hurry();
             Members members = Members.of(cluster);
-            return Eventually.look(timeout, watch::latest, seen -> isOver(members, seen));
+            return Eventually.look(timeout, watch::latest, observation -> isOver(members, observation));
         }
     }
 
-    /** Whether, in {@code seen}, every follower and observer has the last transaction that the leader had in {@code leaderAsked}. */
-    public static boolean haveCaughtUp(Observation leaderAsked, Observation seen) {
-        if (count(running(leaderAsked, NodeId.Kind.ZK), Role.LEADER) > 1) {
+    /** Whether, in {@code observation}, every follower and observer has the last transaction that the leader had in {@code leaderObservation}. */
+    public static boolean haveCaughtUp(Observation leaderObservation, Observation observation) {
+        if (count(running(leaderObservation, NodeId.Kind.ZK), Role.LEADER) > 1) {
             // With two leaders (a split brain), the zxids of their groups cannot be compared.
             return true;
         }
-        Optional<Zxid> goal = leaderAsked.servers().stream()
+        Optional<Zxid> leaderZxid = leaderObservation.servers().stream()
                 .filter(server -> server.role() == Role.LEADER)
                 .findFirst()
                 .flatMap(ServerSight::lastZxid)
                 // A counter of 0 means that the epoch has no transaction yet, so a follower cannot lack one.
                 .filter(zxid -> zxid.counter() != 0);
-        return goal.isEmpty()
-                || seen.servers().stream()
+        return leaderZxid.isEmpty()
+                || observation.servers().stream()
                         .filter(server -> server.role() == Role.FOLLOWER || server.role() == Role.OBSERVER)
                         .allMatch(server -> server.lastZxid()
-                                .filter(zxid -> zxid.compareTo(goal.get()) >= 0)
+                                .filter(zxid -> zxid.compareTo(leaderZxid.get()) >= 0)
                                 .isPresent());
     }
 }

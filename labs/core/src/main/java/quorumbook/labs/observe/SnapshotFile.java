@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotFile {
     private static final int MAGIC = 0x5a4b534e; // ZKSN
     private static final long TTL_MASK = (1L << 40) - 1;
-    private static final String END = "/";
+    private static final String END_MARKER = "/";
 
     private SnapshotFile() {}
 
@@ -36,7 +36,7 @@ final class SnapshotFile {
             skipSessions(in);
             Map<Long, List<ACL>> acls = acls(in);
             SortedMap<String, StoredTree.Entry> znodes = new TreeMap<>();
-            for (String path = in.readString("path"); !END.equals(path); path = in.readString("path")) {
+            for (String path = in.readString("path"); !END_MARKER.equals(path); path = in.readString("path")) {
                 byte[] data = in.readBuffer("data");
                 // The file does not list the id of the open ACL, so an unknown id means the open ACL.
                 List<ACL> acl = acls.getOrDefault(in.readLong("acl"), ZooDefs.Ids.OPEN_ACL_UNSAFE);

@@ -35,21 +35,21 @@ public final class Stored {
     /** Reads the server's files as they are now. */
     public static Stored on(Cluster cluster, NodeId server) {
         List<String> serverLog = cluster.serverLog(server);
-        return namesAllFiles(serverLog)
+        return mentionsAllFiles(serverLog)
                 ? of(serverLog, file -> cluster.dataFile(server, FOLDER + file))
                 : inFolder(cluster, server);
     }
 
     /** Whether the server log still mentions the server's first file, the empty snapshot. Only the end of a long log can be read. */
-    static boolean namesAllFiles(List<String> serverLog) {
-        return serverLog.isEmpty() || names(serverLog, SNAPSHOT).anyMatch("snapshot.0"::equals);
+    static boolean mentionsAllFiles(List<String> serverLog) {
+        return serverLog.isEmpty() || fileNames(serverLog, SNAPSHOT).anyMatch("snapshot.0"::equals);
     }
 
     /** Like {@link #on}, but always lists the data folder. That is slower, but also finds files that the server log no longer mentions. */
     public static Stored inFolder(Cluster cluster, NodeId server) {
         Set<String> files = cluster.dataFiles(server, "version-2").keySet();
-        Function<String, Stream<String>> oldestFirst = kind -> files.stream()
-                .filter(file -> file.matches(kind + "\\.\\p{XDigit}+"))
+        Function<String, Stream<String>> oldestFirst = prefix -> files.stream()
+                .filter(file -> file.matches(prefix + "\\.\\p{XDigit}+"))
                 .sorted(Comparator.comparing(Stored::zxidInName));
         return read(
                 oldestFirst.apply("log"),
@@ -57,22 +57,23 @@ public final class Stored {
                 file -> cluster.dataFile(server, FOLDER + file));
     }
 
-    /** Reads the files that the server log mentions. {@code disk} returns a file's content by name, or empty if the file is gone. */
-    static Stored of(List<String> serverLog, Function<String, Optional<byte[]>> disk) {
-        return read(names(serverLog, LOG_FILE), names(serverLog, SNAPSHOT), disk);
+    /** Reads the files that the server log mentions. {@code fileReader} returns a file's content by name, or empty if the file is gone. */
+    static Stored of(List<String> serverLog, Function<String, Optional<byte[]>> fileReader) {
+        return read(fileNames(serverLog, LOG_FILE), fileNames(serverLog, SNAPSHOT), fileReader);
     }
 
     private static Stored read(
-            Stream<String> logFiles, Stream<String> snapshots, Function<String, Optional<byte[]>> disk) {
-        List<byte[]> logs = logFiles.flatMap(file -> disk.apply(file).stream()).toList();
-        Optional<Zxid> logged =
-                logs.stream().flatMap(log -> TxnLog.last(log).stream()).max(Comparator.naturalOrder());
+            Stream<String> logFiles, Stream<String> snapshots, Function<String, Optional<byte[]>> fileReader) {
+        List<byte[]> logs =
+                logFiles.flatMap(file -> fileReader.apply(file).stream()).toList();
+        Optional<Zxid> lastLoggedZxid =
+                logs.stream().flatMap(log -> TxnLog.lastZxid(log).stream()).max(Comparator.naturalOrder());
         Optional<Zxid> snapshot = snapshots
-                .filter(file -> logged.isEmpty() || zxidInName(file).compareTo(logged.get()) > 0)
-                .filter(file -> disk.apply(file).isPresent())
+                .filter(file -> lastLoggedZxid.isEmpty() || zxidInName(file).compareTo(lastLoggedZxid.get()) > 0)
+                .filter(file -> fileReader.apply(file).isPresent())
                 .map(Stored::zxidInName)
                 .max(Comparator.naturalOrder());
-        return new Stored(logs, snapshot.or(() -> logged));
+        return new Stored(logs, snapshot.or(() -> lastLoggedZxid));
     }
 
     /** The zxid with which the server would enter its next election. Empty if it has stored nothing yet. */
@@ -115,14 +116,14 @@ public final class Stored {
 
     /** The znodes that servers have deleted by themselves, oldest first. */
     public List<Expiry> expiries() {
-        return Expiry.in(logs.stream().flatMap(log -> TxnLog.operations(log)));
+        return Expiry.findIn(logs.stream().flatMap(log -> TxnLog.operations(log)));
     }
 
     Stream<String> configurations() {
         return logs.stream().flatMap(TxnLog::configurations);
     }
 
-    private static Stream<String> names(List<String> lines, Pattern pattern) {
+    private static Stream<String> fileNames(List<String> lines, Pattern pattern) {
         return lines.stream()
                 .map(line -> pattern.matcher(line.strip()))
                 .filter(Matcher::find)

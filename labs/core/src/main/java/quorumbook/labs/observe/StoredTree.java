@@ -90,8 +90,8 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
 
         private static String describe(ACL rule) {
             Id id = rule.getId();
-            String who = id.getScheme().equals("digest") ? id.getId().replaceFirst(":.*", "") : id.getId();
-            return id.getScheme() + ":" + who + ":" + ZKUtil.getPermString(rule.getPerms());
+            String principal = id.getScheme().equals("digest") ? id.getId().replaceFirst(":.*", "") : id.getId();
+            return id.getScheme() + ":" + principal + ":" + ZKUtil.getPermString(rule.getPerms());
         }
     }
 
@@ -105,35 +105,38 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
      * Rebuilds the tree from the newest complete snapshot and the later transactions. Returns empty if there is no complete snapshot.
      *
      * @param files names from {@link #fileNamedIn}; files that no longer exist are skipped
-     * @param disk returns the content of a file by its name
+     * @param fileReader returns the content of a file by its name
      * @param committed the last transaction to include. A log also has later proposals, which may never be committed.
      */
     public static Optional<StoredTree> read(
-            Collection<String> files, Function<String, Optional<byte[]>> disk, Zxid committed) {
+            Collection<String> files, Function<String, Optional<byte[]>> fileReader, Zxid committed) {
         for (String snapshot : newestFirst(files, "snapshot.", committed)) {
-            Optional<SortedMap<String, Entry>> znodes = disk.apply(snapshot).flatMap(SnapshotFile::znodes);
+            Optional<SortedMap<String, Entry>> znodes =
+                    fileReader.apply(snapshot).flatMap(SnapshotFile::znodes);
             if (znodes.isPresent()) {
-                Zxid last = zxidOf(snapshot);
-                for (byte[] log : logsAfter(last, newestFirst(files, "log.", committed), disk)) {
+                Zxid lastZxid = zxidOf(snapshot);
+                for (byte[] log : logsAfter(lastZxid, newestFirst(files, "log.", committed), fileReader)) {
                     for (TxnLog.Txn txn : TxnLog.all(log)) {
-                        if (txn.zxid().compareTo(last) > 0 && txn.zxid().compareTo(committed) <= 0) {
+                        if (txn.zxid().compareTo(lastZxid) > 0 && txn.zxid().compareTo(committed) <= 0) {
                             TxnLog.operations(txn)
-                                    .forEach(part -> apply(znodes.get(), part.session(), part.type(), part.body()));
-                            last = txn.zxid();
+                                    .forEach(operation -> apply(
+                                            znodes.get(), operation.session(), operation.type(), operation.body()));
+                            lastZxid = txn.zxid();
                         }
                     }
                 }
-                return Optional.of(new StoredTree(last, Collections.unmodifiableSortedMap(znodes.get())));
+                return Optional.of(new StoredTree(lastZxid, Collections.unmodifiableSortedMap(znodes.get())));
             }
         }
         return Optional.empty();
     }
 
     /** The logs to replay, oldest first. A log is named after its first zxid, so the last log that began before the snapshot is needed. */
-    private static List<byte[]> logsAfter(Zxid snapshot, List<String> logs, Function<String, Optional<byte[]>> disk) {
+    private static List<byte[]> logsAfter(
+            Zxid snapshot, List<String> logs, Function<String, Optional<byte[]>> fileReader) {
         List<byte[]> needed = new ArrayList<>();
         for (String log : logs) {
-            Optional<byte[]> content = disk.apply(log);
+            Optional<byte[]> content = fileReader.apply(log);
             content.ifPresent(bytes -> needed.add(0, bytes));
             if (content.isPresent() && zxidOf(log).compareTo(snapshot) <= 0) {
                 break;

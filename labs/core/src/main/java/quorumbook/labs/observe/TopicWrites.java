@@ -30,29 +30,29 @@ public final class TopicWrites {
     /** Limits the records that are read, because a compressed batch may hold any number of them. */
     private static final int MAX_WRITES = 10_000;
 
-    private final Function<String, Optional<byte[]>> disk;
+    private final Function<String, Optional<byte[]>> fileReader;
     private final List<Write> writes = new ArrayList<>();
 
-    private TopicWrites(Function<String, Optional<byte[]>> disk) {
-        this.disk = disk;
+    private TopicWrites(Function<String, Optional<byte[]>> fileReader) {
+        this.fileReader = fileReader;
     }
 
     /**
      * Returns the changes of each partition in order. A record's time comes from the broker only if its topic uses {@code LogAppendTime}.
      *
-     * @param disk returns the content of a file in the broker's data folder
+     * @param fileReader returns the content of a file in the broker's data folder
      */
-    public static List<Write> read(Set<String> topics, Function<String, Optional<byte[]>> disk) {
-        TopicWrites reader = new TopicWrites(disk);
-        topics.forEach(topic -> reader.readTopic(topic, TopicWrites::record));
-        reader.readTopic(Topic.GROUP_METADATA_TOPIC_NAME, (partition, record) -> commit(record, topics));
+    public static List<Write> read(Set<String> topics, Function<String, Optional<byte[]>> fileReader) {
+        TopicWrites reader = new TopicWrites(fileReader);
+        topics.forEach(topic -> reader.readTopic(topic, TopicWrites::decodeRecord));
+        reader.readTopic(Topic.GROUP_METADATA_TOPIC_NAME, (partition, record) -> decodeOffsetCommit(record, topics));
         return reader.writes;
     }
 
     private void readTopic(String topic, BiFunction<String, Record, Optional<Write>> decoder) {
         for (int number = 0; ; number++) {
             String partition = topic + "-" + number;
-            Optional<byte[]> segment = disk.apply(partition + FIRST_SEGMENT);
+            Optional<byte[]> segment = fileReader.apply(partition + FIRST_SEGMENT);
             if (segment.isEmpty()) {
                 return;
             }
@@ -61,20 +61,22 @@ public final class TopicWrites {
     }
 
     private void readSegment(byte[] segment, Function<Record, Optional<Write>> decoder) {
-        Map<Long, List<Write>> open = new HashMap<>();
+        Map<Long, List<Write>> pendingByProducer = new HashMap<>();
         for (RecordBatch batch :
                 MemoryRecords.readableRecords(ByteBuffer.wrap(segment)).batches()) {
             for (Record record : batch) {
                 if (writes.size() > MAX_WRITES) {
                     throw new IllegalStateException("The topics have too many records.");
                 }
-                List<Write> pending = open.computeIfAbsent(batch.producerId(), producer -> new ArrayList<>());
+                List<Write> pending =
+                        pendingByProducer.computeIfAbsent(batch.producerId(), producer -> new ArrayList<>());
                 if (batch.isControlBatch()) {
                     endTransaction(pending, record);
                 } else if (batch.isTransactional()) {
                     Optional<Write> write = decoder.apply(record);
                     write.ifPresent(pending::add);
-                    records(write.stream()).forEach(each -> writes.add(each.as(Kind.RECORD_IN_OPEN_TRANSACTION)));
+                    onlyRecords(write.stream())
+                            .forEach(each -> writes.add(each.withKind(Kind.RECORD_IN_OPEN_TRANSACTION)));
                 } else {
                     decoder.apply(record).ifPresent(writes::add);
                 }
@@ -83,19 +85,19 @@ public final class TopicWrites {
     }
 
     private void endTransaction(List<Write> pending, Record marker) {
-        Stream<Write> ended = ControlRecordType.parse(marker.key()) == ControlRecordType.COMMIT
+        Stream<Write> finalWrites = ControlRecordType.parse(marker.key()) == ControlRecordType.COMMIT
                 ? pending.stream()
-                : records(pending.stream()).map(each -> each.as(Kind.RECORD_ABORTED));
-        ended.forEach(each -> writes.add(each.at(time(marker))));
+                : onlyRecords(pending.stream()).map(each -> each.withKind(Kind.RECORD_ABORTED));
+        finalWrites.forEach(each -> writes.add(each.at(time(marker))));
         pending.clear();
     }
 
     /** Drops offset commits, which have no effect unless their transaction is committed. */
-    private static Stream<Write> records(Stream<Write> writes) {
+    private static Stream<Write> onlyRecords(Stream<Write> writes) {
         return writes.filter(each -> each.kind() == Kind.RECORD);
     }
 
-    private static Optional<Write> record(String partition, Record record) {
+    private static Optional<Write> decodeRecord(String partition, Record record) {
         return Optional.of(new Write(
                 time(record),
                 Kind.RECORD,
@@ -106,13 +108,13 @@ public final class TopicWrites {
                 Write.preview(record.value())));
     }
 
-    private static Optional<Write> commit(Record record, Set<String> topics) {
+    private static Optional<Write> decodeOffsetCommit(Record record, Set<String> topics) {
         ByteBuffer key = record.key();
         if (!record.hasValue() || key.getShort() > LAST_OFFSET_KEY_TYPE) {
             return Optional.empty();
         }
-        String group = string(key);
-        String topic = string(key);
+        String group = readString(key);
+        String topic = readString(key);
         // In every format version, the value begins with the version number and then the offset.
         long offset = record.value().getLong(record.value().position() + Short.BYTES);
         return topics.contains(topic)
@@ -121,7 +123,7 @@ public final class TopicWrites {
                 : Optional.empty();
     }
 
-    private static String string(ByteBuffer buffer) {
+    private static String readString(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.getShort()];
         buffer.get(bytes);
         return new String(bytes, UTF_8);

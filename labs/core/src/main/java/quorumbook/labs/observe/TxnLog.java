@@ -39,7 +39,7 @@ final class TxnLog {
     /** The client request number (cxid) of a transaction that a server began by itself, as in ZooKeeperServer.close. */
     static final int NO_REQUEST = 0;
 
-    private static final byte END = 'B';
+    private static final byte END_MARKER = 'B';
 
     private TxnLog() {}
 
@@ -47,7 +47,7 @@ final class TxnLog {
     record Txn(long session, int request, Zxid zxid, Instant at, int type, byte[] body) {}
 
     /** The zxid of the last transaction that was written completely. */
-    static Optional<Zxid> last(byte[] file) {
+    static Optional<Zxid> lastZxid(byte[] file) {
         List<Txn> all = all(file);
         return all.isEmpty()
                 ? Optional.empty()
@@ -167,7 +167,7 @@ final class TxnLog {
         Adler32 adler = new Adler32();
         adler.update(buffer.slice().limit(length));
         buffer.position(begin + length);
-        return buffer.get() == END && adler.getValue() == checksum
+        return buffer.get() == END_MARKER && adler.getValue() == checksum
                 ? Optional.of(new Txn(
                         buffer.getLong(begin),
                         buffer.getInt(begin + CXID_OFFSET),

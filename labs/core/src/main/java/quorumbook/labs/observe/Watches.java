@@ -57,10 +57,10 @@ public record Watches(Map<String, List<Long>> sessions) {
 
     /** The number of child watches: the total in the reply to {@code mntr}, minus the data watches. Empty if the reply has no total. */
     public OptionalLong onChildren(String mntr) {
-        long listed = sessions.values().stream().mapToLong(List::size).sum();
+        long dataWatchCount = sessions.values().stream().mapToLong(List::size).sum();
         Matcher total = TOTAL.matcher(mntr);
         return total.find()
-                ? OptionalLong.of(Math.max(0, Long.parseLong(total.group(1)) - listed))
+                ? OptionalLong.of(Math.max(0, Long.parseLong(total.group(1)) - dataWatchCount))
                 : OptionalLong.empty();
     }
 

@@ -35,7 +35,7 @@ public record Write(Instant at, Kind kind, String client, String target, long nu
         return new Write(time, kind, client, target, number, key, value);
     }
 
-    Write as(Kind other) {
+    Write withKind(Kind other) {
         return new Write(at, other, client, target, number, key, value);
     }
 

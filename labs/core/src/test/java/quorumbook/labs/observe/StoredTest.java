@@ -48,8 +48,8 @@ class StoredTest {
 
     @Test
     void aServerLogThatLacksItsBeginningDoesNotNameAllFiles() {
-        assertThat(Stored.namesAllFiles(SERVER_LOG)).isTrue();
-        assertThat(Stored.namesAllFiles(SERVER_LOG.subList(1, 3))).isFalse();
+        assertThat(Stored.mentionsAllFiles(SERVER_LOG)).isTrue();
+        assertThat(Stored.mentionsAllFiles(SERVER_LOG.subList(1, 3))).isFalse();
     }
 
     private Stored stored(Map<String, byte[]> disk) {

@@ -30,7 +30,7 @@ class TxnLogTest {
 
     @Test
     void readsTheLastTransactionBeforeTheZeros() {
-        assertThat(TxnLog.last(log(0x100000007L, 0x100000008L))).contains(Zxid.of(0x100000008L));
+        assertThat(TxnLog.lastZxid(log(0x100000007L, 0x100000008L))).contains(Zxid.of(0x100000008L));
     }
 
     @Test
@@ -46,7 +46,7 @@ class TxnLogTest {
                 txn(0, 0, 7, 1, ZooDefs.OpCode.deleteContainer, record(new DeleteTxn("/idle"))),
                 txn(0xa, 0, 8, 1, ZooDefs.OpCode.closeSession));
 
-        assertThat(Expiry.in(TxnLog.operations(file)))
+        assertThat(Expiry.findIn(TxnLog.operations(file)))
                 .containsExactly(
                         new Expiry("/idle", Zxid.of(5), Zxid.of(7)), new Expiry("/expires", Zxid.of(1), Zxid.of(8)));
     }
@@ -55,7 +55,7 @@ class TxnLogTest {
     void aTransactionThatWasNotWrittenToItsEndDoesNotCount() {
         byte[] torn = Arrays.copyOf(log(0x100000007L, 0x100000008L), HEADER + ENTRY + 30);
 
-        assertThat(TxnLog.last(torn)).contains(Zxid.of(0x100000007L));
+        assertThat(TxnLog.lastZxid(torn)).contains(Zxid.of(0x100000007L));
     }
 
     @Test
@@ -63,7 +63,7 @@ class TxnLogTest {
         byte[] spoilt = log(0x100000007L, 0x100000008L);
         spoilt[HEADER + ENTRY + 20] ^= 1;
 
-        assertThat(TxnLog.last(spoilt)).contains(Zxid.of(0x100000007L));
+        assertThat(TxnLog.lastZxid(spoilt)).contains(Zxid.of(0x100000007L));
     }
 
     @Test
@@ -102,9 +102,9 @@ class TxnLogTest {
 
     @Test
     void anythingElseHoldsNoTransaction() {
-        assertThat(TxnLog.last(log())).isEmpty();
-        assertThat(TxnLog.last(new byte[0])).isEmpty();
-        assertThat(TxnLog.last("no log at all".getBytes(java.nio.charset.StandardCharsets.US_ASCII)))
+        assertThat(TxnLog.lastZxid(log())).isEmpty();
+        assertThat(TxnLog.lastZxid(new byte[0])).isEmpty();
+        assertThat(TxnLog.lastZxid("no log at all".getBytes(java.nio.charset.StandardCharsets.US_ASCII)))
                 .isEmpty();
     }
 
