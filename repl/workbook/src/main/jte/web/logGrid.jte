@@ -8,7 +8,7 @@
     </div>
     @for(LogGrid.Row row : grid.rows())
         <div role="row" data-status="${row.status()}">
-            <span role="rowheader"><code>${row.broker().toString()}</code> <b>${row.status().words()}</b></span>
+            <span role="rowheader"><code>${row.broker().toString()}</code> <b>${row.status().label()}</b></span>
             @for(long offset : grid.offsets())
                 !{LogGrid.Cell cell = row.cells().get(offset);}
                 @if(cell == null)

@@ -31,13 +31,13 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
             this(value, value, epoch, isMissingOnLeader);
         }
 
-        Cell showing(String text) {
+        Cell withValueText(String text) {
             return new Cell(text, keyAndValue, epoch, isMissingOnLeader);
         }
 
         boolean hasLongValue() {
-            boolean isName = value.matches("\\[\\w+]");
-            return value.length() > MAX_SHORT_VALUE && !isName;
+            boolean isMarkerOrTombstone = value.matches("\\[\\w+]");
+            return value.length() > MAX_SHORT_VALUE && !isMarkerOrTombstone;
         }
     }
 
@@ -50,38 +50,38 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         /** A broker's second row, with the records that it has truncated. */
         DISCARDED("✕ discarded");
 
-        private final String words;
+        private final String label;
 
-        Status(String words) {
-            this.words = words;
+        Status(String label) {
+            this.label = label;
         }
 
-        public String words() {
-            return Texts.of(words);
+        public String label() {
+            return Texts.of(label);
         }
     }
 
     public record Row(NodeId broker, Status status, Map<Long, Cell> cells) {
         Row withoutLongValues() {
-            return showing(cell -> cell.hasLongValue() ? "" : cell.value());
+            return withValueText(cell -> cell.hasLongValue() ? "" : cell.value());
         }
 
-        Row showing(Function<Cell, String> text) {
+        Row withValueText(Function<Cell, String> text) {
             Map<Long, Cell> changed = new HashMap<>(cells);
-            changed.replaceAll((offset, cell) -> cell.showing(text.apply(cell)));
+            changed.replaceAll((offset, cell) -> cell.withValueText(text.apply(cell)));
             return new Row(broker, status, changed);
         }
 
-        boolean differs() {
+        boolean hasRecordMissingOnLeader() {
             return cells.values().stream().anyMatch(Cell::isMissingOnLeader);
         }
     }
 
     /** The same grid with each record's key and value in place of the shortened value. */
-    public LogGrid inFull() {
+    public LogGrid withKeysAndValues() {
         return new LogGrid(
                 offsets,
-                rows.stream().map(row -> row.showing(Cell::keyAndValue)).toList(),
+                rows.stream().map(row -> row.withValueText(Cell::keyAndValue)).toList(),
                 highWatermark);
     }
 
@@ -94,27 +94,28 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
 
     /** Limits the number of columns. Prefers each row's first record that the leader lacks and its last record, then the newest records. */
     public LogGrid narrowedTo(int columns) {
-        List<Long> wanted = new ArrayList<>();
+        List<Long> offsetsByPriority = new ArrayList<>();
         for (Row row : rows) {
             row.cells().entrySet().stream()
                     .filter(cell -> cell.getValue().isMissingOnLeader())
                     .map(Map.Entry::getKey)
                     .min(Long::compare)
-                    .ifPresent(first -> wanted.add(0, first));
-            row.cells().keySet().stream().max(Long::compare).ifPresent(wanted::add);
+                    .ifPresent(first -> offsetsByPriority.add(0, first));
+            row.cells().keySet().stream().max(Long::compare).ifPresent(offsetsByPriority::add);
         }
         rows.stream()
                 .flatMap(row -> row.cells().keySet().stream())
                 .sorted(Comparator.reverseOrder())
-                .forEach(wanted::add);
-        List<Long> kept = wanted.stream().distinct().limit(columns).sorted().toList();
-        List<Row> narrow = new ArrayList<>();
+                .forEach(offsetsByPriority::add);
+        List<Long> keptOffsets =
+                offsetsByPriority.stream().distinct().limit(columns).sorted().toList();
+        List<Row> narrowedRows = new ArrayList<>();
         for (Row row : rows) {
             Map<Long, Cell> cells = new HashMap<>(row.cells());
-            cells.keySet().retainAll(kept);
-            narrow.add(new Row(row.broker(), row.status(), Map.copyOf(cells)));
+            cells.keySet().retainAll(keptOffsets);
+            narrowedRows.add(new Row(row.broker(), row.status(), Map.copyOf(cells)));
         }
-        return new LogGrid(kept, narrow, highWatermark);
+        return new LogGrid(keptOffsets, narrowedRows, highWatermark);
     }
 
     /** Keeps as many columns as fit into the width. If the replicas differ, long values are hidden before any column is removed. */
@@ -123,10 +124,11 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
             return this;
         }
         boolean replicasDiffer = rows.stream().map(Row::cells).distinct().count() > 1;
-        List<Row> shorter =
+        List<Row> shortenedRows =
                 replicasDiffer ? rows.stream().map(Row::withoutLongValues).toList() : rows;
-        LogGrid next =
-                shorter.equals(rows) ? narrowedTo(offsets.size() - 1) : new LogGrid(offsets, shorter, highWatermark);
+        LogGrid next = shortenedRows.equals(rows)
+                ? narrowedTo(offsets.size() - 1)
+                : new LogGrid(offsets, shortenedRows, highWatermark);
         return next.narrowedTo(width, widthAtOffset);
     }
 
@@ -145,12 +147,12 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
     }
 
     public boolean hasDifferences() {
-        return rows.stream().anyMatch(Row::differs);
+        return rows.stream().anyMatch(Row::hasRecordMissingOnLeader);
     }
 
     /** Whether a replica still has a record that its leader does not have. */
     public boolean hasDiverged() {
-        return rows.stream().anyMatch(row -> row.status() != Status.DISCARDED && row.differs());
+        return rows.stream().anyMatch(row -> row.status() != Status.DISCARDED && row.hasRecordMissingOnLeader());
     }
 
     public String legend() {

@@ -34,10 +34,10 @@ final class PartitionLogs {
         /** The log start offset. Deleted records before it stay in the files until their whole segment is deleted. */
         long logStart;
         /** Records that have disappeared from the files, and were not yet compared with a leader's log. */
-        final Set<LogRecord> removed = new HashSet<>();
+        final Set<LogRecord> removedRecords = new HashSet<>();
 
-        final Set<LogRecord> readable = new HashSet<>();
-        final Map<Long, LogRecord> discarded = new HashMap<>();
+        final Set<LogRecord> readableRecords = new HashSet<>();
+        final Map<Long, LogRecord> discardedRecords = new HashMap<>();
     }
 
     /** Stores the new log of each replica, and returns the records that were discarded since the last update. */
@@ -45,30 +45,30 @@ final class PartitionLogs {
             PartitionSight partition, Map<Integer, ReplicaLog> logs, Predicate<LogRecord> wasAcknowledged) {
         replicas.keySet().retainAll(logs.keySet());
         logs.forEach(this::storeLog);
-        Optional<ReplicaSight> leading = answeringLeader(partition);
+        Optional<ReplicaSight> observedLeader = answeringLeader(partition);
         for (ReplicaSight each : partition.replicas()) {
-            leading.orElse(each).logStart().ifPresent(start -> replica(each.broker()).logStart = start);
+            observedLeader.orElse(each).logStart().ifPresent(start -> replica(each.broker()).logStart = start);
         }
-        if (leading.isEmpty()) {
+        if (observedLeader.isEmpty()) {
             return List.of();
         }
-        Replica leader = replica(leading.get().broker());
-        leader.readable.addAll(leader.log
+        Replica leader = replica(observedLeader.get().broker());
+        leader.readableRecords.addAll(leader.log
                 .records()
-                .headMap(leading.get().highWatermark().orElse(0))
+                .headMap(observedLeader.get().highWatermark().orElse(0))
                 .values());
-        leader.removed.clear();
+        leader.removedRecords.clear();
         List<Discard> discards = new ArrayList<>();
         for (ReplicaSight each : partition.replicas()) {
             // Skip a replica whose broker reported no log end, because its last segment may not have been read.
             if (each.logEnd().isEmpty()) {
                 continue;
             }
-            Replica own = replica(each.broker());
+            Replica replica = replica(each.broker());
             List<LogRecord> truncated =
-                    own.removed.stream().filter(leader.log::lacks).toList();
-            own.removed.clear();
-            truncated.forEach(record -> own.discarded.put(record.offset(), record));
+                    replica.removedRecords.stream().filter(leader.log::lacks).toList();
+            replica.removedRecords.clear();
+            truncated.forEach(record -> replica.discardedRecords.put(record.offset(), record));
             if (!truncated.isEmpty()) {
                 var range = truncated.stream().mapToLong(LogRecord::offset).summaryStatistics();
                 boolean isLost =
@@ -85,19 +85,21 @@ final class PartitionLogs {
         return discards;
     }
 
-    private void storeLog(int broker, ReplicaLog now) {
-        if (!replica(broker).log.topicId().equals(now.topicId())) {
+    private void storeLog(int broker, ReplicaLog newLog) {
+        if (!replica(broker).log.topicId().equals(newLog.topicId())) {
             replicas.remove(broker);
         }
-        Replica own = replica(broker);
-        own.removed.addAll(own.log.records().values());
-        own.removed.removeIf(record -> !now.lacks(record));
-        own.discarded.values().removeIf(record -> record.equals(now.records().get(record.offset())));
-        own.log = now;
+        Replica replica = replica(broker);
+        replica.removedRecords.addAll(replica.log.records().values());
+        replica.removedRecords.removeIf(record -> !newLog.lacks(record));
+        replica.discardedRecords
+                .values()
+                .removeIf(record -> record.equals(newLog.records().get(record.offset())));
+        replica.log = newLog;
     }
 
     private boolean wasReadable(LogRecord record) {
-        return replicas.values().stream().anyMatch(each -> each.readable.contains(record));
+        return replicas.values().stream().anyMatch(each -> each.readableRecords.contains(record));
     }
 
     private Replica replica(int broker) {
@@ -118,21 +120,22 @@ final class PartitionLogs {
         List<LogGrid.Row> rows = new ArrayList<>();
         for (ReplicaSight each : partition.replicas()) {
             NodeId broker = NodeId.kafka(each.broker());
-            LogGrid.Status following = each.inSync() ? LogGrid.Status.IN_SYNC : LogGrid.Status.NOT_IN_SYNC;
+            LogGrid.Status followerStatus = each.inSync() ? LogGrid.Status.IN_SYNC : LogGrid.Status.NOT_IN_SYNC;
             LogGrid.Status status = switch (conditions.apply(broker)) {
                 case PAUSED -> LogGrid.Status.PAUSED;
                 case STOPPED, DIED -> LogGrid.Status.DOWN;
-                case RUNNING, ISOLATED -> partition.isLedBy(each) ? LogGrid.Status.LEADER : following;
+                case RUNNING, ISOLATED -> partition.isLedBy(each) ? LogGrid.Status.LEADER : followerStatus;
             };
-            Replica own = replica(each.broker());
+            Replica replica = replica(each.broker());
             boolean isOfEarlierTopic = leader.filter(
-                            it -> !replica(it.broker()).log.topicId().equals(own.log.topicId()))
+                            it -> !replica(it.broker()).log.topicId().equals(replica.log.topicId()))
                     .isPresent();
-            Map<Long, LogRecord> live =
-                    isOfEarlierTopic ? Map.of() : own.log.records().tailMap(own.logStart);
-            rows.add(new LogGrid.Row(broker, status, cells(live, labels, leaderLacks)));
-            if (!isOfEarlierTopic && !own.discarded.isEmpty()) {
-                rows.add(new LogGrid.Row(broker, LogGrid.Status.DISCARDED, cells(own.discarded, labels, any -> true)));
+            Map<Long, LogRecord> currentRecords =
+                    isOfEarlierTopic ? Map.of() : replica.log.records().tailMap(replica.logStart);
+            rows.add(new LogGrid.Row(broker, status, cells(currentRecords, labels, leaderLacks)));
+            if (!isOfEarlierTopic && !replica.discardedRecords.isEmpty()) {
+                rows.add(new LogGrid.Row(
+                        broker, LogGrid.Status.DISCARDED, cells(replica.discardedRecords, labels, any -> true)));
             }
         }
         OptionalLong highWatermark = leader.map(ReplicaSight::highWatermark).orElse(OptionalLong.empty());
@@ -143,7 +146,8 @@ final class PartitionLogs {
     private Function<LogRecord, String> distinctLabels() {
         Map<String, Map<Long, Integer>> numbersByLabel = new HashMap<>();
         replicas.values().stream()
-                .flatMap(each -> Stream.concat(each.log.records().values().stream(), each.discarded.values().stream()))
+                .flatMap(each ->
+                        Stream.concat(each.log.records().values().stream(), each.discardedRecords.values().stream()))
                 .sorted(Comparator.comparingLong(LogRecord::offset))
                 .forEach(record -> {
                     Map<Long, Integer> numbers = numbersByLabel.computeIfAbsent(record.label(), any -> new HashMap<>());

@@ -33,7 +33,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     static final int MAX_RECORDS = 2_000;
     static final ReplicaLog NONE = new ReplicaLog("", new TreeMap<>(), 0);
     private static final int MAX_SEGMENTS = 32;
-    private static final int MAX_VALUE = 40;
+    private static final int MAX_VALUE_BYTES = 40;
     /** A long value is shortened in the middle, because values such as "order-17" and "order-18" differ in their last characters. */
     private static final Pattern LONG_VALUE = Pattern.compile("(?s)^(.{4}).{3,}(.{3})$");
 
@@ -50,7 +50,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     /**
      * Reads a replica's segments.
      *
-     * @param folder returns the first {@link #MAX_BYTES} of a file in the partition's folder
+     * @param fileReader returns the first {@link #MAX_BYTES} of a file in the partition's folder
      * @param listing lists that folder. It is called only if the log may have several segments, because listing a container's folder copies
      *     its large index files.
      * @param reportedEnd the log end that the broker reported, if it answers
@@ -58,7 +58,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
      * @return empty if the log is too large
      */
     static Optional<ReplicaLog> read(
-            Function<String, Optional<byte[]>> folder,
+            Function<String, Optional<byte[]>> fileReader,
             Supplier<Set<String>> listing,
             OptionalLong reportedEnd,
             ReplicaLog earlier) {
@@ -67,7 +67,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
         long end = 0;
         while (!segments.isEmpty()) {
             long base = segments.remove();
-            Optional<byte[]> segment = folder.apply(segmentName(base));
+            Optional<byte[]> segment = fileReader.apply(segmentName(base));
             byte[] bytes = segment.orElse(new byte[0]);
             if (bytes.length >= MAX_BYTES || segments.size() >= MAX_SEGMENTS) {
                 return Optional.empty();
@@ -88,13 +88,13 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
                             || end < reportedEnd.orElse(earlier.end)
                             || (reportedEnd.isEmpty()
                                     && end > 0
-                                    && folder.apply(segmentName(end)).isPresent()));
+                                    && fileReader.apply(segmentName(end)).isPresent()));
             if (mayHaveMore) {
                 segments.addAll(laterSegments(listing.get()));
             }
         }
         boolean isSameTopic = !records.isEmpty() && records.firstEntry().equals(earlier.records.firstEntry());
-        String topicId = isSameTopic ? earlier.topicId : text(folder.apply("partition.metadata"));
+        String topicId = isSameTopic ? earlier.topicId : text(fileReader.apply("partition.metadata"));
         return Optional.of(new ReplicaLog(topicId, records, end));
     }
 
@@ -115,7 +115,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
                 record.offset(),
                 batch.partitionLeaderEpoch(),
                 record.timestamp(),
-                Bytes.preview(data, MAX_VALUE),
+                Bytes.preview(data, MAX_VALUE_BYTES),
                 label(batch, record),
                 keyAndValue(batch, record),
                 checksum.getValue());
@@ -129,10 +129,10 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
         if (!record.hasValue()) {
             return Texts.of("[tombstone]");
         }
-        String whole = Bytes.preview(record.value(), Integer.MAX_VALUE);
-        return whole.isEmpty()
+        String fullValue = Bytes.preview(record.value(), Integer.MAX_VALUE);
+        return fullValue.isEmpty()
                 ? "\"\""
-                : LONG_VALUE.matcher(whole).replaceFirst("$1…$2").replaceAll("\\p{C}", "?");
+                : LONG_VALUE.matcher(fullValue).replaceFirst("$1…$2").replaceAll("\\p{C}", "?");
     }
 
     private static String keyAndValue(RecordBatch batch, Record record) {
@@ -144,7 +144,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     }
 
     private static String printable(ByteBuffer data) {
-        return Bytes.preview(data, MAX_VALUE).replaceAll("\\p{C}", "?");
+        return Bytes.preview(data, MAX_VALUE_BYTES).replaceAll("\\p{C}", "?");
     }
 
     private static String segmentName(long offset) {
@@ -160,7 +160,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
      * does not count, because retention and compaction leave gaps.
      */
     boolean lacks(LogRecord record) {
-        LogRecord own = records.get(record.offset());
-        return own == null ? record.offset() >= end : own.epoch() != record.epoch();
+        LogRecord recordAtOffset = records.get(record.offset());
+        return recordAtOffset == null ? record.offset() >= end : recordAtOffset.epoch() != record.epoch();
     }
 }

@@ -39,7 +39,7 @@ public final class ReplicaWatch {
 
     @FunctionalInterface
     public interface Acknowledgements {
-        boolean include(PartitionSight partition, long offset, String value);
+        boolean wasAcknowledged(PartitionSight partition, long offset, String value);
     }
 
     /**
@@ -67,12 +67,12 @@ public final class ReplicaWatch {
         Instant tooLargeAt = Instant.EPOCH;
 
         /** The number of offsets from the log's start to its end, when a broker last reported them. */
-        long offsets;
+        long offsetSpan;
     }
 
     private final Cluster cluster;
     private final Acknowledgements acknowledgements;
-    private final Map<String, TrackedPartition> tracked = new HashMap<>();
+    private final Map<String, TrackedPartition> trackedPartitions = new HashMap<>();
     private final List<Discard> discards = new CopyOnWriteArrayList<>();
     private List<PartitionSight> partitions = List.of();
     private volatile boolean hasDiverged;
@@ -92,16 +92,16 @@ public final class ReplicaWatch {
         Instant now = Instant.now();
         Map<NodeId, Condition> conditions = cluster.conditions();
         Predicate<PartitionSight> isUnchanged =
-                observed -> List.of(observed, conditions).equals(tracked(observed).stateWhenRead);
-        List<PartitionSight> chosen = partitions.stream()
+                observed -> List.of(observed, conditions).equals(trackedPartition(observed).stateWhenRead);
+        List<PartitionSight> chosenPartitions = partitions.stream()
                 .filter(wanted)
                 .limit(MAX_PARTITIONS)
                 .sorted(Comparator.<PartitionSight, Boolean>comparing(isUnchanged::test)
-                        .thenComparing(observed -> tracked(observed).readAt))
+                        .thenComparing(observed -> trackedPartition(observed).readAt))
                 .toList();
         Map<String, LogGrid> grids = new TreeMap<>();
-        for (PartitionSight observed : chosen) {
-            TrackedPartition partition = tracked(observed);
+        for (PartitionSight observed : chosenPartitions) {
+            TrackedPartition partition = trackedPartition(observed);
             boolean isDue = !isUnchanged.test(observed) || isOld(partition.readAt);
             if (isDue && Instant.now().isBefore(now.plus(budget))) {
                 partition.stateWhenRead = List.of(observed, conditions);
@@ -119,29 +119,31 @@ public final class ReplicaWatch {
             }
             partition.grid.ifPresent(grid -> grids.put(observed.name(), grid));
         }
-        hasDiverged =
-                tracked.values().stream().flatMap(each -> each.grid.stream()).anyMatch(LogGrid::hasDiverged);
+        hasDiverged = trackedPartitions.values().stream()
+                .flatMap(each -> each.grid.stream())
+                .anyMatch(LogGrid::hasDiverged);
         return new PollResult(partitions, grids, hasAnswer);
     }
 
     /** Makes the next poll read all files again, so that it shows the effect of a compaction at once. */
     public synchronized void invalidateCache() {
-        for (TrackedPartition each : tracked.values()) {
-            each.cachedLogs.replaceAll((broker, last) -> new CachedLog(last.log(), List.of(), Instant.EPOCH));
+        for (TrackedPartition each : trackedPartitions.values()) {
+            each.cachedLogs.replaceAll((broker, cachedLog) -> new CachedLog(cachedLog.log(), List.of(), Instant.EPOCH));
             each.readAt = Instant.EPOCH;
             each.tooLargeAt = Instant.EPOCH;
         }
     }
 
-    private static boolean isOld(Instant reading) {
-        return reading.isBefore(Instant.now().minus(MAX_AGE));
+    private static boolean isOld(Instant readTime) {
+        return readTime.isBefore(Instant.now().minus(MAX_AGE));
     }
 
     /** Refreshes the partitions, and returns whether a broker answered. If not, the old partitions stay: their files are still readable. */
     private boolean refreshPartitions(Observation observation) {
         try {
             partitions = PartitionLook.withoutRecords(PartitionLook.runningBrokers(cluster, observation), TIMEOUT);
-            tracked.keySet()
+            trackedPartitions
+                    .keySet()
                     .retainAll(partitions.stream().map(PartitionSight::name).toList());
             return true;
         } catch (IOException noAnswer) {
@@ -150,42 +152,45 @@ public final class ReplicaWatch {
         }
     }
 
-    private TrackedPartition tracked(PartitionSight observed) {
-        return tracked.computeIfAbsent(observed.name(), any -> new TrackedPartition());
+    private TrackedPartition trackedPartition(PartitionSight observed) {
+        return trackedPartitions.computeIfAbsent(observed.name(), any -> new TrackedPartition());
     }
 
     private Optional<LogGrid> read(PartitionSight observed, TrackedPartition partition) {
-        partition.offsets = observed.replicas().stream()
+        partition.offsetSpan = observed.replicas().stream()
                 .flatMapToLong(each ->
                         each.logEnd().stream().map(end -> end - each.logStart().orElse(0)))
                 .max()
-                .orElse(partition.offsets);
-        if (partition.offsets > MAX_OFFSETS || !isOld(partition.tooLargeAt)) {
+                .orElse(partition.offsetSpan);
+        if (partition.offsetSpan > MAX_OFFSETS || !isOld(partition.tooLargeAt)) {
             return Optional.empty();
         }
         // The leader is read last, so that a follower never seems to be ahead of it.
         List<ReplicaSight> replicas = new ArrayList<>(observed.replicas());
         replicas.sort(Comparator.comparing(observed::isLedBy));
         Map<Integer, ReplicaLog> logs = new HashMap<>();
-        boolean hasRead = false;
+        boolean hasReadAnyReplica = false;
         for (ReplicaSight replica : replicas) {
             NodeId broker = NodeId.kafka(replica.broker());
-            CachedLog last = partition.cachedLogs.getOrDefault(replica.broker(), CachedLog.NONE);
+            CachedLog cachedLog = partition.cachedLogs.getOrDefault(replica.broker(), CachedLog.NONE);
             List<Object> state =
                     List.of(replica.logEnd(), replica.inSync(), observed.leader(), cluster.condition(broker));
             boolean mayHaveTruncated = hasDiverged && replica.logEnd().isPresent();
-            boolean mayBeOvertaken = hasRead && observed.isLedBy(replica);
+            boolean mayBeOlderThanFollowers = hasReadAnyReplica && observed.isLedBy(replica);
             // Reuse the cached log if possible, because Docker starts a process for each file that it copies.
-            if (state.equals(last.state()) && !isOld(last.at()) && !mayHaveTruncated && !mayBeOvertaken) {
-                logs.put(replica.broker(), last.log());
+            if (state.equals(cachedLog.state())
+                    && !isOld(cachedLog.at())
+                    && !mayHaveTruncated
+                    && !mayBeOlderThanFollowers) {
+                logs.put(replica.broker(), cachedLog.log());
                 continue;
             }
-            hasRead = true;
+            hasReadAnyReplica = true;
             Optional<ReplicaLog> log = ReplicaLog.read(
                     file -> cluster.dataFileStart(broker, observed.name() + "/" + file, ReplicaLog.MAX_BYTES),
                     () -> cluster.dataFiles(broker, observed.name()).keySet(),
                     replica.logEnd(),
-                    last.log());
+                    cachedLog.log());
             if (log.isEmpty()) {
                 partition.tooLargeAt = Instant.now();
             }
@@ -196,7 +201,7 @@ public final class ReplicaWatch {
             partition.cachedLogs.put(replica.broker(), new CachedLog(log.get(), state, Instant.now()));
         }
         discards.addAll(partition.logs.update(
-                observed, logs, record -> acknowledgements.include(observed, record.offset(), record.value())));
+                observed, logs, record -> acknowledgements.wasAcknowledged(observed, record.offset(), record.value())));
         discards.subList(0, Math.max(0, discards.size() - MAX_DISCARDS)).clear();
         return Optional.of(partition.logs.grid(observed, cluster::condition));
     }

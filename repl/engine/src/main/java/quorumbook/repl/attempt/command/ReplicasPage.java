@@ -89,7 +89,7 @@ final class ReplicasPage {
         for (LogGrid.Row row : grid.rows()) {
             List<Span> spans = new ArrayList<>(List.of(
                     Span.strong(row.broker().toString()),
-                    Span.plain(row.status().words())));
+                    Span.plain(row.status().label())));
             grid.offsets().forEach(offset -> spans.add(cell(row, offset)));
             rows.add(spans);
         }

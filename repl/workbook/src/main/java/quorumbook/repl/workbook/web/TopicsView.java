@@ -71,7 +71,7 @@ public record TopicsView(
             Partitions.Partition partition, List<GroupOffset> groups, DrawnLogs logs, boolean hasReplication) {
         long longest = partition.longest();
         Optional<LogGrid> grid = Optional.ofNullable(logs.grids().get(partition.name()))
-                .map(whole -> hasReplication ? fitted(whole) : whole.inFull());
+                .map(whole -> hasReplication ? fitted(whole) : whole.withKeysAndValues());
         List<Bar> bars = new ArrayList<>();
         if (grid.isEmpty()) {
             for (Partitions.Replica replica : partition.replicas()) {
@@ -99,7 +99,7 @@ public record TopicsView(
     }
 
     private static LogGrid fitted(LogGrid grid) {
-        LogGrid full = grid.inFull();
+        LogGrid full = grid.withKeysAndValues();
         return full.fits(GRID_CHARACTERS, TopicsView::width)
                 ? full
                 : grid.narrowedTo(GRID_CHARACTERS, TopicsView::width);
