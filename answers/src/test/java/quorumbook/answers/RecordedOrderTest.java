@@ -92,10 +92,10 @@ class RecordedOrderTest {
                     unwritten.values().removeIf(request.worker()::equals);
                 }
             } else if (event instanceof Event.ClientCalled called
-                    && called.call().is("send")) {
+                    && called.call().isAnyOf("send")) {
                 called.call().records().forEach(each -> unwritten.put(each, called.worker()));
             } else if (event instanceof Event.ClientCalled called
-                    && called.call().is("poll")) {
+                    && called.call().isAnyOf("poll")) {
                 assertThat(called.call().records()).noneMatch(unwritten::containsKey);
             }
         }
@@ -122,7 +122,7 @@ class RecordedOrderTest {
                 assertThat(agrees(request, now) || page.exercise().equals("zookeeper/sync"))
                         .as(where)
                         .isTrue();
-            } else if (event instanceof Event.ClientCalled poll && poll.call().is("poll")) {
+            } else if (event instanceof Event.ClientCalled poll && poll.call().isAnyOf("poll")) {
                 assertThat(shown(page, step).map(StatePanel.Shown::key))
                         .as(where)
                         .containsAll(poll.call().records().stream()

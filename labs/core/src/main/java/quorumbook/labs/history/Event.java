@@ -393,7 +393,7 @@ public sealed interface Event {
 
         /** Merges this call and the next into one event. */
         public ClientCalled followedBy(ClientCalled next) {
-            return new ClientCalled(at, worker, call.followedBy(next.call, ChronoUnit.MICROS.between(at, next.at)));
+            return new ClientCalled(at, worker, call.mergedWith(next.call, ChronoUnit.MICROS.between(at, next.at)));
         }
     }
 

@@ -60,12 +60,12 @@ public record ClientCall(
     /** A key that groups similar calls. It is equal for calls of one method from one source line that ended in the same way. */
     public record Key(String operation, State state, String errorType, Optional<SourceLine> source) {}
 
-    public Key similarity() {
+    public Key groupingKey() {
         return new Key(operation, state, errorType(), source);
     }
 
     /** Merges this call with the next, which began {@code microsLater} microseconds after it. */
-    public ClientCall followedBy(ClientCall next, long microsLater) {
+    public ClientCall mergedWith(ClientCall next, long microsLater) {
         return new ClientCall(
                 operation,
                 details,
@@ -85,7 +85,7 @@ public record ClientCall(
         return error.split(":", 2)[0];
     }
 
-    public boolean is(String... operations) {
+    public boolean isAnyOf(String... operations) {
         return List.of(operations).contains(operation);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param requests all requests that its ZooKeeper clients have queued, in order; empty if they are not all known
  */
-public record ProgramLog(List<Timed> output, List<Request> requests, Activity activity) {
+public record ProgramLog(List<TimedEntry> output, List<Request> requests, Activity activity) {
     public static final ProgramLog EMPTY = new ProgramLog(List.of(), List.of());
 
     public ProgramLog {
@@ -18,7 +18,7 @@ public record ProgramLog(List<Timed> output, List<Request> requests, Activity ac
         requests = List.copyOf(requests);
     }
 
-    public ProgramLog(List<Timed> output, List<Request> requests) {
+    public ProgramLog(List<TimedEntry> output, List<Request> requests) {
         this(output, requests, new Activity(List.of(), List.of(), List.of()));
     }
 
@@ -28,7 +28,7 @@ public record ProgramLog(List<Timed> output, List<Request> requests, Activity ac
             List<Map.Entry<Instant, ClientCall>> calls,
             List<ThreadState> threads) {}
 
-    public record Timed(Instant at, OutputEntry entry) {}
+    public record TimedEntry(Instant at, OutputEntry entry) {}
 
     /**
      * A ZooKeeper request, as the client queued it.

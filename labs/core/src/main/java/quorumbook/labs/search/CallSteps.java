@@ -32,19 +32,19 @@ final class CallSteps {
         Set<List<String>> created = new HashSet<>();
         Set<String> flushedWorkers = new HashSet<>();
         Set<ClientCall.Item> sent = calls.stream()
-                .filter(each -> each.call().is("send"))
+                .filter(each -> each.call().isAnyOf("send"))
                 .flatMap(each -> each.call().records().stream())
                 .collect(Collectors.toSet());
         for (Event.ClientCalled event : calls) {
             ClientCall call = event.call();
             boolean isFirstClient =
                     call.operation().startsWith("new ") && created.add(List.of(event.worker(), call.operation()));
-            if (call.is("send")) {
+            if (call.isAnyOf("send")) {
                 flushedWorkers.remove(event.worker());
             }
             boolean isIdleFlush =
-                    call.is("flush") && call.state() == ClientCall.State.OK && !flushedWorkers.add(event.worker());
-            if (call.is(ClientCall.EMPTY_POLL)) {
+                    call.isAnyOf("flush") && call.state() == ClientCall.State.OK && !flushedWorkers.add(event.worker());
+            if (call.isAnyOf(ClientCall.EMPTY_POLL)) {
                 if (isLastPoll(event, calls, end)) {
                     steps.add(step(event, Collections.min(List.of(event.endedAt(), end)), text(call, sent)));
                 }
@@ -67,17 +67,17 @@ final class CallSteps {
         return calls.stream()
                 .filter(each -> each.worker().equals(empty.worker())
                         && each.at().isAfter(empty.endedAt())
-                        && each.call().is("poll", "consumer.close"))
+                        && each.call().isAnyOf("poll", "consumer.close"))
                 .findFirst()
-                .map(next -> next.call().is("consumer.close"))
+                .map(next -> next.call().isAnyOf("consumer.close"))
                 .orElseGet(() -> empty.at().plus(LONG_WAIT).isBefore(end));
     }
 
     /** False for an unsuccessful poll, a call that a request's or report's step already shows, and a call for no partitions. */
     private static boolean hasOwnStep(ClientCall call) {
-        return call.is("poll")
+        return call.isAnyOf("poll")
                 ? call.state() == ClientCall.State.OK
-                : !call.is(
+                : !call.isAnyOf(
                                 "report",
                                 "sql",
                                 "commitSync",
@@ -86,7 +86,7 @@ final class CallSteps {
                                 "sendOffsetsToTransaction",
                                 "commitTransaction",
                                 "abortTransaction")
-                        && !(call.is("onPartitionsRevoked", "onPartitionsLost", "pause", "resume")
+                        && !(call.isAnyOf("onPartitionsRevoked", "onPartitionsLost", "pause", "resume")
                                 && call.details().equals("[]"));
     }
 
@@ -100,7 +100,7 @@ final class CallSteps {
 
     /** The text of a call's step. If the program itself sent a polled record, its value is shown, so that a reader can find the send. */
     private static String text(ClientCall call, Set<ClientCall.Item> sent) {
-        if (call.is("poll") && !call.records().isEmpty()) {
+        if (call.isAnyOf("poll") && !call.records().isEmpty()) {
             return call.records().size() == 1 && sent.containsAll(call.records())
                     ? Texts.of(
                             "poll returned {0}: {1}",

@@ -124,7 +124,8 @@ final class CausalGraph {
         Map<ClientCall.Item, Node> writers = new HashMap<>();
         for (Event.ClientCalled send : calls) {
             requests.stream()
-                    .filter(each -> send.call().is("send") && each.operation().equals("produce") && each.ok())
+                    .filter(each ->
+                            send.call().isAnyOf("send") && each.operation().equals("produce") && each.ok())
                     .filter(each ->
                             each.worker().equals(send.worker()) && each.at().isAfter(send.at()))
                     .findFirst()
@@ -132,7 +133,7 @@ final class CausalGraph {
         }
         for (Event.ClientCalled poll : calls) {
             poll.call().records().stream()
-                    .filter(any -> poll.call().is("poll") && poll.call().times() == 1)
+                    .filter(any -> poll.call().isAnyOf("poll") && poll.call().times() == 1)
                     .flatMap(item -> Stream.ofNullable(writers.get(item)))
                     .forEach(writer -> add(poll, poll.at(), "").causes.add(writer));
         }

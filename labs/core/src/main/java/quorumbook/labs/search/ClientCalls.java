@@ -56,7 +56,7 @@ final class ClientCalls {
         List<String> offsets = List.of(request.details().split(" ", -1));
         Optional<Instant> polled = calls.stream()
                 .filter(each -> each.worker().equals(request.worker())
-                        && each.call().is("poll")
+                        && each.call().isAnyOf("poll")
                         && each.endedAt().isBefore(request.at()))
                 .filter(each -> each.call().records().stream()
                         .anyMatch(item -> offsets.contains("p" + item.partition() + "=" + (item.offset() + 1))))
@@ -64,7 +64,7 @@ final class ClientCalls {
                 .max(Comparator.naturalOrder());
         return polled.flatMap(since -> candidates.stream()
                 .filter(each -> isCommit(each.call()) && each.at().isAfter(since))
-                .filter(each -> each.call().is("commitSync") || !wasSentSince(each.at(), request))
+                .filter(each -> each.call().isAnyOf("commitSync") || !wasSentSince(each.at(), request))
                 .findFirst());
     }
 
@@ -103,15 +103,15 @@ final class ClientCalls {
                 .filter(each -> each.worker().equals(request.worker()) && isRunning(each, request.at()))
                 .toList();
         Stream<Predicate<ClientCall>> preferences = switch (request.operation()) {
-            case "produce" -> Stream.of(call -> call.is("send"));
+            case "produce" -> Stream.of(call -> call.isAnyOf("send"));
             case "commit" ->
                 Stream.of(
                         call -> isCommit(call) && call.details().equals(request.details()),
                         call -> isCommit(call) && call.details().isEmpty(),
-                        call -> call.is("consumer.close") && commitsAutomatically(request.worker()));
+                        call -> call.isAnyOf("consumer.close") && commitsAutomatically(request.worker()));
             case "sendOffsetsToTransaction", "commitTransaction", "abortTransaction" ->
-                Stream.of(call -> call.is(request.operation()));
-            default -> Stream.of(call -> call.is("sql"));
+                Stream.of(call -> call.isAnyOf(request.operation()));
+            default -> Stream.of(call -> call.isAnyOf("sql"));
         };
         return preferences
                 .map(preference -> running.stream()
@@ -135,7 +135,7 @@ final class ClientCalls {
     }
 
     private static boolean isCommit(ClientCall call) {
-        return call.is("commitSync", "commitAsync");
+        return call.isAnyOf("commitSync", "commitAsync");
     }
 
     private static boolean isRunning(Event.ClientCalled event, Instant at) {
@@ -149,7 +149,7 @@ final class ClientCalls {
         return calls.stream()
                 .filter(each -> each.worker().equals(report.worker())
                         && !each.at().isAfter(report.at())
-                        && each.call().is("report")
+                        && each.call().isAnyOf("report")
                         && each.call().details().equals(text))
                 .reduce((earlier, later) -> later)
                 .map(Event.ClientCalled::call);

@@ -131,7 +131,7 @@ final class CommitFindings {
     }
 
     private Stream<Event.ClientCalled> calls(String operation) {
-        return calls.all().stream().filter(each -> each.call().is(operation));
+        return calls.all().stream().filter(each -> each.call().isAnyOf(operation));
     }
 
     /** The polled records whose value occurs a different number of times in the failure's expected and actual text. */

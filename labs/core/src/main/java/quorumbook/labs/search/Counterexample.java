@@ -73,7 +73,7 @@ public record Counterexample(List<Step> steps) {
         }
 
         boolean isCallOf(String operation) {
-            return event instanceof Event.ClientCalled called && called.call().is(operation);
+            return event instanceof Event.ClientCalled called && called.call().isAnyOf(operation);
         }
 
         boolean isFailedCall() {

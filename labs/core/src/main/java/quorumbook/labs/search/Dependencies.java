@@ -46,7 +46,7 @@ final class Dependencies {
     }
 
     static List<ClientCall.Item> records(Step step, String operation) {
-        return step.event() instanceof Event.ClientCalled event && event.call().is(operation)
+        return step.event() instanceof Event.ClientCalled event && event.call().isAnyOf(operation)
                 ? event.call().records()
                 : List.of();
     }

@@ -128,7 +128,7 @@ final class Findings {
         Set<List<String>> sent = new HashSet<>();
         for (int index = 0; index < steps.size(); index++) {
             if (steps.get(index).event() instanceof Event.ClientCalled event
-                    && event.call().is("send")
+                    && event.call().isAnyOf("send")
                     && !steps.get(index).isFailedCall()
                     && !sent.add(List.of(event.worker(), event.call().details()))
                     && values.isExpected(event.call().details())

@@ -69,7 +69,7 @@ final class Shortening {
     private static boolean isComparedByText(Step step) {
         return step.kind() == Kind.REQUEST
                 || (step.event() instanceof Event.ClientCalled event
-                        && !event.call().is("send"));
+                        && !event.call().isAnyOf("send"));
     }
 
     /** The key by which consecutive steps are merged. Empty for steps that must be shown individually. */

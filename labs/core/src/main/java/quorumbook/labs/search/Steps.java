@@ -89,7 +89,7 @@ public final class Steps {
     }
 
     private static String nameOf(Event.Requested request, ClientCall sender) {
-        if (sender.is("consumer.close")) {
+        if (sender.isAnyOf("consumer.close")) {
             return Texts.of("auto commit in close() {0}", request.details());
         }
         return request.operation().equals("commit") ? sender.operation() + " " + request.details() : request.describe();

@@ -50,8 +50,8 @@ final class CallLog {
     private static Collection<Event.ClientCalled> merged(List<Event.ClientCalled> calls) {
         Map<ClientCall.Key, Event.ClientCalled> merged = new LinkedHashMap<>();
         calls.stream()
-                .filter(each -> !each.call().is("report"))
-                .forEach(each -> merged.merge(each.call().similarity(), each, Event.ClientCalled::followedBy));
+                .filter(each -> !each.call().isAnyOf("report"))
+                .forEach(each -> merged.merge(each.call().groupingKey(), each, Event.ClientCalled::followedBy));
         return merged.values();
     }
 }

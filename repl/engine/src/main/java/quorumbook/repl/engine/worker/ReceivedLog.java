@@ -58,7 +58,7 @@ final class ReceivedLog {
 
     String printed() {
         return fetch().output().stream()
-                .map(ProgramLog.Timed::entry)
+                .map(ProgramLog.TimedEntry::entry)
                 .filter(entry -> entry.kind() == OutputEntry.Kind.LINE)
                 .map(entry -> entry.text() + "\n")
                 .collect(Collectors.joining());
@@ -101,14 +101,14 @@ final class ReceivedLog {
     private synchronized ProgramLog located(SourceMap map) {
         long offset = leastDelay >= 0 && leastDelay < MAX_LATENCY.toNanos() ? 0 : leastDelay;
         Instant origin = originOfNanoTime().plusNanos(offset);
-        List<ProgramLog.Timed> output = new ArrayList<>();
+        List<ProgramLog.TimedEntry> output = new ArrayList<>();
         for (LogEntry entry : tail.entries()) {
             Instant at = origin.plusNanos(entry.nanos());
             if (output.isEmpty() && tail.omitted() > 0) {
-                output.add(new ProgramLog.Timed(
+                output.add(new ProgramLog.TimedEntry(
                         at, new OutputEntry(OutputEntry.Kind.OMITTED, Long.toString(tail.omitted()), List.of())));
             }
-            output.add(new ProgramLog.Timed(
+            output.add(new ProgramLog.TimedEntry(
                     at,
                     new OutputEntry(
                             OutputEntry.Kind.valueOf(entry.kind().name()),

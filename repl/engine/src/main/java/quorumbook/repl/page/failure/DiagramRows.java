@@ -129,7 +129,7 @@ final class DiagramRows {
             return List.of(new Mark(Shape.WATCH_EVENT, server, worker, step.label()));
         }
         if (step.event() instanceof Event.ClientCalled called
-                && called.call().is("poll")
+                && called.call().isAnyOf("poll")
                 && called.call().state() == ClientCall.State.OK) {
             return List.of(new Mark(Shape.REPLY, server, worker, step.label()));
         }

@@ -159,9 +159,9 @@ record Episode(
                         .filter(each -> each.worker().equals(gone.client())
                                 && each.endedAt().isAfter(since)
                                 && each.at().isBefore(gone.at()))
-                        .dropWhile(each ->
-                                !each.call().is("poll") || each.call().records().isEmpty())
-                        .filter(each -> each.call().is("commitSync", "commitAsync")
+                        .dropWhile(each -> !each.call().isAnyOf("poll")
+                                || each.call().records().isEmpty())
+                        .filter(each -> each.call().isAnyOf("commitSync", "commitAsync")
                                 && each.call().state() != ClientCall.State.OK)
                         .findFirst()
                         .ifPresent(lost::add);

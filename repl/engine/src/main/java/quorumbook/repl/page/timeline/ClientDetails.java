@@ -56,7 +56,7 @@ final class ClientDetails {
 
     List<String> calls() {
         List<String> summary = ClientText.summary(all(Event.ClientCalled.class).stream()
-                .filter(each -> !each.call().is("report"))
+                .filter(each -> !each.call().isAnyOf("report"))
                 .toList());
         // If the send of a lost record succeeded, the client's settings explain the loss, so no call is listed.
         return reportedSend()
@@ -80,7 +80,7 @@ final class ClientDetails {
 
     private Optional<Map.Entry<String, Event.ClientCalled>> sendOf(String worker, String value) {
         return all(Event.ClientCalled.class).stream()
-                .filter(each -> each.worker().equals(worker) && each.call().is("send"))
+                .filter(each -> each.worker().equals(worker) && each.call().isAnyOf("send"))
                 .filter(each -> each.call().details().equals(value)
                         || each.call().records().stream()
                                 .anyMatch(item -> item.value().equals(value)))
@@ -113,7 +113,7 @@ final class ClientDetails {
 
     Optional<String> worker() {
         return all(Event.ClientCalled.class).stream()
-                .filter(each -> !each.call().is("report"))
+                .filter(each -> !each.call().isAnyOf("report"))
                 .map(Event.ClientCalled::worker)
                 .findFirst();
     }

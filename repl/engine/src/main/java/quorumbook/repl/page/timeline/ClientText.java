@@ -55,7 +55,8 @@ final class ClientText {
                                 .map(each -> withOwners(each.getKey(), each.getValue(), ofType))
                                 .toList()));
             } else if (!ofType.isEmpty() && type != ClientSettings.Type.ADMIN) {
-                // A setting that the program sets to its default value cannot be distinguished from one that it does not set.
+                // A setting that the program sets to its default value cannot be distinguished from one that it does
+                // not set.
                 String defaults = ofType.get(0)
                         .client()
                         .value("acks")
@@ -133,7 +134,7 @@ final class ClientText {
     /** Counts the calls by source line and outcome, and lists the failed calls first. */
     static List<String> summary(List<Event.ClientCalled> calls) {
         Map<ClientCall.Key, Event.ClientCalled> similar = new LinkedHashMap<>();
-        calls.forEach(each -> similar.merge(each.call().similarity(), each, Event.ClientCalled::followedBy));
+        calls.forEach(each -> similar.merge(each.call().groupingKey(), each, Event.ClientCalled::followedBy));
         boolean isPartial =
                 calls.stream().mapToLong(each -> each.call().times()).sum() >= MAX_CALLS / 2;
         return similar.values().stream()
@@ -146,7 +147,9 @@ final class ClientText {
                                 call,
                                 located(
                                         call,
-                                        call.is(ClientCall.EMPTY_POLL) ? Message.of("empty poll") : call.operation()))))
+                                        call.isAnyOf(ClientCall.EMPTY_POLL)
+                                                ? Message.of("empty poll")
+                                                : call.operation()))))
                 .toList();
     }
 
@@ -184,7 +187,7 @@ final class ClientText {
             case PENDING -> Message.of("{0} had no result yet", text);
             case FAILED ->
                 // A send that threw has no record metadata, so a failed send with metadata failed asynchronously.
-                call.is("send") && !call.records().isEmpty()
+                call.isAnyOf("send") && !call.records().isEmpty()
                         ? Message.of("{0} completed with offset -1 and {1}", text, error)
                         : Message.of("{0} failed: {1}", text, error);
         };

@@ -49,7 +49,7 @@ public final class OutputText {
             facts = Stream.of(Message.of("the check calls {0}", CheckCalls.text(started)));
         } else if (event instanceof Event.ClientCreated created) {
             facts = ClientText.settings(List.of(created), given).stream();
-        } else if (event instanceof Event.ClientCalled called && !called.call().is("report")) {
+        } else if (event instanceof Event.ClientCalled called && !called.call().isAnyOf("report")) {
             facts = Stream.of(ClientText.call(called.call()));
         } else if (event instanceof Event.ThreadSeen seen
                 && !seen.thread().frames().isEmpty()) {

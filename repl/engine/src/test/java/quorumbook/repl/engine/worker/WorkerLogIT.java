@@ -68,7 +68,7 @@ final class WorkerLogIT {
 
     private static List<OutputEntry> exceptions(Program program) {
         return program.log().output().stream()
-                .map(ProgramLog.Timed::entry)
+                .map(ProgramLog.TimedEntry::entry)
                 .filter(entry -> !entry.exception().isEmpty())
                 .toList();
     }
