@@ -52,12 +52,12 @@ public final class EnsembleProbe {
 
     /** The state of each server, and whether the servers had settled. An exercise can return this from {@code Lab.situation}. */
     public static Map<String, String> situation(Bench bench) throws InterruptedException {
-        Settled settled = settle(bench);
+        SettlingResult settled = settle(bench);
         Map<String, String> situation = new LinkedHashMap<>();
         settled.observation()
                 .servers()
                 .forEach(server -> STATE.of(server.node()).put(situation, state(server)));
-        SETTLED.put(situation, settled.inTime());
+        SETTLED.put(situation, settled.settledInTime());
         return situation;
     }
 
@@ -67,21 +67,22 @@ public final class EnsembleProbe {
         return (byRole ? server.role().name() : server.condition().name()).toLowerCase(Locale.ROOT);
     }
 
-    private record Settled(Observation observation, boolean inTime) {}
+    private record SettlingResult(Observation observation, boolean settledInTime) {}
 
     /** Waits for the ensemble to settle, and for the votes of LOOKING servers, which report that state shortly before they log a vote. */
-    private static Settled settle(Bench bench) throws InterruptedException {
+    private static SettlingResult settle(Bench bench) throws InterruptedException {
         Eventually.Sight<Observation> observed = Settling.await(bench.cluster(), TIMEOUT);
-        List<NodeSpec> looking = bench.cluster().spec().nodes().stream()
+        List<NodeSpec> lookingServers = bench.cluster().spec().nodes().stream()
                 .filter(node -> hasRole(observed.value(), node.id(), Role.LOOKING))
                 .toList();
-        boolean voted = Eventually.look(
+        boolean allHaveVoted = Eventually.look(
                         TIMEOUT,
                         LOG_INTERVAL,
-                        () -> looking.stream().allMatch(node -> log(bench, node).hasVotedAnew()),
+                        () -> lookingServers.stream()
+                                .allMatch(node -> electionLog(bench, node).hasVotedAnew()),
                         Boolean::booleanValue)
                 .satisfied();
-        return new Settled(observed.value(), observed.satisfied() && voted);
+        return new SettlingResult(observed.value(), observed.satisfied() && allHaveVoted);
     }
 
     public static boolean hasRole(Observation observation, NodeId server, Role role) {
@@ -93,24 +94,24 @@ public final class EnsembleProbe {
 
     /** Returns events for the current roles, and for each server's votes since its last start. The kit's {@code Elections} queries them. */
     public static List<Event> inspect(Bench bench) throws InterruptedException {
-        Settled settled = settle(bench);
+        SettlingResult settled = settle(bench);
         Instant now = bench.clock().instant();
         List<Event> events = new ArrayList<>(
-                List.of(new Event.Observed(now, settled.observation()), SETTLED.event(now, settled.inTime())));
+                List.of(new Event.Observed(now, settled.observation()), SETTLED.event(now, settled.settledInTime())));
         Map<NodeSpec, ElectionLog> logs = new LinkedHashMap<>();
-        bench.cluster().spec().nodes().forEach(server -> logs.put(server, log(bench, server)));
-        logs.forEach((server, log) -> events.addAll(elections(server.id(), log)));
+        bench.cluster().spec().nodes().forEach(server -> logs.put(server, electionLog(bench, server)));
+        logs.forEach((server, log) -> events.addAll(electionEvents(server.id(), log)));
         CurrentEpochs.on(bench.cluster())
                 .forEach((server, epoch) -> events.add(EPOCH.of(server).event(now, Long.parseLong(epoch))));
         logs.forEach((server, log) -> {
             if (log.isCut()) {
-                events.addAll(foundByLeader(server, settled.observation(), logs));
+                events.addAll(truncatedLogEvents(server, settled.observation(), logs));
             }
         });
         return events;
     }
 
-    private static List<Event> foundByLeader(NodeSpec server, Observation now, Map<NodeSpec, ElectionLog> logs) {
+    private static List<Event> truncatedLogEvents(NodeSpec server, Observation now, Map<NodeSpec, ElectionLog> logs) {
         List<Event> events =
                 new ArrayList<>(List.of(LOG_TRUNCATED.of(server.id()).event(now.at(), true)));
         logs.forEach((leader, log) -> log.meetings().stream()
@@ -119,12 +120,12 @@ public final class EnsembleProbe {
         return events;
     }
 
-    private static List<Event> elections(NodeId server, ElectionLog log) {
+    private static List<Event> electionEvents(NodeId server, ElectionLog log) {
         List<Event> events = new ArrayList<>();
         log.ballots()
                 .forEach(vote -> events.add(
                         new Event.Voted(vote.at(), server, vote.round(), vote.leader(), vote.zxid(), vote.epoch())));
-        log.reigns().forEach(term -> events.add(led(server, term)));
+        log.reigns().forEach(term -> events.add(leadershipEvent(server, term)));
         log.joinings().forEach(join -> events.add(JOINED.of(server).event(join.at(), join.epoch())));
         events.sort(Comparator.comparing(Event::at));
         return events;
@@ -133,15 +134,16 @@ public final class EnsembleProbe {
     /** The leader terms from the servers' earlier processes, before each server was last started. */
     public static List<Event> earlierLeaders(Bench bench) {
         return bench.cluster().spec().nodes().stream()
-                .flatMap(server -> log(bench, server).earlierReigns().stream().map(term -> led(server.id(), term)))
+                .flatMap(server -> electionLog(bench, server).earlierReigns().stream()
+                        .map(term -> leadershipEvent(server.id(), term)))
                 .toList();
     }
 
-    private static Event led(NodeId server, ElectionLog.Reign term) {
+    private static Event leadershipEvent(NodeId server, ElectionLog.Reign term) {
         return new Event.Led(term.at(), "ensemble", server, term.epoch());
     }
 
-    private static ElectionLog log(Bench bench, NodeSpec server) {
+    private static ElectionLog electionLog(Bench bench, NodeSpec server) {
         return ElectionLog.of(server.serverId(), bench.cluster().serverLog(server.id()), Instant.now());
     }
 }

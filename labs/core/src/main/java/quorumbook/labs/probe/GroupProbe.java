@@ -58,11 +58,12 @@ public final class GroupProbe {
     private List<String> ids() throws ExecutionException, InterruptedException, TimeoutException {
         // Without the offsets topic there are no groups. Test this first, because listing groups waits for every
         // broker, even a paused one.
-        if (!get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
+        if (!awaitUntilDeadline(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names())
                 .contains(OFFSETS_TOPIC)) {
             return List.of();
         }
-        return get(admin.listGroups().all()).stream()
+        return awaitUntilDeadline(admin.listGroups().all()).stream()
                 .filter(group ->
                         group.isSimpleConsumerGroup() || group.protocol().equals("consumer"))
                 .map(GroupListing::groupId)
@@ -73,8 +74,9 @@ public final class GroupProbe {
     private GroupStatus read(String group) throws ExecutionException, InterruptedException, TimeoutException {
         ConsumerGroupDescription description;
         try {
-            description = Objects.requireNonNull(
-                    get(admin.describeConsumerGroups(List.of(group)).all()).get(group));
+            description = Objects.requireNonNull(awaitUntilDeadline(
+                            admin.describeConsumerGroups(List.of(group)).all())
+                    .get(group));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {
                 return new GroupStatus(group, "unknown", "Dead", List.of(), List.of());
@@ -99,33 +101,35 @@ public final class GroupProbe {
     private List<GroupStatus.Progress> progress(String group, List<GroupStatus.Member> members)
             throws ExecutionException, InterruptedException, TimeoutException {
         Map<TopicPartition, OffsetAndMetadata> committed =
-                get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+                awaitUntilDeadline(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
         Set<TopicPartition> partitions =
                 new TreeSet<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         partitions.addAll(committed.keySet());
         members.forEach(member -> partitions.addAll(member.partitions()));
         Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
         partitions.forEach(partition -> latest.put(partition, OffsetSpec.latest()));
-        ListOffsetsResult ends = admin.listOffsets(latest);
+        ListOffsetsResult endOffsets = admin.listOffsets(latest);
         List<GroupStatus.Progress> progress = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             OptionalLong offset = Optional.ofNullable(committed.get(partition)).stream()
                     .mapToLong(OffsetAndMetadata::offset)
                     .findFirst();
-            progress.add(new GroupStatus.Progress(partition, offset, end(ends, partition)));
+            progress.add(new GroupStatus.Progress(partition, offset, endOffset(endOffsets, partition)));
         }
         return progress;
     }
 
-    private OptionalLong end(ListOffsetsResult ends, TopicPartition partition) throws InterruptedException {
+    private OptionalLong endOffset(ListOffsetsResult endOffsets, TopicPartition partition) throws InterruptedException {
         try {
-            return OptionalLong.of(get(ends.partitionResult(partition)).offset());
+            return OptionalLong.of(
+                    awaitUntilDeadline(endOffsets.partitionResult(partition)).offset());
         } catch (ExecutionException | TimeoutException noLeader) {
             return OptionalLong.empty();
         }
     }
 
-    private <T> T get(Future<T> answer) throws ExecutionException, InterruptedException, TimeoutException {
+    private <T> T awaitUntilDeadline(Future<T> answer)
+            throws ExecutionException, InterruptedException, TimeoutException {
         return answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 }

@@ -18,9 +18,9 @@ import quorumbook.labs.observe.Settling;
 /** Reads the members of a reconfigurable ZooKeeper ensemble, once each running server has the role that the configuration gives it. */
 public final class MembersProbe {
     /** The members at the time of a check. */
-    public static final Note<Members> MEMBERS = note("voters and observers");
+    public static final Note<Members> MEMBERS = membersNote("voters and observers");
     /** The members after each {@code zk reconfig}, as the servers reported them. */
-    public static final Note<Members> RECONFIGURED = note("voters and observers after reconfig");
+    public static final Note<Members> RECONFIGURED = membersNote("voters and observers after reconfig");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final Duration INTERVAL = Duration.ofMillis(100);
@@ -61,7 +61,7 @@ public final class MembersProbe {
     }
 
     /** Creates a note, a named value in the history, that stores the voters and then the observers, such as {@code zk1 zk2 zk3; zk4}. */
-    private static Note<Members> note(String name) {
+    private static Note<Members> membersNote(String name) {
         return new Note<>(
                 name,
                 text -> {

@@ -54,14 +54,14 @@ public record PartitionProbe(Bench bench, String topic) {
 
     /** Waits until the ISR consists of the replicas on running brokers. */
     public Event.PartitionSeen awaitIsr() throws InterruptedException {
-        return await("get the running brokers as its ISR", this::hasRunningIsr);
+        return await("get the running brokers as its ISR", this::isrMatchesRunningBrokers);
     }
 
     /** Waits until the ISR consists of the replicas on running brokers, and all of them end at that offset. */
     public Event.PartitionSeen awaitLogEnd(long offset) throws InterruptedException {
         return await(
                 Texts.of("reach offset {0}", offset),
-                seen -> hasRunningIsr(seen) && endsAt(seen, OptionalLong.of(offset)));
+                seen -> isrMatchesRunningBrokers(seen) && inSyncReplicasEndAt(seen, OptionalLong.of(offset)));
     }
 
     /** Waits until all replicas are in sync and end at the high watermark, so that a consumer can read the whole log. */
@@ -70,12 +70,13 @@ public record PartitionProbe(Bench bench, String topic) {
                 "get all replicas in sync",
                 seen -> ReplicaProbe.isFullyInSync(seen)
                         && highWatermark(seen).isPresent()
-                        && endsAt(seen, highWatermark(seen)));
+                        && inSyncReplicasEndAt(seen, highWatermark(seen)));
     }
 
     /** For {@code isAtRest}: whether the ISR consists of the replicas on running brokers. True if no broker runs or there is no topic. */
     public boolean isSettled() throws IOException {
-        return runningBrokers().isEmpty() || read().map(this::hasRunningIsr).orElse(true);
+        return runningBrokers().isEmpty()
+                || read().map(this::isrMatchesRunningBrokers).orElse(true);
     }
 
     /** The leader's high watermark; empty without a leader that answers. */
@@ -87,13 +88,13 @@ public record PartitionProbe(Bench bench, String topic) {
                 .orElse(OptionalLong.empty());
     }
 
-    private static boolean endsAt(Event.PartitionSeen partition, OptionalLong offset) {
+    private static boolean inSyncReplicasEndAt(Event.PartitionSeen partition, OptionalLong offset) {
         return partition.replicas().stream()
                 .filter(Event.Replica::inSync)
                 .allMatch(replica -> replica.logEnd().equals(offset));
     }
 
-    private boolean hasRunningIsr(Event.PartitionSeen partition) {
+    private boolean isrMatchesRunningBrokers(Event.PartitionSeen partition) {
         Set<Integer> running = runningBrokers().keySet();
         return partition.replicas().stream()
                 .allMatch(replica -> replica.inSync() == running.contains(replica.broker()));

@@ -70,9 +70,9 @@ public final class TopicProbe {
 
     /** Describes the topic, once the broker that answers has caught up with the controller. */
     public static Event.TopicSeen current(Bench bench, String topic) throws InterruptedException {
-        return Eventually.look(TIMEOUT, () -> topicAsOfNow(bench.admin(), topic, bench.clock()), Optional::isPresent)
+        return Eventually.look(TIMEOUT, () -> topicIfUpToDate(bench.admin(), topic, bench.clock()), Optional::isPresent)
                 .last()
-                .flatMap(seen -> seen)
+                .flatMap(observedTopic -> observedTopic)
                 .orElseThrow(() -> new ClusterException(Texts.of(
                         "The brokers have not described topic {0} within {1} s. Look at /cluster: do all run?",
                         topic, TIMEOUT.toSeconds())));
@@ -88,27 +88,29 @@ public final class TopicProbe {
     }
 
     /** Like {@link #topic}, but empty if the broker that answered has not caught up with the controller. */
-    private static Optional<Event.TopicSeen> topicAsOfNow(Admin admin, String topic, Clock clock)
+    private static Optional<Event.TopicSeen> topicIfUpToDate(Admin admin, String topic, Clock clock)
             throws ExecutionException, InterruptedException {
-        Event.TopicSeen seen = topic(admin, topic, clock);
-        return isOutdated(admin, seen) ? Optional.empty() : Optional.of(seen);
+        Event.TopicSeen observedTopic = topic(admin, topic, clock);
+        return isOutdated(admin, observedTopic) ? Optional.empty() : Optional.of(observedTopic);
     }
 
     /**
      * Whether the partition count that a broker reported differs from the controller's. Sends a validate-only request for one more
      * partition, which the controller rejects if the topic already has that many partitions or does not exist.
      */
-    private static boolean isOutdated(Admin admin, Event.TopicSeen seen)
+    private static boolean isOutdated(Admin admin, Event.TopicSeen observedTopic)
             throws ExecutionException, InterruptedException {
-        NewPartitions oneMore = NewPartitions.increaseTo(seen.partitions().size() + 1);
+        NewPartitions oneMore =
+                NewPartitions.increaseTo(observedTopic.partitions().size() + 1);
         try {
-            admin.createPartitions(Map.of(seen.topic(), oneMore), new CreatePartitionsOptions().validateOnly(true))
+            admin.createPartitions(
+                            Map.of(observedTopic.topic(), oneMore), new CreatePartitionsOptions().validateOnly(true))
                     .all()
                     .get();
             return false;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-                return !seen.partitions().isEmpty();
+                return !observedTopic.partitions().isEmpty();
             }
             if (e.getCause() instanceof InvalidPartitionsException) {
                 return true;
@@ -144,11 +146,11 @@ public final class TopicProbe {
     }
 
     private static Map<TopicPartition, Long> offsets(
-            Admin admin, Event.TopicSeen topic, OffsetSpec which, IsolationLevel isolation)
+            Admin admin, Event.TopicSeen topic, OffsetSpec offsetSpec, IsolationLevel isolation)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> request = new HashMap<>();
         topic.partitions()
-                .forEach(partition -> request.put(new TopicPartition(topic.topic(), partition.number()), which));
+                .forEach(partition -> request.put(new TopicPartition(topic.topic(), partition.number()), offsetSpec));
         return admin.listOffsets(request, new ListOffsetsOptions(isolation)).all().get().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().offset()));
@@ -178,9 +180,9 @@ public final class TopicProbe {
     /** Whether the last stable offset of a partition is below its high watermark. */
     public static boolean hasOpenTransaction(Bench bench, String topic)
             throws ExecutionException, InterruptedException {
-        Event.TopicSeen seen = topic(bench.admin(), topic, bench.clock());
-        return !offsets(bench.admin(), seen, OffsetSpec.latest(), READ_COMMITTED)
-                .equals(ends(bench.admin(), seen));
+        Event.TopicSeen observedTopic = topic(bench.admin(), topic, bench.clock());
+        return !offsets(bench.admin(), observedTopic, OffsetSpec.latest(), READ_COMMITTED)
+                .equals(ends(bench.admin(), observedTopic));
     }
 
     private static List<Event.LogEntry> entries(List<TopicRecord> records) {
@@ -190,41 +192,48 @@ public final class TopicProbe {
     private static List<TopicRecord> records(
             Admin admin, String bootstrapServers, Event.TopicSeen topic, IsolationLevel isolation)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartition, Long> begins = offsets(admin, topic, OffsetSpec.earliest(), isolation);
-        Map<TopicPartition, Long> ends = offsets(admin, topic, OffsetSpec.latest(), isolation);
-        Map<TopicPartition, Long> nonEmpty = new HashMap<>(begins);
-        nonEmpty.entrySet().removeIf(begin -> end(ends, begin.getKey()) <= begin.getValue());
-        long count = nonEmpty.entrySet().stream()
-                .mapToLong(begin -> end(ends, begin.getKey()) - begin.getValue())
+        Map<TopicPartition, Long> startOffsets = offsets(admin, topic, OffsetSpec.earliest(), isolation);
+        Map<TopicPartition, Long> endOffsets = offsets(admin, topic, OffsetSpec.latest(), isolation);
+        Map<TopicPartition, Long> startsOfNonEmptyPartitions = new HashMap<>(startOffsets);
+        startsOfNonEmptyPartitions.entrySet().removeIf(begin -> end(endOffsets, begin.getKey()) <= begin.getValue());
+        long count = startsOfNonEmptyPartitions.entrySet().stream()
+                .mapToLong(begin -> end(endOffsets, begin.getKey()) - begin.getValue())
                 .sum();
         if (count > MOST_ENTRIES) {
-            throw tooMuch(topic.topic(), Texts.of("{0} entries, and we read {1} at most", count, MOST_ENTRIES));
+            throw topicTooLargeException(
+                    topic.topic(), Texts.of("{0} entries, and we read {1} at most", count, MOST_ENTRIES));
         }
-        return nonEmpty.isEmpty() ? List.of() : read(bootstrapServers, nonEmpty, ends, isolation);
+        return startsOfNonEmptyPartitions.isEmpty()
+                ? List.of()
+                : read(bootstrapServers, startsOfNonEmptyPartitions, endOffsets, isolation);
     }
 
-    private static ClusterException tooMuch(String topic, String what) {
+    private static ClusterException topicTooLargeException(String topic, String excess) {
         return new ClusterException(Texts.of(
-                "Topic {0} has {1}. Delete it (kafka-topics --delete) or /reset, and begin again.", topic, what));
+                "Topic {0} has {1}. Delete it (kafka-topics --delete) or /reset, and begin again.", topic, excess));
     }
 
-    private static long end(Map<TopicPartition, Long> ends, TopicPartition partition) {
-        return Objects.requireNonNull(ends.get(partition));
+    private static long end(Map<TopicPartition, Long> endOffsets, TopicPartition partition) {
+        return Objects.requireNonNull(endOffsets.get(partition));
     }
 
-    /** Reads each partition from its offset in {@code begins} to its offset in {@code ends}. */
+    /** Reads each partition from its offset in {@code startOffsets} to its offset in {@code endOffsets}. */
     public static List<Event.LogEntry> logFrom(
-            Map<TopicPartition, Long> begins, String bootstrapServers, Map<TopicPartition, Long> ends)
+            Map<TopicPartition, Long> startOffsets, String bootstrapServers, Map<TopicPartition, Long> endOffsets)
             throws InterruptedException {
-        Map<TopicPartition, Long> nonEmpty = new HashMap<>(begins);
-        nonEmpty.entrySet().removeIf(begin -> ends.getOrDefault(begin.getKey(), 0L) <= begin.getValue());
-        return nonEmpty.isEmpty() ? List.of() : entries(read(bootstrapServers, nonEmpty, ends, READ_UNCOMMITTED));
+        Map<TopicPartition, Long> startsOfNonEmptyPartitions = new HashMap<>(startOffsets);
+        startsOfNonEmptyPartitions
+                .entrySet()
+                .removeIf(begin -> endOffsets.getOrDefault(begin.getKey(), 0L) <= begin.getValue());
+        return startsOfNonEmptyPartitions.isEmpty()
+                ? List.of()
+                : entries(read(bootstrapServers, startsOfNonEmptyPartitions, endOffsets, READ_UNCOMMITTED));
     }
 
     private static List<TopicRecord> read(
             String bootstrapServers,
-            Map<TopicPartition, Long> begins,
-            Map<TopicPartition, Long> ends,
+            Map<TopicPartition, Long> startOffsets,
+            Map<TopicPartition, Long> endOffsets,
             IsolationLevel isolation)
             throws InterruptedException {
         List<TopicRecord> entries = new ArrayList<>();
@@ -233,24 +242,24 @@ public final class TopicProbe {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         KafkaConsumer<ByteBuffer, ByteBuffer> consumer = consumer(bootstrapServers, isolation);
         try {
-            consumer.assign(begins.keySet());
-            begins.forEach(consumer::seek);
-            while (begins.keySet().stream().anyMatch(each -> consumer.position(each) < end(ends, each))) {
+            consumer.assign(startOffsets.keySet());
+            startOffsets.forEach(consumer::seek);
+            while (startOffsets.keySet().stream().anyMatch(each -> consumer.position(each) < end(endOffsets, each))) {
                 if (System.nanoTime() > deadline) {
                     throw new ClusterException(Texts.of(
                             "The topic could not be read within {0} s. Look at /cluster: do all run?",
                             TIMEOUT.toSeconds()));
                 }
-                for (ConsumerRecord<ByteBuffer, ByteBuffer> found : consumer.poll(Duration.ofMillis(200))) {
-                    if (!budget.holds(size(found))) {
-                        throw tooLong(begins);
+                for (ConsumerRecord<ByteBuffer, ByteBuffer> consumerRecord : consumer.poll(Duration.ofMillis(200))) {
+                    if (!budget.holds(size(consumerRecord))) {
+                        throw tooManyBytesException(startOffsets);
                     }
-                    entries.add(TopicRecord.of(found));
+                    entries.add(TopicRecord.of(consumerRecord));
                 }
             }
         } catch (OutOfMemoryError e) {
             // One record was too large to decompress. Only that allocation failed, so the JVM can continue.
-            throw tooLong(begins);
+            throw tooManyBytesException(startOffsets);
         } catch (org.apache.kafka.common.errors.InterruptException e) {
             throw new InterruptedException("interrupted while reading a topic");
         } finally {
@@ -261,9 +270,10 @@ public final class TopicProbe {
         return entries;
     }
 
-    private static ClusterException tooLong(Map<TopicPartition, Long> begins) {
-        String topic = begins.keySet().iterator().next().topic();
-        return tooMuch(topic, Texts.of("more than {0} MB in its entries, and we read no more", Room.MEGABYTES));
+    private static ClusterException tooManyBytesException(Map<TopicPartition, Long> startOffsets) {
+        String topic = startOffsets.keySet().iterator().next().topic();
+        return topicTooLargeException(
+                topic, Texts.of("more than {0} MB in its entries, and we read no more", Room.MEGABYTES));
     }
 
     private static KafkaConsumer<ByteBuffer, ByteBuffer> consumer(String bootstrapServers, IsolationLevel isolation) {
@@ -292,10 +302,10 @@ public final class TopicProbe {
         return new KafkaConsumer<>(settings, new ByteBufferDeserializer(), new ByteBufferDeserializer());
     }
 
-    private static int size(ConsumerRecord<?, ?> found) {
-        return found.serializedKeySize()
-                + found.serializedValueSize()
-                + Stream.of(found.headers().toArray())
+    private static int size(ConsumerRecord<?, ?> consumerRecord) {
+        return consumerRecord.serializedKeySize()
+                + consumerRecord.serializedValueSize()
+                + Stream.of(consumerRecord.headers().toArray())
                         .mapToInt(
                                 header -> header.key().length() + (header.value() == null ? 0 : header.value().length))
                         .sum();

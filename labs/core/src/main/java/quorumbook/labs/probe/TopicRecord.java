@@ -21,16 +21,16 @@ public record TopicRecord(
         headers = Map.copyOf(headers);
     }
 
-    static TopicRecord of(ConsumerRecord<ByteBuffer, ByteBuffer> found) {
+    static TopicRecord of(ConsumerRecord<ByteBuffer, ByteBuffer> consumerRecord) {
         Map<String, String> headers = new HashMap<>();
-        for (Header header : found.headers()) {
+        for (Header header : consumerRecord.headers()) {
             headers.put(header.key(), header.value() == null ? "" : new String(header.value(), StandardCharsets.UTF_8));
         }
         return new TopicRecord(
-                found.partition(),
-                found.offset(),
-                Optional.ofNullable(found.key()).map(TopicRecord::text),
-                Optional.ofNullable(found.value()).map(TopicRecord::text),
+                consumerRecord.partition(),
+                consumerRecord.offset(),
+                Optional.ofNullable(consumerRecord.key()).map(TopicRecord::text),
+                Optional.ofNullable(consumerRecord.value()).map(TopicRecord::text),
                 headers);
     }
 
