@@ -12,7 +12,7 @@ public final class Halt {
     /** Prevents a worker from being blocked forever. It is longer than any trial. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
-    private final CountDownLatch released = new CountDownLatch(1);
+    private final CountDownLatch releaseLatch = new CountDownLatch(1);
 
     /**
      * Blocks until {@link #goOn} is called, for at most three minutes.
@@ -21,7 +21,7 @@ public final class Halt {
      */
     public boolean standStill() {
         try {
-            return released.await(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
+            return releaseLatch.await(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             // Stopping the worker interrupts this thread. Treat that as a release, so that the worker's report call can
             // end.
@@ -32,6 +32,6 @@ public final class Halt {
 
     /** Releases the blocked worker. If the worker has not reached {@link #standStill} yet, it will not block there. */
     public void goOn() {
-        released.countDown();
+        releaseLatch.countDown();
     }
 }
