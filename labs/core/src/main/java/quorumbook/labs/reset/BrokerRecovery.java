@@ -31,12 +31,12 @@ public final class BrokerRecovery {
 
     private final Bench bench;
     private final Cluster cluster;
-    private final KafkaZnodes before;
+    private final KafkaZnodes initialZnodes;
 
-    private BrokerRecovery(Bench bench, KafkaZnodes before) {
+    private BrokerRecovery(Bench bench, KafkaZnodes initialZnodes) {
         this.bench = bench;
         this.cluster = bench.cluster();
-        this.before = before;
+        this.initialZnodes = initialZnodes;
     }
 
     /** Records the initial state of the znodes. Call it before the learner types anything. Empty unless Kafka runs in ZooKeeper mode. */
@@ -56,11 +56,11 @@ public final class BrokerRecovery {
         try (Bench recoveryBench = new Bench(cluster, bench.given(), bench.clock())) {
             Optional<String> blocker = ReuseBlockers.firstExceptStoppedBrokers(bench);
             if (blocker.isEmpty()) {
-                blocker = readZnodes(recoveryBench).blockerSince(before, runningBrokers());
+                blocker = readZnodes(recoveryBench).blockerSince(initialZnodes, runningBrokers());
             }
             return blocker.isPresent()
                     ? new ResetResult.NotReusable(blocker.get())
-                    : new ResetResult.Clean(startAndEmpty(recoveryBench));
+                    : new ResetResult.Clean(startBrokersAndDeleteTopics(recoveryBench));
         } catch (NotEmptyException | ClusterException | KeeperException e) {
             return new ResetResult.NotReusable(String.valueOf(e.getMessage()));
         } catch (ExecutionException e) {
@@ -72,14 +72,14 @@ public final class BrokerRecovery {
      * Starts the stopped brokers, and then deletes the topics. A controller completes a deletion only after every broker with a replica has
      * deleted that replica (TopicDeletionManager).
      */
-    private List<String> startAndEmpty(Bench recoveryBench)
+    private List<String> startBrokersAndDeleteTopics(Bench recoveryBench)
             throws ExecutionException, InterruptedException, NotEmptyException {
         brokers(Condition.STOPPED).forEach(broker -> cluster.start(broker.id()));
         Readiness.confirm(cluster, START_TIMEOUT);
         Set<Integer> brokers = runningBrokers();
         FeatureAndLoggerLevels levels = FeatureAndLoggerLevels.of(recoveryBench.admin(), brokers);
         // Take the topic names from the znodes, because a broker that has just started does not list any topics.
-        KafkaCleaner.dropTopics(recoveryBench.admin(), before.topics());
+        KafkaCleaner.dropTopics(recoveryBench.admin(), initialZnodes.topics());
         if (!Eventually.holds(DELETION_TIMEOUT, () -> hasNoTopic(recoveryBench.zooKeeper()))) {
             throw new NotEmptyException("a topic was still in the tree after " + DELETION_TIMEOUT.toSeconds() + " s");
         }

@@ -18,7 +18,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.reset.Reset.NotEmptyException;
 
 /** The dynamic broker settings that were changed while the cluster ran: both the cluster-wide defaults and those of each broker. */
-record DynamicBrokerSettings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResource, Config>> described) {
+record DynamicBrokerSettings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResource, Config>> configs) {
     /** Kafka 4 sets this value at cluster level when the cluster is created (KIP-966). */
     private static final Map<String, String> INITIAL_CLUSTER_SETTINGS = Map.of("min.insync.replicas", "1");
 
@@ -35,7 +35,7 @@ record DynamicBrokerSettings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<
     /** Deletes the changed settings. Throws {@link NotEmptyException} if a changed setting still exists after the timeout. */
     void drop(Duration timeout) throws ExecutionException, InterruptedException, NotEmptyException {
         Map<ConfigResource, Collection<AlterConfigOp>> removals = new HashMap<>();
-        changed()
+        changedSettings()
                 .forEach((resource, names) -> removals.put(
                         resource,
                         names.stream()
@@ -45,17 +45,17 @@ record DynamicBrokerSettings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<
             return;
         }
         admin.incrementalAlterConfigs(removals).all().get();
-        boolean gone =
-                Eventually.holds(timeout, () -> of(admin, brokers).changed().isEmpty());
+        boolean gone = Eventually.holds(
+                timeout, () -> of(admin, brokers).changedSettings().isEmpty());
         if (!gone) {
             throw new NotEmptyException(
-                    "changed settings: " + of(admin, brokers).changed());
+                    "changed settings: " + of(admin, brokers).changedSettings());
         }
     }
 
-    private Map<ConfigResource, List<String>> changed() throws ExecutionException, InterruptedException {
-        Map<ConfigResource, List<String>> changed = new HashMap<>();
-        described.get().forEach((resource, config) -> {
+    private Map<ConfigResource, List<String>> changedSettings() throws ExecutionException, InterruptedException {
+        Map<ConfigResource, List<String>> changedSettings = new HashMap<>();
+        configs.get().forEach((resource, config) -> {
             ConfigEntry.ConfigSource source = resource.isDefault()
                     ? ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
                     : ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG;
@@ -66,9 +66,9 @@ record DynamicBrokerSettings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<
                     .map(ConfigEntry::name)
                     .toList();
             if (!names.isEmpty()) {
-                changed.put(resource, names);
+                changedSettings.put(resource, names);
             }
         });
-        return changed;
+        return changedSettings;
     }
 }

@@ -40,15 +40,15 @@ record FeatureAndLoggerLevels(KafkaFuture<FeatureMetadata> features, KafkaFuture
 
     /** Throws {@link NotEmptyException} if a level differs from the level that a new cluster has. */
     void verifyUnchanged() throws ExecutionException, InterruptedException, NotEmptyException {
-        Optional<String> feature = changed(features.get());
-        Optional<String> logger = changed(loggers.get().values());
+        Optional<String> feature = describeFirstChange(features.get());
+        Optional<String> logger = describeFirstChange(loggers.get().values());
         Optional<String> first = feature.or(() -> logger);
         if (first.isPresent()) {
             throw new NotEmptyException(first.get());
         }
     }
 
-    private static Optional<String> changed(FeatureMetadata features) {
+    private static Optional<String> describeFirstChange(FeatureMetadata features) {
         return features.supportedFeatures().entrySet().stream()
                 .filter(each -> level(features, each.getKey())
                         != (each.getKey().equals(KRAFT_VERSION)
@@ -65,7 +65,7 @@ record FeatureAndLoggerLevels(KafkaFuture<FeatureMetadata> features, KafkaFuture
                 .orElse((short) 0);
     }
 
-    private static Optional<String> changed(Collection<Config> loggers) {
+    private static Optional<String> describeFirstChange(Collection<Config> loggers) {
         return loggers.stream()
                 .flatMap(each -> each.entries().stream())
                 .filter(each -> !DEFAULT_LOGGER_LEVELS.contains(each.value()))

@@ -49,15 +49,15 @@ final class KafkaCleaner {
     /**
      * Cleans the cluster, and returns the evidence that it is clean.
      *
-     * @param faulted whether a server was killed, paused or otherwise acted on. If so, each broker must show that it replicates again.
+     * @param hadFaults whether a server was killed, paused or otherwise acted on. If so, each broker must show that it replicates again.
      */
-    static List<String> clean(Admin admin, Cluster cluster, boolean faulted)
+    static List<String> clean(Admin admin, Cluster cluster, boolean hadFaults)
             throws ExecutionException, InterruptedException, NotEmptyException {
         Set<Integer> brokers = brokers(cluster);
         awaitEveryBroker(admin, brokers);
         abortTransactions(admin);
         var groups = admin.listGroups().all();
-        Set<String> topics = faulted ? Set.of() : topicsKnownToAll(admin, brokers);
+        Set<String> topics = hadFaults ? Set.of() : topicsKnownToAll(admin, brokers);
         dropGroups(admin, groups.get());
         if (topics.isEmpty()) {
             // This call also creates a topic. Deleting that topic is the metadata change that awaitMetadata waits for
@@ -132,14 +132,15 @@ final class KafkaCleaner {
         ListTransactionsOptions ongoing = new ListTransactionsOptions().filterStates(Set.of(TransactionState.ONGOING));
         // Retry, because the client (4.4.0) fails with "Unexpected key set" if its cached metadata lacks a restarted
         // broker.
-        Eventually.Sight<Collection<TransactionListing>> listed = Eventually.look(
+        Eventually.Sight<Collection<TransactionListing>> openTransactions = Eventually.look(
                 TIMEOUT, () -> admin.listTransactions(ongoing).all().get(), any -> true);
-        if (!listed.satisfied()) {
-            throw new NotEmptyException(
-                    "the transactions could not be listed: " + listed.failure().orElseThrow());
+        if (!openTransactions.satisfied()) {
+            throw new NotEmptyException("the transactions could not be listed: "
+                    + openTransactions.failure().orElseThrow());
         }
-        List<String> ids =
-                listed.value().stream().map(TransactionListing::transactionalId).toList();
+        List<String> ids = openTransactions.value().stream()
+                .map(TransactionListing::transactionalId)
+                .toList();
         if (!ids.isEmpty()) {
             // Fencing aborts the transactions. The coordinator replies with a new producer epoch only after it has
             // written the abort markers.
@@ -168,7 +169,8 @@ final class KafkaCleaner {
         admin.createTopics(List.of(marker)).all().get();
         boolean caughtUp = Eventually.holds(
                 TIMEOUT,
-                () -> brokersWithMarkerReplica(admin, brokers).containsAll(brokers) && inSync(admin) == brokers.size());
+                () -> brokersWithMarkerReplica(admin, brokers).containsAll(brokers)
+                        && inSyncMarkerReplicaCount(admin) == brokers.size());
         if (!caughtUp) {
             throw new NotEmptyException(
                     "a broker did not take part in a new topic after " + TIMEOUT.toSeconds() + " s");
@@ -185,7 +187,7 @@ final class KafkaCleaner {
                 .collect(Collectors.toSet());
     }
 
-    private static int inSync(Admin admin) throws ExecutionException, InterruptedException {
+    private static int inSyncMarkerReplicaCount(Admin admin) throws ExecutionException, InterruptedException {
         return Objects.requireNonNull(admin.describeTopics(List.of(MARKER_TOPIC))
                         .allTopicNames()
                         .get()
@@ -298,15 +300,17 @@ final class KafkaCleaner {
 
     /** Waits until no broker's log directories have a replica of a learner's topic, because brokers learn of a deletion with a delay. */
     static void verifyNoReplicas(Admin admin, Set<Integer> brokers) throws InterruptedException, NotEmptyException {
-        Eventually.Sight<Set<String>> left = Eventually.look(TIMEOUT, () -> replicas(admin, brokers), Set::isEmpty);
-        if (!left.satisfied()) {
-            throw new NotEmptyException(left.last()
+        Eventually.Sight<Set<String>> remainingTopics =
+                Eventually.look(TIMEOUT, () -> topicsWithReplicas(admin, brokers), Set::isEmpty);
+        if (!remainingTopics.satisfied()) {
+            throw new NotEmptyException(remainingTopics
+                    .last()
                     .map(topics -> "replicas left of " + String.join(", ", topics))
                     .orElse("a broker did not say what it holds"));
         }
     }
 
-    private static Set<String> replicas(Admin admin, Set<Integer> brokers)
+    private static Set<String> topicsWithReplicas(Admin admin, Set<Integer> brokers)
             throws ExecutionException, InterruptedException {
         Set<String> topics = new TreeSet<>();
         for (Map<String, LogDirDescription> folders :

@@ -28,16 +28,16 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
     /** The ephemeral znodes, which are deleted when a broker's session ends. */
     private static final Pattern EPHEMERAL = Pattern.compile("/controller|/brokers/ids/\\d+");
     /** The parents of the ephemeral znodes. Their lists of children may change. */
-    private static final Set<String> PARENTS = Set.of("/", BROKERS);
+    private static final Set<String> EPHEMERAL_PARENTS = Set.of("/", BROKERS);
     /** The znodes that a controller updates during its normal work. */
-    private static final Pattern REWRITTEN =
+    private static final Pattern UPDATED_BY_CONTROLLER =
             Pattern.compile("/controller_epoch|/latest_producer_id_block|/brokers/topics/[^/]+/partitions/\\d+/state");
 
     private static final Pattern TOPIC = Pattern.compile("/brokers/topics/([^/]+)");
 
-    static KafkaZnodes of(List<Znode> seen) {
+    static KafkaZnodes of(List<Znode> observedZnodes) {
         SortedMap<String, Znode> znodes = new TreeMap<>();
-        seen.forEach(znode -> znodes.put(znode.path(), znode));
+        observedZnodes.forEach(znode -> znodes.put(znode.path(), znode));
         return new KafkaZnodes(znodes);
     }
 
@@ -45,9 +45,9 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
      * Describes the first change that prevents reusing the cluster, because neither an election nor a stopped broker explains it. The text
      * is a clause without a full stop.
      *
-     * @param running the ids of the brokers that are running
+     * @param runningBrokers the ids of the brokers that are running
      */
-    Optional<String> blockerSince(KafkaZnodes before, Set<Integer> running) {
+    Optional<String> blockerSince(KafkaZnodes before, Set<Integer> runningBrokers) {
         Set<String> paths = new TreeSet<>(znodes.keySet());
         paths.addAll(before.znodes.keySet());
         return paths.stream()
@@ -55,7 +55,7 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
                 .filter(path -> !before.fingerprint(path).equals(fingerprint(path)))
                 .findFirst()
                 .map(path -> path + " was changed")
-                .or(() -> registrationProblem(running))
+                .or(() -> registrationProblem(runningBrokers))
                 .or(this::controllerProblem);
     }
 
@@ -76,18 +76,18 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
         return List.of(
                 znode.czxid(),
                 znode.aclVersion(),
-                REWRITTEN.matcher(path).matches() ? 0 : znode.mzxid(),
-                PARENTS.contains(path) ? 0 : znode.pzxid());
+                UPDATED_BY_CONTROLLER.matcher(path).matches() ? 0 : znode.mzxid(),
+                EPHEMERAL_PARENTS.contains(path) ? 0 : znode.pzxid());
     }
 
-    private Optional<String> registrationProblem(Set<Integer> running) {
+    private Optional<String> registrationProblem(Set<Integer> runningBrokers) {
         Set<String> expected = new TreeSet<>();
-        running.forEach(broker -> expected.add(BROKERS + "/" + broker));
+        runningBrokers.forEach(broker -> expected.add(BROKERS + "/" + broker));
         if (!registrations().keySet().equals(expected)) {
             return Optional.of("those who are registered are not the brokers that run");
         }
         return registrations().values().stream()
-                .filter(registration -> !isAsItWasCreated(registration))
+                .filter(registration -> !isUnmodifiedEphemeral(registration))
                 .findFirst()
                 .map(registration -> registration.path() + " is not as its broker wrote it");
     }
@@ -101,12 +101,12 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
         }
         Set<Long> sessions = new HashSet<>();
         registrations().values().forEach(registration -> sessions.add(registration.ephemeralOwner()));
-        if (!isAsItWasCreated(controller) || !sessions.contains(controller.ephemeralOwner())) {
+        if (!isUnmodifiedEphemeral(controller) || !sessions.contains(controller.ephemeralOwner())) {
             return Optional.of(CONTROLLER + " is not as a broker wrote it");
         }
-        boolean countsElections =
+        boolean epochMatchesElectionCount =
                 epoch.mzxid() == controller.czxid() && epoch.data().equals(Integer.toString(epoch.dataVersion()));
-        return countsElections ? Optional.empty() : Optional.of(EPOCH + " was set");
+        return epochMatchesElectionCount ? Optional.empty() : Optional.of(EPOCH + " was set");
     }
 
     private Map<String, Znode> registrations() {
@@ -115,7 +115,7 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
         return registrations;
     }
 
-    private static boolean isAsItWasCreated(Znode ephemeral) {
+    private static boolean isUnmodifiedEphemeral(Znode ephemeral) {
         return ephemeral.ephemeralOwner() != 0 && ephemeral.mzxid() == ephemeral.czxid() && ephemeral.aclVersion() == 0;
     }
 }

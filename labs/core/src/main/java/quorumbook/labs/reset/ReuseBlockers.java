@@ -34,8 +34,8 @@ final class ReuseBlockers {
     static Optional<String> first(Bench bench) {
         return ofSpec(bench.cluster().spec())
                 .or(() -> changedFiles(bench))
-                .or(() -> unproved(bench.history()))
-                .or(() -> lastingAction(bench.history(), ReuseBlockers::isTemporary))
+                .or(() -> unprovedFault(bench.history()))
+                .or(() -> unrecoverableAction(bench.history(), ReuseBlockers::isTemporary))
                 .or(() -> nodeNotRunning(bench, node -> false));
     }
 
@@ -45,9 +45,9 @@ final class ReuseBlockers {
      * expire during the next attempt.
      */
     static Optional<String> firstExceptStoppedBrokers(Bench bench) {
-        return unproved(bench.history())
+        return unprovedFault(bench.history())
                 .or(() -> changedFiles(bench))
-                .or(() -> lastingAction(
+                .or(() -> unrecoverableAction(
                         bench.history(), proof -> isBroker(proof.node()) && STOPS_AND_STARTS.contains(Verb.of(proof))))
                 .or(() -> nodeNotRunning(
                         bench, node -> isBroker(node) && bench.cluster().condition(node) == Condition.STOPPED));
@@ -79,7 +79,7 @@ final class ReuseBlockers {
                 : Optional.of("the exercise begins with servers that were never started");
     }
 
-    private static Optional<String> unproved(History history) {
+    private static Optional<String> unprovedFault(History history) {
         return history.last(Event.Unproved.class).map(Event.Unproved::fault);
     }
 
@@ -100,7 +100,7 @@ final class ReuseBlockers {
                 .flatMap(proofs -> proofs);
     }
 
-    private static Optional<String> lastingAction(History history, Predicate<Proof> recoverable) {
+    private static Optional<String> unrecoverableAction(History history, Predicate<Proof> recoverable) {
         return proofs(history)
                 .filter(recoverable.negate())
                 .findFirst()

@@ -36,7 +36,7 @@ final class ZooKeeperCleaner {
     static List<String> clean(ZooKeeper client, Cluster cluster)
             throws KeeperException, InterruptedException, NotEmptyException {
         List<String> toDelete = new ArrayList<>();
-        for (String child : children(client)) {
+        for (String child : rootChildren(client)) {
             if (!SYSTEM.equals("/" + child)) {
                 listChildrenFirst(client, "/" + child, toDelete);
             }
@@ -56,9 +56,9 @@ final class ZooKeeperCleaner {
     }
 
     /** Lists the root's children with retries: the client may not have noticed yet that its server was killed and restarted. */
-    private static List<String> children(ZooKeeper client) throws InterruptedException, NotEmptyException {
+    private static List<String> rootChildren(ZooKeeper client) throws InterruptedException, NotEmptyException {
         Eventually.Sight<List<String>> children =
-                Eventually.look(RECONNECT_TIMEOUT, () -> client.getChildren(ROOT, false), seen -> true);
+                Eventually.look(RECONNECT_TIMEOUT, () -> client.getChildren(ROOT, false), results -> true);
         if (!children.satisfied()) {
             throw new NotEmptyException(
                     "the tree could not be read: " + children.failure().orElseThrow());
@@ -108,17 +108,17 @@ final class ZooKeeperCleaner {
             throws KeeperException, InterruptedException, NotEmptyException {
         List<Op> reads = BUILT_IN.stream().map(Op::getData).collect(Collectors.toCollection(ArrayList::new));
         reads.add(Op.getChildren(ROOT));
-        List<OpResult> seen = client.multi(reads);
+        List<OpResult> results = client.multi(reads);
         for (int at = 0; at < BUILT_IN.size(); at++) {
-            if (!(seen.get(at) instanceof OpResult.GetDataResult builtIn) || !isUntouched(builtIn)) {
+            if (!(results.get(at) instanceof OpResult.GetDataResult builtIn) || !isUntouched(builtIn)) {
                 throw new NotEmptyException(BUILT_IN.get(at) + " was written to");
             }
         }
-        List<String> left = seen.get(BUILT_IN.size()) instanceof OpResult.GetChildrenResult children
+        List<String> remainingChildren = results.get(BUILT_IN.size()) instanceof OpResult.GetChildrenResult children
                 ? children.getChildren()
                 : List.of("nobody knows what");
-        if (!left.equals(List.of("zookeeper"))) {
-            throw new NotEmptyException("what could not be deleted: " + String.join(", ", left));
+        if (!remainingChildren.equals(List.of("zookeeper"))) {
+            throw new NotEmptyException("what could not be deleted: " + String.join(", ", remainingChildren));
         }
     }
 
@@ -133,7 +133,7 @@ final class ZooKeeperCleaner {
                 .filter(node -> node.id().kind() == NodeId.Kind.ZK)
                 .count();
         Eventually.Sight<List<Integer>> counts =
-                Eventually.look(TIMEOUT, () -> counts(cluster), seen -> isNew(seen, servers));
+                Eventually.look(TIMEOUT, () -> znodeCounts(cluster), results -> allHaveInitialCount(results, servers));
         if (!counts.satisfied()) {
             throw new NotEmptyException("servers count " + counts.last().orElse(List.of()) + " znodes, not "
                     + ZNODES_OF_A_NEW_SERVER + " each");
@@ -141,13 +141,13 @@ final class ZooKeeperCleaner {
         return ZNODES_OF_A_NEW_SERVER;
     }
 
-    private static List<Integer> counts(Cluster cluster) {
+    private static List<Integer> znodeCounts(Cluster cluster) {
         return FourLetterWords.ask("srvr", cluster, REPLY_TIMEOUT).values().stream()
                 .flatMap(answer -> Srvr.parse(answer).nodeCount().stream())
                 .toList();
     }
 
-    private static boolean isNew(List<Integer> counts, long servers) {
+    private static boolean allHaveInitialCount(List<Integer> counts, long servers) {
         return counts.size() == servers && counts.stream().allMatch(count -> count == ZNODES_OF_A_NEW_SERVER);
     }
 }

@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
-import quorumbook.labs.reset.TryData;
+import quorumbook.labs.reset.ExampleData;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
@@ -118,7 +118,7 @@ final class TryRun implements Reply.Scripts {
             interpreters.tools().jobs().stopAll();
             interpreters.javaWithThreads().ifPresent(LearnerJava::stopThreads);
             program.resetFields();
-            TryData.delete(session.attempt().bench()).ifPresent(reason -> {
+            ExampleData.delete(session.attempt().bench()).ifPresent(reason -> {
                 throw new ClusterException(Message.of(
                         "The data of the last run cannot be deleted ({0}). /reset gives you a clean cluster, and keeps your program.",
                         reason));

@@ -19,11 +19,11 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
 
 /** Deletes the data that the lessons' example lines create: the znodes, topics and groups that are named {@code try} or {@code try-…}. */
-public final class TryData {
+public final class ExampleData {
     private static final Pattern NAME = Pattern.compile("try(-.*)?");
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private TryData() {}
+    private ExampleData() {}
 
     /**
      * Repeats the deletion until nothing is found or a timeout passes, because a client that was started earlier may still be writing, or a
@@ -32,30 +32,34 @@ public final class TryData {
      * @return the names that remain, or the reason why the deletion failed; empty if everything is deleted
      */
     public static Optional<String> delete(Bench bench) throws InterruptedException {
-        Eventually.Sight<List<String>> left = Eventually.look(TIMEOUT, () -> deleteOnce(bench), List::isEmpty);
-        return left.satisfied()
+        Eventually.Sight<List<String>> remainingNames =
+                Eventually.look(TIMEOUT, () -> deleteOnce(bench), List::isEmpty);
+        return remainingNames.satisfied()
                 ? Optional.empty()
-                : left.failure().map(String::valueOf).or(() -> left.last().map(names -> String.join(", ", names)));
+                : remainingNames
+                        .failure()
+                        .map(String::valueOf)
+                        .or(() -> remainingNames.last().map(names -> String.join(", ", names)));
     }
 
     /** Tries once to delete the znodes, topics and groups with matching names, and returns the names that it found. */
     private static List<String> deleteOnce(Bench bench) throws Exception {
-        List<String> found = new ArrayList<>();
+        List<String> foundNames = new ArrayList<>();
         if (!bench.cluster().connectString().isEmpty()) {
             ZooKeeper client = bench.zooKeeper();
             client.sync("/");
-            for (String name : named(client.getChildren("/", false))) {
-                found.add("/" + name);
+            for (String name : exampleNames(client.getChildren("/", false))) {
+                foundNames.add("/" + name);
                 ZooKeeperCleaner.deleteTree(client, "/" + name);
             }
         }
         if (!bench.cluster().bootstrapServers().isEmpty()) {
-            Set<String> topics = named(KafkaCleaner.topicsKnownToAll(bench.admin(), bench.cluster()));
-            found.addAll(topics);
+            Set<String> topics = exampleNames(KafkaCleaner.topicsKnownToAll(bench.admin(), bench.cluster()));
+            foundNames.addAll(topics);
             KafkaCleaner.dropTopics(bench.admin(), topics);
-            found.addAll(deleteGroups(bench.admin()));
+            foundNames.addAll(deleteGroups(bench.admin()));
         }
-        return found;
+        return foundNames;
     }
 
     private static List<String> deleteGroups(Admin admin) throws ExecutionException, InterruptedException {
@@ -76,7 +80,7 @@ public final class TryData {
         return groups.stream().map(GroupListing::groupId).toList();
     }
 
-    private static Set<String> named(Collection<String> names) {
+    private static Set<String> exampleNames(Collection<String> names) {
         return names.stream().filter(NAME.asMatchPredicate()).collect(Collectors.toSet());
     }
 }
