@@ -28,7 +28,7 @@ public record SandboxSpec(
         this(jars, options, mainClass, heapMegabytes, Optional.empty());
     }
 
-    public SandboxSpec with(Optional<Shelf> shared) {
-        return new SandboxSpec(jars, options, mainClass, heapMegabytes, shared);
+    public SandboxSpec withSharedFolder(Optional<Shelf> folder) {
+        return new SandboxSpec(jars, options, mainClass, heapMegabytes, folder);
     }
 }

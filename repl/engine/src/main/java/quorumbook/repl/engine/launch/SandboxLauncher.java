@@ -75,7 +75,8 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
         List<String> options = new ArrayList<>(spec.sandboxOptions());
         options.addAll(moreOptions);
         options.add("-D" + PortableCalls.PID + "=" + lastPid.incrementAndGet());
-        SandboxSpec sandbox = new SandboxSpec(jars, options, spec.mainClass(), spec.heapMegabytes()).with(sharedFolder);
+        SandboxSpec sandbox =
+                new SandboxSpec(jars, options, spec.mainClass(), spec.heapMegabytes()).withSharedFolder(sharedFolder);
         return provider.open(sandbox, run);
     }
 
