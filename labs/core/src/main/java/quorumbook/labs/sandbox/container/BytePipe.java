@@ -15,10 +15,10 @@ final class BytePipe {
 
     // Guarded by this.
     private final byte[] ring = new byte[CAPACITY];
-    private int from;
-    private int filled;
+    private int readPosition;
+    private int bufferedBytes;
     private boolean ended;
-    private boolean broken;
+    private boolean aborted;
 
     /** Closes the writing side. The bytes that are already in the buffer can still be read. */
     synchronized void end() {
@@ -29,12 +29,12 @@ final class BytePipe {
     /** Closes the reading side and discards the buffer. Writers get an {@code IOException}. */
     synchronized void abort() {
         ended = true;
-        broken = true;
-        filled = 0;
+        aborted = true;
+        bufferedBytes = 0;
         notifyAll();
     }
 
-    InputStream output() {
+    InputStream readingEnd() {
         return new InputStream() {
             @Override
             public int read() throws IOException {
@@ -43,8 +43,8 @@ final class BytePipe {
             }
 
             @Override
-            public int read(byte[] bytes, int at, int length) throws IOException {
-                return length == 0 ? 0 : take(bytes, at, length);
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                return length == 0 ? 0 : take(bytes, offset, length);
             }
 
             @Override
@@ -54,7 +54,7 @@ final class BytePipe {
         };
     }
 
-    OutputStream input() {
+    OutputStream writingEnd() {
         return new OutputStream() {
             @Override
             public void write(int one) throws IOException {
@@ -62,8 +62,8 @@ final class BytePipe {
             }
 
             @Override
-            public void write(byte[] bytes, int at, int length) throws IOException {
-                put(bytes, at, length);
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                put(bytes, offset, length);
             }
 
             @Override
@@ -73,30 +73,30 @@ final class BytePipe {
         };
     }
 
-    private synchronized int take(byte[] bytes, int at, int length) throws IOException {
-        awaitWhile(() -> filled == 0 && !ended);
-        if (filled == 0) {
+    private synchronized int take(byte[] bytes, int offset, int length) throws IOException {
+        awaitWhile(() -> bufferedBytes == 0 && !ended);
+        if (bufferedBytes == 0) {
             return -1;
         }
-        int count = Math.min(Math.min(length, filled), CAPACITY - from);
-        System.arraycopy(ring, from, bytes, at, count);
-        from = (from + count) % CAPACITY;
-        filled -= count;
+        int count = Math.min(Math.min(length, bufferedBytes), CAPACITY - readPosition);
+        System.arraycopy(ring, readPosition, bytes, offset, count);
+        readPosition = (readPosition + count) % CAPACITY;
+        bufferedBytes -= count;
         notifyAll();
         return count;
     }
 
-    private synchronized void put(byte[] bytes, int at, int length) throws IOException {
+    private synchronized void put(byte[] bytes, int offset, int length) throws IOException {
         int done = 0;
         while (done < length) {
-            awaitWhile(() -> filled == CAPACITY && !ended);
+            awaitWhile(() -> bufferedBytes == CAPACITY && !ended);
             if (ended) {
-                throw new IOException(broken ? "nobody reads any more" : "closed");
+                throw new IOException(aborted ? "nobody reads any more" : "closed");
             }
-            int to = (from + filled) % CAPACITY;
-            int count = Math.min(Math.min(length - done, CAPACITY - filled), CAPACITY - to);
-            System.arraycopy(bytes, at + done, ring, to, count);
-            filled += count;
+            int to = (readPosition + bufferedBytes) % CAPACITY;
+            int count = Math.min(Math.min(length - done, CAPACITY - bufferedBytes), CAPACITY - to);
+            System.arraycopy(bytes, offset + done, ring, to, count);
+            bufferedBytes += count;
             done += count;
             notifyAll();
         }

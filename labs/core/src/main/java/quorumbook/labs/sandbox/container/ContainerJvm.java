@@ -40,7 +40,7 @@ final class ContainerJvm implements SandboxedJvm {
     private final SandboxStreams streams = new SandboxStreams();
     private final CompletableFuture<End> end = new CompletableFuture<>();
     // Guarded by this.
-    private Optional<SandboxContainer> running = Optional.empty();
+    private Optional<SandboxContainer> runningContainer = Optional.empty();
     private Optional<SandboxStreams.Attached> attachment = Optional.empty();
     private boolean killRequested;
     private boolean paused;
@@ -58,7 +58,7 @@ final class ContainerJvm implements SandboxedJvm {
     }
 
     private void runContainer(Supplier<Function<DockerClient, CreateContainerCmd>> creation) {
-        long killsBefore = KernelKills.soFar();
+        long oomKillsBefore = KernelKills.soFar();
         End result = new End(NOT_STARTED, Optional.empty(), false);
         SandboxStreams.Attached attached = streams.new Attached();
         try {
@@ -66,7 +66,7 @@ final class ContainerJvm implements SandboxedJvm {
             try {
                 if (attachAndStart(container, attached)) {
                     pid = container.pid();
-                    result = await(container, killsBefore);
+                    result = await(container, oomKillsBefore);
                     attached.awaitCompletion(FINAL_OUTPUT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 }
             } finally {
@@ -95,7 +95,7 @@ final class ContainerJvm implements SandboxedJvm {
             if (killRequested) {
                 return false;
             }
-            running = Optional.of(container);
+            runningContainer = Optional.of(container);
             attachment = Optional.of(attached);
             container.start();
         }
@@ -106,12 +106,12 @@ final class ContainerJvm implements SandboxedJvm {
      * Waits for the container to exit. Untrusted code can itself exit with the status {@link #KILLED}. So that status is attributed to a
      * lack of memory only if Docker reports an out-of-memory kill, or if the kernel's count of such kills has risen in the meantime.
      */
-    private End await(SandboxContainer container, long killsBefore) throws InterruptedException {
+    private End await(SandboxContainer container, long oomKillsBefore) throws InterruptedException {
         ContainerState state = container.awaitEnd();
         long status = Optional.ofNullable(state.getExitCodeLong()).orElse((long) KILLED);
         boolean killed = status == KILLED && !isKillRequested();
         boolean outOfMemory = killed && Boolean.TRUE.equals(state.getOOMKilled());
-        boolean killedByKernel = killed && !outOfMemory && KernelKills.soFar() > killsBefore;
+        boolean killedByKernel = killed && !outOfMemory && KernelKills.soFar() > oomKillsBefore;
         return new End(
                 (int) status, outOfMemory ? Optional.of(ResourceLimit.MEMORY) : Optional.empty(), !killedByKernel);
     }
@@ -122,7 +122,7 @@ final class ContainerJvm implements SandboxedJvm {
 
     private void remove(SandboxContainer container) {
         synchronized (this) {
-            running = Optional.empty();
+            runningContainer = Optional.empty();
         }
         pid = 0;
         try {
@@ -176,7 +176,7 @@ final class ContainerJvm implements SandboxedJvm {
             }
             killRequested = true;
             paused = false;
-            container = running;
+            container = runningContainer;
         }
         // Discard any further output of the JVM.
         streams.abort();
@@ -207,16 +207,16 @@ final class ContainerJvm implements SandboxedJvm {
 
     @Override
     public synchronized void pause() throws IOException {
-        if (running.isPresent() && !paused) {
-            runAction("pausing a cell", running.get()::pause);
+        if (runningContainer.isPresent() && !paused) {
+            runAction("pausing a cell", runningContainer.get()::pause);
             paused = true;
         }
     }
 
     @Override
     public synchronized void resume() throws IOException {
-        if (running.isPresent() && paused) {
-            runAction("resuming a cell", running.get()::resume);
+        if (runningContainer.isPresent() && paused) {
+            runAction("resuming a cell", runningContainer.get()::resume);
         }
         paused = false;
     }

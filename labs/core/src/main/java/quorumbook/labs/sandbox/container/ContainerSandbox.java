@@ -29,7 +29,7 @@ import quorumbook.labs.text.Texts;
 
 /** Provides sandboxes as containers on the local Docker engine, from an image that has {@code java} on its path. */
 public final class ContainerSandbox implements SandboxProvider {
-    private static final String SETTING = "QUORUMBOOK_IMAGE_SANDBOX";
+    private static final String IMAGE_VARIABLE = "QUORUMBOOK_IMAGE_SANDBOX";
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerSandbox.class);
 
@@ -57,30 +57,30 @@ public final class ContainerSandbox implements SandboxProvider {
 
     @Override
     public void pull(Progress progress) {
-        new ImageStore(Engine.connect(EngineAddress.find(environment))).require(imageName(), SETTING, progress);
+        new ImageStore(Engine.connect(EngineAddress.find(environment))).require(imageName(), IMAGE_VARIABLE, progress);
     }
 
     @Override
     public int javaRelease(Run run) {
         try {
-            return java(connect(run)).release();
+            return imageJava(connect(run)).release();
         } catch (DockerException e) {
             throw new ClusterException(
                     Texts.of(
                             "The sandbox cannot run java in the image {0}. {1} To use another image, set {2}.",
-                            imageName(), Engine.refusal(e).getMessage(), SETTING),
+                            imageName(), Engine.refusal(e).getMessage(), IMAGE_VARIABLE),
                     e);
         }
     }
 
-    private static ImageJava java(Connection connected) {
+    private static ImageJava imageJava(Connection connected) {
         String cacheKey = "jvm-of-" + connected.image().shortId();
-        Optional<ImageJava> known = connected
+        Optional<ImageJava> cachedJava = connected
                 .cache()
                 .read(cacheKey)
                 .flatMap(bytes -> ImageJava.read(new String(bytes, StandardCharsets.UTF_8)));
-        if (known.isPresent()) {
-            return known.get();
+        if (cachedJava.isPresent()) {
+            return cachedJava.get();
         }
         String output = String.join(
                 "\n",
@@ -100,7 +100,7 @@ public final class ContainerSandbox implements SandboxProvider {
         ImageJava java = ImageJava.read(output)
                 .orElseThrow(() ->
                         new ClusterException("The image " + connected.image().name()
-                                + " has no Java that says its version. Set " + SETTING + " to another image."));
+                                + " has no Java that says its version. Set " + IMAGE_VARIABLE + " to another image."));
         connected.cache().write(cacheKey, output.getBytes(StandardCharsets.UTF_8));
         return java;
     }
@@ -111,7 +111,10 @@ public final class ContainerSandbox implements SandboxProvider {
         return ContainerJvm.open(connected.engine(), () -> {
             String volume = connected
                     .jars()
-                    .of(spec.jars(), connected.image().name(), java(connected).natives());
+                    .of(
+                            spec.jars(),
+                            connected.image().name(),
+                            imageJava(connected).natives());
             SandboxImage image = new SandboxImage(connected.image().name(), volume, connected.labels());
             return docker -> image.command(docker, spec);
         });
@@ -134,7 +137,8 @@ public final class ContainerSandbox implements SandboxProvider {
             new ContainerLeftovers(engine, labels, run)
                     .removeLeftoversOfDeadRuns()
                     .forEach(LOG::info);
-            ImageStore.LocalImage image = new ImageStore(engine).require(imageName(), SETTING, Progress.silent());
+            ImageStore.LocalImage image =
+                    new ImageStore(engine).require(imageName(), IMAGE_VARIABLE, Progress.silent());
             connection =
                     Optional.of(new Connection(engine, labels, cache, new SandboxJars(engine, labels, cache), image));
         }
@@ -142,7 +146,7 @@ public final class ContainerSandbox implements SandboxProvider {
     }
 
     private String imageName() {
-        return Optional.ofNullable(environment.get(SETTING))
+        return Optional.ofNullable(environment.get(IMAGE_VARIABLE))
                 .filter(image -> !image.isBlank())
                 .map(image -> Images.tagged(image.strip()))
                 .orElseGet(() -> images().of(Software.ZOOKEEPER));

@@ -11,8 +11,8 @@ record ImageJava(int release, NativeLibraries natives) {
 
     private static final Pattern VERSION_LINE = Pattern.compile("\\((\\d{1,3})[^)]*\\) for linux-(\\w+)(-musl)?");
 
-    static Optional<ImageJava> read(String answer) {
-        Matcher found = VERSION_LINE.matcher(answer);
+    static Optional<ImageJava> read(String versionOutput) {
+        Matcher found = VERSION_LINE.matcher(versionOutput);
         return found.find()
                 ? Optional.of(new ImageJava(
                         Integer.parseInt(found.group(1)), new NativeLibraries(found.group(2), found.group(3) != null)))

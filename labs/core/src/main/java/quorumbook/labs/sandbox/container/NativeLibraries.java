@@ -29,7 +29,8 @@ record NativeLibraries(String architecture, boolean musl) {
             "-Dorg.xerial.snappy.lib.path=" + SandboxImage.JARS,
             "-DZstdNativePath=" + SandboxImage.JARS + "/" + ZSTD);
 
-    private static final Map<String, String> SPELLINGS = Map.of("amd64", "amd64|x86_64", "aarch64", "aarch_?64|arm64");
+    private static final Map<String, String> ARCHITECTURE_PATTERNS =
+            Map.of("amd64", "amd64|x86_64", "aarch64", "aarch_?64|arm64");
 
     /** Extracts the libraries that fit this image into the folder, and returns their paths. */
     List<Path> unpack(List<Path> jars, Path folder) throws IOException {
@@ -38,7 +39,7 @@ record NativeLibraries(String architecture, boolean musl) {
             try (ZipFile zip = new ZipFile(jar.toFile())) {
                 // A library built for musl is sorted last, so it overwrites the default build with the same file name.
                 for (ZipEntry entry : zip.stream()
-                        .filter(each -> fits(each.getName().toLowerCase(Locale.ROOT)))
+                        .filter(each -> isLibraryForImage(each.getName().toLowerCase(Locale.ROOT)))
                         .sorted(Comparator.comparing(each -> each.getName().contains("musl")))
                         .toList()) {
                     String name = fileName(entry);
@@ -52,12 +53,13 @@ record NativeLibraries(String architecture, boolean musl) {
         return List.copyOf(unpacked.values());
     }
 
-    private boolean fits(String path) {
+    private boolean isLibraryForImage(String path) {
         return path.endsWith(".so")
                 && (path.contains("linux") || path.startsWith("meta-inf/native/"))
                 && !path.contains("android")
                 && (musl || !path.contains("musl"))
-                && path.matches(".*[/_-](?:" + SPELLINGS.getOrDefault(architecture, architecture) + ")[/.-].*");
+                && path.matches(
+                        ".*[/_-](?:" + ARCHITECTURE_PATTERNS.getOrDefault(architecture, architecture) + ")[/.-].*");
     }
 
     /** The file name under which the library is stored. Only zstd's library has a version in its name, which is removed. */

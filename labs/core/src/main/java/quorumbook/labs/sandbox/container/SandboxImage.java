@@ -21,9 +21,9 @@ import quorumbook.labs.sandbox.SandboxSpec;
 /**
  * The container settings of a sandbox. The kernel enforces every restriction, not Java.
  *
- * @param jars the name of the volume that holds the class path and its native libraries
+ * @param jarsVolume the name of the volume that holds the class path and its native libraries
  */
-record SandboxImage(String image, String jars, Labels labels) {
+record SandboxImage(String image, String jarsVolume, Labels labels) {
     static final String JARS = "/quorumbook-jars";
     private static final long MEGABYTE = 1L << 20;
     /** The memory that a JVM needs outside its heap, in megabytes. */
@@ -61,7 +61,7 @@ record SandboxImage(String image, String jars, Labels labels) {
                 .withAttachStdout(true)
                 .withAttachStderr(true)
                 .withTty(false)
-                .withHostConfig(host(spec));
+                .withHostConfig(hostConfig(spec));
     }
 
     private static List<String> arguments(SandboxSpec spec) {
@@ -81,7 +81,7 @@ record SandboxImage(String image, String jars, Labels labels) {
                 .collect(Collectors.joining(":"));
     }
 
-    private HostConfig host(SandboxSpec spec) {
+    private HostConfig hostConfig(SandboxSpec spec) {
         long maxFileBytes = spec.sharedFolder().isPresent() ? MAX_SHARED_FILE_BYTES : MAX_FILE_BYTES;
         long memory = (spec.heapMegabytes() + NON_HEAP_MEGABYTES) * MEGABYTE;
         return HostConfig.newHostConfig()
@@ -105,7 +105,7 @@ record SandboxImage(String image, String jars, Labels labels) {
                 // The engine must not store the program's output.
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
                 .withOomScoreAdj(500)
-                .withBinds(Bind.parse(jars + ":" + JARS + ":ro"))
+                .withBinds(Bind.parse(jarsVolume + ":" + JARS + ":ro"))
                 .withVolumesFrom(spec.sharedFolder().map(Shelf::id).map(VolumesFrom::new).stream()
                         .toList());
     }

@@ -24,16 +24,16 @@ final class SandboxStreams {
     private final BytePipe err = new BytePipe();
 
     InputStream output() {
-        return out.output();
+        return out.readingEnd();
     }
 
     InputStream errors() {
-        return err.output();
+        return err.readingEnd();
     }
 
     /** @param onClose runs after the stream has been closed */
     OutputStream input(Runnable onClose) {
-        return new FilterOutputStream(in.input()) {
+        return new FilterOutputStream(in.writingEnd()) {
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
                 out.write(bytes, from, length);
@@ -50,7 +50,7 @@ final class SandboxStreams {
     /** Writes a message from Quorumbook to the standard error stream, where readers expect the JVM's error messages. */
     void writeError(String sentence) {
         try {
-            err.input().write((sentence + "\n").getBytes(UTF_8));
+            err.writingEnd().write((sentence + "\n").getBytes(UTF_8));
         } catch (IOException e) {
             LOG.info("nobody hears that {}", sentence, e);
         }
@@ -98,7 +98,7 @@ final class SandboxStreams {
         }
 
         InputStream standardInput() {
-            return in.output();
+            return in.readingEnd();
         }
 
         boolean hasReceivedOutput() {
@@ -109,7 +109,9 @@ final class SandboxStreams {
         public void onNext(Frame frame) {
             receivedOutput = true;
             try {
-                (frame.getStreamType() == StreamType.STDERR ? err : out).input().write(frame.getPayload());
+                (frame.getStreamType() == StreamType.STDERR ? err : out)
+                        .writingEnd()
+                        .write(frame.getPayload());
             } catch (IOException e) {
                 // The reader has closed the stream.
                 LOG.debug("unheard words of a cell", e);
