@@ -129,7 +129,7 @@ public final class ConcurrentCalls<I> {
     private void fail(Sentence expected, Linearizability.Violation<I, String> violation) {
         ConflictingCalls conflict = ConflictingCalls.of(violation);
         trial.note(ConflictingCalls.NOTE, conflict);
-        trial.record(at -> new Event.Violated(at, expected, conflict.why(), Optional.empty()));
+        trial.record(at -> new Event.Violated(at, expected, conflict.explanation(), Optional.empty()));
         trial.continueIf(false);
     }
 
@@ -285,7 +285,7 @@ public final class ConcurrentCalls<I> {
                     .map(Worker::name)
                     .toList();
             return new Operation<>(
-                    String.join(ConflictingCalls.BETWEEN_WORKERS, names), input, first.result, start, first.end);
+                    String.join(ConflictingCalls.WORKER_SEPARATOR, names), input, first.result, start, first.end);
         }
     }
 }

@@ -29,16 +29,16 @@ final class CallSteps {
     /** Returns the steps in time order. A call can have one step at its start, and a second step at the time when it fails. */
     static List<Step> of(List<Event.ClientCalled> calls, Instant end) {
         List<Step> steps = new ArrayList<>();
-        Set<List<String>> created = new HashSet<>();
+        Set<List<String>> createdClients = new HashSet<>();
         Set<String> flushedWorkers = new HashSet<>();
-        Set<ClientCall.Item> sent = calls.stream()
+        Set<ClientCall.Item> sentRecords = calls.stream()
                 .filter(each -> each.call().isAnyOf("send"))
                 .flatMap(each -> each.call().records().stream())
                 .collect(Collectors.toSet());
         for (Event.ClientCalled event : calls) {
             ClientCall call = event.call();
-            boolean isFirstClient =
-                    call.operation().startsWith("new ") && created.add(List.of(event.worker(), call.operation()));
+            boolean isFirstClient = call.operation().startsWith("new ")
+                    && createdClients.add(List.of(event.worker(), call.operation()));
             if (call.isAnyOf("send")) {
                 flushedWorkers.remove(event.worker());
             }
@@ -46,10 +46,10 @@ final class CallSteps {
                     call.isAnyOf("flush") && call.state() == ClientCall.State.OK && !flushedWorkers.add(event.worker());
             if (call.isAnyOf(ClientCall.EMPTY_POLL)) {
                 if (isLastPoll(event, calls, end)) {
-                    steps.add(step(event, Collections.min(List.of(event.endedAt(), end)), text(call, sent)));
+                    steps.add(step(event, Collections.min(List.of(event.endedAt(), end)), text(call, sentRecords)));
                 }
             } else if (!isFirstClient && !isIdleFlush && hasOwnStep(call)) {
-                steps.add(step(event, event.at(), text(call, sent)));
+                steps.add(step(event, event.at(), text(call, sentRecords)));
             }
             if (call.state() == ClientCall.State.FAILED && !event.endedAt().isAfter(end)) {
                 steps.add(step(event, event.endedAt(), failure(call)));
@@ -63,14 +63,14 @@ final class CallSteps {
      * Whether an empty poll is shown as a step. It is shown if the worker closed its consumer without polling again, or if the worker
      * neither polled nor closed afterwards and the poll began more than {@link #LONG_WAIT} before {@code end}.
      */
-    private static boolean isLastPoll(Event.ClientCalled empty, List<Event.ClientCalled> calls, Instant end) {
+    private static boolean isLastPoll(Event.ClientCalled emptyPoll, List<Event.ClientCalled> calls, Instant end) {
         return calls.stream()
-                .filter(each -> each.worker().equals(empty.worker())
-                        && each.at().isAfter(empty.endedAt())
+                .filter(each -> each.worker().equals(emptyPoll.worker())
+                        && each.at().isAfter(emptyPoll.endedAt())
                         && each.call().isAnyOf("poll", "consumer.close"))
                 .findFirst()
                 .map(next -> next.call().isAnyOf("consumer.close"))
-                .orElseGet(() -> empty.at().plus(LONG_WAIT).isBefore(end));
+                .orElseGet(() -> emptyPoll.at().plus(LONG_WAIT).isBefore(end));
     }
 
     /** False for an unsuccessful poll, a call that a request's or report's step already shows, and a call for no partitions. */
@@ -95,13 +95,13 @@ final class CallSteps {
         // shown.
         Optional<SourceLine> source =
                 event.call().source().filter(line -> !event.call().operation().startsWith("on"));
-        return Step.of(Kind.CALL, event, event.worker(), text).at(at).from(source);
+        return Step.of(Kind.CALL, event, event.worker(), text).at(at).withSource(source);
     }
 
     /** The text of a call's step. If the program itself sent a polled record, its value is shown, so that a reader can find the send. */
-    private static String text(ClientCall call, Set<ClientCall.Item> sent) {
+    private static String text(ClientCall call, Set<ClientCall.Item> sentRecords) {
         if (call.isAnyOf("poll") && !call.records().isEmpty()) {
-            return call.records().size() == 1 && sent.containsAll(call.records())
+            return call.records().size() == 1 && sentRecords.containsAll(call.records())
                     ? Texts.of(
                             "poll returned {0}: {1}",
                             offsets(call), call.records().get(0).value())

@@ -50,12 +50,12 @@ final class CausalGraph {
                 .filter(Event.Requested.class::isInstance)
                 .map(Event.Requested.class::cast)
                 .toList();
-        List<Write> logged = events.stream()
+        List<Write> loggedWrites = events.stream()
                 .flatMap(each -> each instanceof Event.WritesSeen seen ? seen.writes().stream() : Stream.<Write>empty())
                 .toList();
-        this.hasServerLog = !logged.isEmpty();
+        this.hasServerLog = !loggedWrites.isEmpty();
         this.writes = hasServerLog
-                ? logged
+                ? loggedWrites
                 : requests.stream()
                         .flatMap(each -> ZnodeEvidence.writeOf(each).stream())
                         .toList();
@@ -143,30 +143,31 @@ final class CausalGraph {
         Map<String, List<Write>> byZnode = writes.stream()
                 .filter(each -> ZnodeEvidence.reads(read, each))
                 .collect(Collectors.groupingBy(Write::target));
-        for (List<Write> own : byZnode.values()) {
-            IntStream.rangeClosed(0, own.size())
+        for (List<Write> znodeWrites : byZnode.values()) {
+            IntStream.rangeClosed(0, znodeWrites.size())
                     .filter(count -> count == 0
-                            ? ZnodeEvidence.showsZnode(read, own.get(0)) != ZnodeEvidence.isCreation(own.get(0))
-                            : ZnodeEvidence.fitsAfter(read, own.get(count - 1)))
+                            ? ZnodeEvidence.showsZnode(read, znodeWrites.get(0))
+                                    != ZnodeEvidence.isCreation(znodeWrites.get(0))
+                            : ZnodeEvidence.fitsAfter(read, znodeWrites.get(count - 1)))
                     .boxed()
-                    .min(Comparator.comparing(count -> distance(node, own, count)))
+                    .min(Comparator.comparing(count -> distance(node, znodeWrites, count)))
                     .ifPresent(seen -> {
                         if (seen > 0) {
-                            addCause(node, own.get(seen - 1));
+                            addCause(node, znodeWrites.get(seen - 1));
                         }
                         // A lagging server may miss an earlier write. So the read precedes the next write only if their
                         // times allow it.
-                        if (seen < own.size() && mayOverlap(node, node(own.get(seen)))) {
-                            node(own.get(seen)).causes.add(node);
+                        if (seen < znodeWrites.size() && mayOverlap(node, node(znodeWrites.get(seen)))) {
+                            node(znodeWrites.get(seen)).causes.add(node);
                         }
                     });
         }
     }
 
     /** The time between the read and the interval in which exactly {@code count} of the znode's writes had been applied. */
-    private Duration distance(Node read, List<Write> own, int count) {
-        Instant from = count == 0 ? read.at : node(own.get(count - 1)).at;
-        Instant until = count == own.size() ? read.at : node(own.get(count)).at;
+    private Duration distance(Node read, List<Write> znodeWrites, int count) {
+        Instant from = count == 0 ? read.at : node(znodeWrites.get(count - 1)).at;
+        Instant until = count == znodeWrites.size() ? read.at : node(znodeWrites.get(count)).at;
         return Collections.max(
                 List.of(Duration.ZERO, Duration.between(read.at, from), Duration.between(until, read.at)));
     }

@@ -48,7 +48,7 @@ public final class CausalOrder {
     }
 
     /** Returns the writes with their adjusted times, sorted by time. A worker's write has the time of its request. */
-    public List<Write> placed(List<Write> writes) {
+    public List<Write> withAdjustedTimes(List<Write> writes) {
         return writes.stream()
                 .map(write -> write.at(times.getOrDefault(write, write.at())))
                 .sorted(Comparator.comparing(Write::at))

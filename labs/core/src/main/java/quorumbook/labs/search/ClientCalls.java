@@ -54,7 +54,7 @@ final class ClientCalls {
     /** Commits are sent in order. So this returns the first commit call without a reply that follows the poll of these offsets. */
     private Optional<Event.ClientCalled> firstCommit(Event.Requested request, List<Event.ClientCalled> candidates) {
         List<String> offsets = List.of(request.details().split(" ", -1));
-        Optional<Instant> polled = calls.stream()
+        Optional<Instant> lastPollTime = calls.stream()
                 .filter(each -> each.worker().equals(request.worker())
                         && each.call().isAnyOf("poll")
                         && each.endedAt().isBefore(request.at()))
@@ -62,7 +62,7 @@ final class ClientCalls {
                         .anyMatch(item -> offsets.contains("p" + item.partition() + "=" + (item.offset() + 1))))
                 .map(Event::at)
                 .max(Comparator.naturalOrder());
-        return polled.flatMap(since -> candidates.stream()
+        return lastPollTime.flatMap(since -> candidates.stream()
                 .filter(each -> isCommit(each.call()) && each.at().isAfter(since))
                 .filter(each -> each.call().isAnyOf("commitSync") || !wasSentSince(each.at(), request))
                 .findFirst());
@@ -119,11 +119,11 @@ final class ClientCalls {
                         .toList())
                 .filter(found -> !found.isEmpty())
                 .findFirst()
-                .orElseGet(() -> interrupted(request));
+                .orElseGet(() -> interruptedCommits(request));
     }
 
     /** Finds the commit calls that {@code wakeup()} interrupted. Their requests may still get a reply, even during {@code close()}. */
-    private List<Event.ClientCalled> interrupted(Event.Requested request) {
+    private List<Event.ClientCalled> interruptedCommits(Event.Requested request) {
         if (!request.operation().equals("commit") || commitsAutomatically(request.worker())) {
             return List.of();
         }

@@ -33,15 +33,15 @@ final class CommitFindings {
     }
 
     Optional<Cause> cause() {
-        return outsideATransaction()
-                .or(this::pastALostRecord)
-                .or(this::backBeforeAProcessedRecord)
+        return commitOutsideTransaction()
+                .or(this::commitPastLostRecord)
+                .or(this::commitRewindingOverProcessedRecord)
                 .or(this::ignoredCommitFailure)
-                .or(this::shortOfAProcessedRecord);
+                .or(this::commitOmittingProcessedRecord);
     }
 
     /** Finds a commit outside a transaction that follows a failed send. Without a failed send, such a commit does no harm by itself. */
-    private Optional<Cause> outsideATransaction() {
+    private Optional<Cause> commitOutsideTransaction() {
         return commits.stream()
                 .filter(commit -> calls.settings(commit.worker, "transactional.id")
                         .findAny()
@@ -55,8 +55,8 @@ final class CommitFindings {
                         commit.index, Texts.of("this commit is outside the transaction, in which a send has failed")));
     }
 
-    private Optional<Cause> pastALostRecord() {
-        return namedRecords().stream()
+    private Optional<Cause> commitPastLostRecord() {
+        return mismatchedRecords().stream()
                 .filter(item -> !wasFinished(item) && !wasWritten(item))
                 .flatMap(item -> commits.stream()
                         .filter(commit -> commit.partition == item.partition() && commit.offset > item.offset())
@@ -83,21 +83,21 @@ final class CommitFindings {
                         && steps.get(index).isFailedCall())
                 .filter(index ->
                         steps.get(index).worker().equals(steps.get(index + 1).worker()))
-                .filter(index -> namedRecords().stream()
-                        .anyMatch(item -> isReportOf(item, steps.get(index + 1)) && reports(item) > 1))
+                .filter(index -> mismatchedRecords().stream()
+                        .anyMatch(item -> isReportOf(item, steps.get(index + 1)) && processedCount(item) > 1))
                 .mapToObj(index -> new Cause(index, Texts.of(Causes.IGNORED_COMMIT_FAILURE)))
                 .findFirst();
     }
 
-    private Optional<Cause> backBeforeAProcessedRecord() {
-        return namedRecords().stream()
-                .filter(item -> reports(item) > 0)
-                .flatMap(item -> lastStepBack(item).stream())
+    private Optional<Cause> commitRewindingOverProcessedRecord() {
+        return mismatchedRecords().stream()
+                .filter(item -> processedCount(item) > 0)
+                .flatMap(item -> lastRewindOver(item).stream())
                 .findFirst();
     }
 
     /** Finds the last commit, if its offset is the failure's actual value and the record at that offset was processed. */
-    private Optional<Cause> shortOfAProcessedRecord() {
+    private Optional<Cause> commitOmittingProcessedRecord() {
         if (commits.isEmpty()) {
             return Optional.empty();
         }
@@ -108,13 +108,13 @@ final class CommitFindings {
         return calls("poll")
                 .flatMap(poll -> poll.call().records().stream())
                 .filter(item -> item.partition() == last.partition && item.offset() == last.offset)
-                .filter(item -> reports(item) > 0)
+                .filter(item -> processedCount(item) > 0)
                 .findFirst()
                 .map(item -> new Cause(
                         last.index, Texts.of("this last commit leaves out {0}, which was processed", item.value())));
     }
 
-    private Optional<Cause> lastStepBack(ClientCall.Item item) {
+    private Optional<Cause> lastRewindOver(ClientCall.Item item) {
         Optional<Cause> found = Optional.empty();
         long committed = 0;
         for (CommitStep commit : commits) {
@@ -135,7 +135,7 @@ final class CommitFindings {
     }
 
     /** The polled records whose value occurs a different number of times in the failure's expected and actual text. */
-    private List<ClientCall.Item> namedRecords() {
+    private List<ClientCall.Item> mismatchedRecords() {
         return calls("poll")
                 .flatMap(poll -> poll.call().records().stream())
                 .filter(item -> values.differsIn(item.value()))
@@ -143,7 +143,7 @@ final class CommitFindings {
                 .toList();
     }
 
-    private long reports(ClientCall.Item item) {
+    private long processedCount(ClientCall.Item item) {
         return completedReports(item).count();
     }
 
@@ -159,10 +159,10 @@ final class CommitFindings {
 
     /** Whether the record was fully processed. A single "processed" report does not count if the worker was killed during it. */
     private boolean wasFinished(ClientCall.Item item) {
-        return reports(item) > 1 || completedReports(item).anyMatch(index -> !endsItsWorker(index));
+        return processedCount(item) > 1 || completedReports(item).anyMatch(index -> !isWorkerKilledAt(index));
     }
 
-    private boolean endsItsWorker(int index) {
+    private boolean isWorkerKilledAt(int index) {
         List<Step> later = steps.subList(index + 1, steps.size());
         return !later.isEmpty()
                 && later.get(0).kind() == Counterexample.Kind.DISTURBANCE

@@ -28,7 +28,7 @@ public record ConflictingCalls(List<Call> calls) {
     public static final Sentence ONE_ORDER = Sentence.of("one order of the calls explains all results");
 
     /** Separates the workers' names in {@link Operation#client}, if several workers made the same call. */
-    public static final String BETWEEN_WORKERS = "\n";
+    public static final String WORKER_SEPARATOR = "\n";
 
     public ConflictingCalls {
         calls = List.copyOf(calls);
@@ -71,7 +71,7 @@ public record ConflictingCalls(List<Call> calls) {
                 .toList();
         return new ConflictingCalls(violation.calls().stream()
                 .map(call -> new Call(
-                        List.of(call.client().split(BETWEEN_WORKERS, -1)),
+                        List.of(call.client().split(WORKER_SEPARATOR, -1)),
                         String.valueOf(call.input()),
                         call.output(),
                         times.indexOf(call.start()),
@@ -112,9 +112,9 @@ public record ConflictingCalls(List<Call> calls) {
     }
 
     /** Explains the conflict. The sentence states only results and their order in time, so it holds for any tested data type. */
-    public Sentence why() {
-        Call wrong = having(Role.WRONG).get(0);
-        List<Call> others = having(Role.CONTRADICTS);
+    public Sentence explanation() {
+        Call wrong = callsWithRole(Role.WRONG).get(0);
+        List<Call> others = callsWithRole(Role.CONTRADICTS);
         if (others.isEmpty()) {
             return Sentence.of("{0} returned {1}, which no order of the calls explains", wrong.text, wrong.value());
         }
@@ -136,7 +136,7 @@ public record ConflictingCalls(List<Call> calls) {
                 others.stream().map(Call::withResult).collect(Texts.joining("; ")));
     }
 
-    private List<Call> having(Role role) {
+    private List<Call> callsWithRole(Role role) {
         return calls.stream().filter(call -> call.role == role).toList();
     }
 }

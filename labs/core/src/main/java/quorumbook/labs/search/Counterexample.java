@@ -15,7 +15,7 @@ import quorumbook.labs.text.Texts;
  * events between them. All displays of a failing case use this record.
  */
 public record Counterexample(List<Step> steps) {
-    private static final int REQUESTS_OF_A_LOOP = 100;
+    private static final int MIN_REQUESTS_OF_LOOP = 100;
 
     public Counterexample {
         steps = List.copyOf(steps);
@@ -86,7 +86,7 @@ public record Counterexample(List<Step> steps) {
             return event instanceof Event.Notified watch && watch.type().equals(Event.Notified.EXPIRED);
         }
 
-        Step answered(int nth, String answer) {
+        Step withNumberAndReply(int nth, String answer) {
             return new Step(kind, nth, worker, thread, text, answer, source, event, at, role, note);
         }
 
@@ -94,11 +94,11 @@ public record Counterexample(List<Step> steps) {
             return new Step(kind, number, worker, thread, other, reply, source, event, at, role, note);
         }
 
-        Step from(Optional<SourceLine> line) {
+        Step withSource(Optional<SourceLine> line) {
             return new Step(kind, number, worker, thread, text, reply, line, event, at, role, note);
         }
 
-        Step on(String name) {
+        Step withThread(String name) {
             return new Step(kind, number, worker, name, text, reply, source, event, at, role, note);
         }
 
@@ -106,7 +106,7 @@ public record Counterexample(List<Step> steps) {
             return new Step(kind, number, worker, thread, text, reply, source, event, moment, role, note);
         }
 
-        Step as(Role other, String why) {
+        Step withRole(Role other, String why) {
             return new Step(kind, number, worker, thread, text, reply, source, event, at, other, why);
         }
     }
@@ -144,7 +144,7 @@ public record Counterexample(List<Step> steps) {
      * The step at which to begin reading: the cause, or else the last fault. A fault is not chosen if the case ends in an exception,
      * because the exception explains more.
      */
-    public Optional<Step> opening() {
+    public Optional<Step> startingStep() {
         boolean endsInException = !steps.isEmpty()
                 && steps.get(steps.size() - 1).event() instanceof Event.Called call
                 && call.end() == Event.CallEnd.THREW;
@@ -153,9 +153,9 @@ public record Counterexample(List<Step> steps) {
                 .reduce((earlier, later) -> later));
     }
 
-    /** The step whose source line is highlighted: the cause, or else the request directly before the fault in {@link #opening}. */
+    /** The step whose source line is highlighted: the cause, or else the request directly before the fault in {@link #startingStep}. */
     public Optional<Step> highlighted() {
-        return cause().or(() -> opening()
+        return cause().or(() -> startingStep()
                 .flatMap(fault -> steps.subList(0, steps.indexOf(fault)).stream()
                         .filter(step -> step.kind() != Kind.DISTURBANCE)
                         .reduce((earlier, later) -> later))
@@ -191,7 +191,7 @@ public record Counterexample(List<Step> steps) {
                 requests += step.kind() == Kind.REQUEST ? 1 : 0;
             }
         }
-        return cause().stream().allMatch(Findings::isIgnoredEvent) && !hasReported && requests < REQUESTS_OF_A_LOOP;
+        return cause().stream().allMatch(Findings::isIgnoredEvent) && !hasReported && requests < MIN_REQUESTS_OF_LOOP;
     }
 
     /** Shortens the counterexample to at most {@code rows} steps. The highlighted step is always kept. */

@@ -29,7 +29,7 @@ final class DefaultWatcher {
     }
 
     /** Whether only the default watcher got this event. {@link #addTo} gives a source line to no other watch event. */
-    static boolean got(Step step) {
+    static boolean receivedEventOf(Step step) {
         return step.event() instanceof Event.Notified && step.source().isPresent();
     }
 
@@ -45,7 +45,7 @@ final class DefaultWatcher {
             return step;
         }
         return step.withText(Texts.of("the default watcher gets {0} {1}", event.type(), event.path()))
-                .from(fired.get(fired.size() - 1).source());
+                .withSource(fired.get(fired.size() - 1).source());
     }
 
     private static boolean fires(Event.Requested watch, Event.Notified event) {

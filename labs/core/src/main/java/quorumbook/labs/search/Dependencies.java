@@ -64,7 +64,8 @@ final class Dependencies {
     /** Whether the scenario's step affects a worker that already has earlier steps, and is not a call of the learner's code. */
     boolean interruptsAWorker(int index) {
         List<String> affected = affectedBy(steps.get(index));
-        return callIn(steps.get(index)).isEmpty() && before(index, other -> affected.contains(other.worker())) >= 0;
+        return callIn(steps.get(index)).isEmpty()
+                && lastIndexBefore(index, other -> affected.contains(other.worker())) >= 0;
     }
 
     /** The workers that a step of the scenario mentions. */
@@ -86,8 +87,8 @@ final class Dependencies {
     private Stream<Integer> ofScenarioStep(int index, String worker) {
         Predicate<Step> own = other -> other.worker().equals(worker) && !isNotification(other);
         return callIn(steps.get(index)).isEmpty()
-                ? Stream.of(before(index, own), after(index, own))
-                : Stream.of(after(index, own.and(other -> other.event() instanceof Event.Called)));
+                ? Stream.of(lastIndexBefore(index, own), firstIndexAfter(index, own))
+                : Stream.of(firstIndexAfter(index, own.and(other -> other.event() instanceof Event.Called)));
     }
 
     private static boolean isNotification(Step step) {
@@ -98,7 +99,8 @@ final class Dependencies {
     private Stream<Integer> ofWrite(int index) {
         Step step = steps.get(index);
         return step.kind() == Kind.REQUEST && isWrite(step)
-                ? Stream.of(before(index, other -> other.worker().equals(step.worker()) && !isNotification(other)))
+                ? Stream.of(
+                        lastIndexBefore(index, other -> other.worker().equals(step.worker()) && !isNotification(other)))
                 : Stream.empty();
     }
 
@@ -106,19 +108,19 @@ final class Dependencies {
     private Stream<Integer> ofZnodes(int index) {
         Step step = steps.get(index);
         return znodes(step).stream()
-                .map(name -> before(index, other -> {
+                .map(name -> lastIndexBefore(index, other -> {
                     boolean isOwn = other.worker().equals(step.worker());
                     return isRead(step)
-                            ? !isOwn && isWrite(other) && shares(step, other, name)
+                            ? !isOwn && isWrite(other) && sharesZnode(step, other, name)
                             : isOwn
                                     && isRead(other)
-                                    && (shares(step, other, name)
+                                    && (sharesZnode(step, other, name)
                                             || FailureValues.names(other.reply())
                                                     .contains(name));
                 }));
     }
 
-    private static boolean shares(Step step, Step other, String name) {
+    private static boolean sharesZnode(Step step, Step other, String name) {
         return isMulti(step) || isMulti(other)
                 ? znodes(other).contains(name)
                         && !Pattern.compile("check (\\S*/)?" + Pattern.quote(name))
@@ -159,31 +161,32 @@ final class Dependencies {
         List<ClientCall.Item> polled = records(step, "poll");
         if (step.isCallOf("poll")) {
             return Stream.concat(
-                    Stream.of(before(index, other -> !Collections.disjoint(records(other, "send"), polled))),
+                    Stream.of(lastIndexBefore(index, other -> !Collections.disjoint(records(other, "send"), polled))),
                     workers.stream()
-                            .map(worker -> before(
-                                    index, other -> other.worker().equals(worker) && movesStartOf(step, other))));
+                            .map(worker -> lastIndexBefore(
+                                    index,
+                                    other -> other.worker().equals(worker) && affectsStartOffsetOf(step, other))));
         }
         return topics.stream()
-                .map(topic -> before(
+                .map(topic -> lastIndexBefore(
                         index,
                         other -> other.worker().equals(step.worker())
                                 && records(other, "poll").stream()
                                         .anyMatch(item -> item.topic().equals(topic))));
     }
 
-    private static boolean movesStartOf(Step poll, Step other) {
+    private static boolean affectsStartOffsetOf(Step poll, Step other) {
         String operation = other.event() instanceof Event.Requested request && request.ok() ? request.operation() : "";
-        boolean handsOver = operation.equals("commit") || other.isCallOf("onPartitionsRevoked");
+        boolean handsOverPartition = operation.equals("commit") || other.isCallOf("onPartitionsRevoked");
         return operation.equals("deleteRecords")
-                || (handsOver && !other.worker().equals(poll.worker()));
+                || (handsOverPartition && !other.worker().equals(poll.worker()));
     }
 
-    private int before(int index, Predicate<Step> test) {
+    private int lastIndexBefore(int index, Predicate<Step> test) {
         return first(IntStream.iterate(index - 1, each -> each >= 0, each -> each - 1), test);
     }
 
-    private int after(int index, Predicate<Step> test) {
+    private int firstIndexAfter(int index, Predicate<Step> test) {
         return first(IntStream.range(index + 1, steps.size()), test);
     }
 

@@ -15,7 +15,7 @@ record FailureValues(String expected, String actual) {
 
     static FailureValues of(Event failure) {
         if (failure instanceof Event.Violated violation) {
-            return new FailureValues(data(violation.expected()), data(violation.actual()));
+            return new FailureValues(argumentsOf(violation.expected()), argumentsOf(violation.actual()));
         }
         return failure instanceof Event.Awaited wait
                 ? new FailureValues(wait.expected(), wait.actual())
@@ -23,7 +23,7 @@ record FailureValues(String expected, String actual) {
     }
 
     /** The sentence's arguments, without the words of its template, which a value could equal by chance. */
-    private static String data(Sentence sentence) {
+    private static String argumentsOf(Sentence sentence) {
         return IntStream.range(0, sentence.arguments().size())
                 .filter(index -> sentence.template().contains("{" + index + "}"))
                 .mapToObj(sentence.arguments()::get)

@@ -37,10 +37,10 @@ final class Findings {
         Findings findings = new Findings(steps, FailureValues.of(failure), calls);
         // If the calls are not linearizable, the failure does not list missing or surplus values, so no cause is
         // searched.
-        boolean hasNoOrder = ConflictingCalls.areCauseOf(failure);
+        boolean isNotLinearizable = ConflictingCalls.areCauseOf(failure);
         return findings.refusedSetting(failure)
                 .map(List::of)
-                .orElseGet(() -> findings.marked(hasNoOrder ? Optional.empty() : findings.cause(failure)));
+                .orElseGet(() -> findings.marked(isNotLinearizable ? Optional.empty() : findings.cause(failure)));
     }
 
     /**
@@ -64,8 +64,10 @@ final class Findings {
                                         created,
                                         created.worker(),
                                         Texts.of("a client is created with {0}={1}", setting.name(), setting.value()))
-                                .from(created.client().source())
-                                .as(Role.CAUSE, Texts.of("this setting fails the check, so no requests are shown"))))
+                                .withSource(created.client().source())
+                                .withRole(
+                                        Role.CAUSE,
+                                        Texts.of("this setting fails the check, so no requests are shown"))))
                 .findFirst();
     }
 
@@ -85,16 +87,16 @@ final class Findings {
         Optional<Integer> read =
                 cause.map(found -> lastRead(steps.get(found.index()))).filter(index -> index >= 0);
         Stream.concat(Suspects.among(steps, values).stream(), read.stream())
-                .forEach(index -> marked.set(index, steps.get(index).as(Role.RELATED, "")));
-        cause.ifPresent(found ->
-                marked.set(found.index(), withLine(steps.get(found.index())).as(Role.CAUSE, found.note())));
+                .forEach(index -> marked.set(index, steps.get(index).withRole(Role.RELATED, "")));
+        cause.ifPresent(found -> marked.set(
+                found.index(), withAutoCommitSource(steps.get(found.index())).withRole(Role.CAUSE, found.note())));
         return marked;
     }
 
     /** An automatic commit has no source line. Use the line that created the consumer, because the learner must change that line. */
-    private Step withLine(Step cause) {
+    private Step withAutoCommitSource(Step cause) {
         return cause.event() instanceof Event.Requested request && calls.isAutomatic(request)
-                ? cause.from(calls.autoCommitSource(cause.worker()))
+                ? cause.withSource(calls.autoCommitSource(cause.worker()))
                 : cause;
     }
 
@@ -164,7 +166,7 @@ final class Findings {
     }
 
     private String whyNotRead(Step indication, int read) {
-        if (DefaultWatcher.got(indication)) {
+        if (DefaultWatcher.receivedEventOf(indication)) {
             return Texts.of(Causes.DEFAULT_WATCHER);
         }
         boolean wasNotified = steps.stream()

@@ -21,13 +21,13 @@ final class Interleavings {
         if (later.stream().noneMatch(visit -> isBy(paused, visit))) {
             return List.of();
         }
-        boolean firstWrites = scenario.stream()
+        boolean firstWorkerWrites = scenario.stream()
                 .flatMap(trace -> trace.visits().stream())
                 .anyMatch(visit -> isBy(paused, visit) && visit.kind() == Visit.Kind.INTERLEAVED_WRITE);
         // The order of two reads makes no difference.
         List<Visit> pauses = later.stream()
                 .filter(visit -> !isBy(paused, visit))
-                .filter(visit -> firstWrites || visit.kind() == Visit.Kind.INTERLEAVED_WRITE)
+                .filter(visit -> firstWorkerWrites || visit.kind() == Visit.Kind.INTERLEAVED_WRITE)
                 .toList();
         // A pause after the last of these requests would give the same order as the case with a single pause.
         return pauses.subList(0, Math.max(0, pauses.size() - 1));

@@ -25,7 +25,7 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
     public List<Plan> singles() {
         return sample(
                 undisturbed.stream()
-                        .flatMap(trace -> possible(trace.visits())
+                        .flatMap(trace -> possibleInjections(trace.visits())
                                 .map(next -> trace.plan().then(next.once())))
                         .toList(),
                 budget - budget / 3);
@@ -33,18 +33,20 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
 
     /** Plans cases with a second disturbance during the recovery from the first, and cases that repeat one disturbance many times. */
     public List<Plan> followUps(List<Trace> singles) {
-        int left = budget - singles.size();
-        List<Plan> repeats = repeats(singles, Math.min(MAX_REPEATS, (left + 1) / 2));
+        int remainingBudget = budget - singles.size();
+        List<Plan> repeats = repeats(singles, Math.min(MAX_REPEATS, (remainingBudget + 1) / 2));
         List<Plan> pairs = singles.stream()
-                .flatMap(trace -> possible(secondPoints(trace, singles))
+                .flatMap(trace -> possibleInjections(secondPoints(trace, singles))
                         .map(next -> trace.plan().then(next.once())))
                 .toList();
         Set<Plan> interleaved =
                 singles.stream().filter(Trace::isInterleaved).map(Trace::plan).collect(Collectors.toSet());
         List<Plan> chosen = sample(
                 pairs,
-                left - repeats.size(),
-                group -> interleaved.contains(group.get(0).first()) ? Interleavings.extremes(group) : ends(group));
+                remainingBudget - repeats.size(),
+                group -> interleaved.contains(group.get(0).first())
+                        ? Interleavings.extremes(group)
+                        : firstAndLast(group));
         return Stream.concat(chosen.stream(), repeats.stream()).toList();
     }
 
@@ -64,12 +66,12 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
     private List<Plan> repeats(List<Trace> singles, int limit) {
         List<Plan> direct = sample(
                 undisturbed.stream()
-                        .flatMap(trace -> possible(trace.visits()).map(trace.plan()::then))
+                        .flatMap(trace -> possibleInjections(trace.visits()).map(trace.plan()::then))
                         .filter(Plan::repeats)
                         .toList(),
                 limit);
         List<Plan> inRecovery = singles.stream()
-                .flatMap(trace -> possible(recovery(trace))
+                .flatMap(trace -> possibleInjections(recovery(trace))
                         .filter(next -> undisturbedOf(trace).visits().stream()
                                 .noneMatch(usual -> usual.point().isSimilarTo(next.point())))
                         // The first disturbance counts as one repetition, so that an author knows the maximum that a
@@ -90,16 +92,16 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
         return trace.recovery(undisturbedOf(trace));
     }
 
-    private static Stream<Injection> possible(List<Visit> visits) {
-        return visits.stream().flatMap(visit -> visit.possible().stream());
+    private static Stream<Injection> possibleInjections(List<Visit> visits) {
+        return visits.stream().flatMap(visit -> visit.possibleInjections().stream());
     }
 
-    private static Stream<Plan> ends(List<Plan> group) {
+    private static Stream<Plan> firstAndLast(List<Plan> group) {
         return Stream.of(group.get(0), group.get(group.size() - 1));
     }
 
     private List<Plan> sample(List<Plan> plans, int limit) {
-        return sample(plans, limit, Planner::ends);
+        return sample(plans, limit, Planner::firstAndLast);
     }
 
     /**
@@ -111,7 +113,7 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
                 plan -> new SplittableRandom(seed + plan.id().hashCode()).nextLong());
         Map<Plan, Integer> rounds = new HashMap<>();
         for (List<Plan> group :
-                plans.stream().collect(Collectors.groupingBy(Planner::group)).values()) {
+                plans.stream().collect(Collectors.groupingBy(Planner::groupKey)).values()) {
             List<Plan> ordered = Stream.concat(
                             preferred.apply(group), group.stream().sorted(atRandom))
                     .distinct()
@@ -129,7 +131,7 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
     }
 
     /** The key for grouping similar plans: the plan with all occurrence numbers set to 0. */
-    private static Plan group(Plan plan) {
+    private static Plan groupKey(Plan plan) {
         return new Plan(
                 plan.scenario(),
                 plan.injections().stream()

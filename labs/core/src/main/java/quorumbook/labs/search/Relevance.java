@@ -18,17 +18,17 @@ import quorumbook.labs.search.Counterexample.Step;
  * marked, the faults and the last step. Edges lead to a step's {@link Dependencies} and to its neighbours.
  */
 final class Relevance {
-    private static final int FAULT = 1;
-    private static final int DEPENDENCY = 2;
-    private static final int PREVIOUS = 3;
-    private static final int NEXT = 4;
+    private static final int FAULT_DISTANCE = 1;
+    private static final int DEPENDENCY_DISTANCE = 2;
+    private static final int PREVIOUS_STEP_DISTANCE = 3;
+    private static final int NEXT_STEP_DISTANCE = 4;
 
     /** The distance that is added for each repetition of a fault. */
-    private static final int REPEATED = 5;
+    private static final int REPETITION_DISTANCE = 5;
 
     private final List<Step> steps;
     private final Dependencies dependencies;
-    private final Map<String, Integer> faults = new HashMap<>();
+    private final Map<String, Integer> faultCounts = new HashMap<>();
     private final Queue<Reached> queue = new PriorityQueue<>(
             Comparator.comparingInt(Reached::distance).thenComparing(Reached::index, Comparator.reverseOrder()));
 
@@ -45,7 +45,7 @@ final class Relevance {
         relevance.addOutcome();
         relevance.addDisturbances();
         relevance.addScenario();
-        return relevance.follow(count);
+        return relevance.takeNearest(count);
     }
 
     /**
@@ -55,18 +55,18 @@ final class Relevance {
         boolean hasWrite = false;
         for (int index = 0; index < steps.size(); index++) {
             if (steps.get(index).role() != Role.NONE) {
-                reach(index, 0);
+                enqueue(index, 0);
                 hasWrite |= Dependencies.isWrite(steps.get(index));
             }
         }
         int last = steps.size() - 1;
-        reach(last, hasWrite && steps.get(last).kind() != Kind.PROGRAM ? 2 * NEXT : 0);
+        enqueue(last, hasWrite && steps.get(last).kind() != Kind.PROGRAM ? 2 * NEXT_STEP_DISTANCE : 0);
     }
 
     private void addDisturbances() {
         for (int index = 0; index < steps.size(); index++) {
             if (steps.get(index).kind() == Kind.DISTURBANCE) {
-                addFault(index, FAULT);
+                addFault(index, FAULT_DISTANCE);
             }
         }
     }
@@ -76,50 +76,54 @@ final class Relevance {
      * injected, the scenario's last action ranks like a disturbance.
      */
     private void addScenario() {
-        int ofLastAction = faults.isEmpty() ? FAULT : 2 * NEXT;
+        int lastActionDistance = faultCounts.isEmpty() ? FAULT_DISTANCE : 2 * NEXT_STEP_DISTANCE;
         int actions = 0;
         for (int index = steps.size() - 1; index >= 0; index--) {
             if (steps.get(index).kind() != Kind.SCENARIO) {
                 continue;
             }
             if (dependencies.interruptsAWorker(index)) {
-                addFault(index, FAULT + actions / 2);
+                addFault(index, FAULT_DISTANCE + actions / 2);
             } else if (actions++ == 0) {
-                reach(index, ofLastAction + faults.size());
+                enqueue(index, lastActionDistance + faultCounts.size());
             }
         }
     }
 
     private void addFault(int index, int distance) {
-        reach(index, distance + REPEATED * (faults.merge(steps.get(index).text(), 1, Integer::sum) - 1));
+        enqueue(
+                index,
+                distance
+                        + REPETITION_DISTANCE
+                                * (faultCounts.merge(steps.get(index).text(), 1, Integer::sum) - 1));
     }
 
     /**
      * The distance to a step's dependencies. It is short for a call, which needs its result, and for a fault, which needs the steps around
      * it.
      */
-    private static int toDependencies(Step step) {
+    private static int distanceToDependencies(Step step) {
         if (!Dependencies.callIn(step).isEmpty()) {
             return 0;
         }
-        return step.event() instanceof Event.Intervened ? FAULT : DEPENDENCY;
+        return step.event() instanceof Event.Intervened ? FAULT_DISTANCE : DEPENDENCY_DISTANCE;
     }
 
-    private Set<Integer> follow(int count) {
+    private Set<Integer> takeNearest(int count) {
         Set<Integer> found = new LinkedHashSet<>();
         while (!queue.isEmpty() && found.size() < count) {
             Reached next = queue.remove();
             if (found.add(next.index)) {
-                int length = toDependencies(steps.get(next.index));
-                dependencies.of(next.index).forEach(index -> reach(index, next.distance + length));
-                reach(next.index - 1, next.distance + PREVIOUS);
-                reach(next.index + 1, next.distance + NEXT);
+                int length = distanceToDependencies(steps.get(next.index));
+                dependencies.of(next.index).forEach(index -> enqueue(index, next.distance + length));
+                enqueue(next.index - 1, next.distance + PREVIOUS_STEP_DISTANCE);
+                enqueue(next.index + 1, next.distance + NEXT_STEP_DISTANCE);
             }
         }
         return found;
     }
 
-    private void reach(int index, int distance) {
+    private void enqueue(int index, int distance) {
         if (index >= 0 && index < steps.size()) {
             queue.add(new Reached(index, distance));
         }

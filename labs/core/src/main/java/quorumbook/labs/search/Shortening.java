@@ -62,8 +62,8 @@ final class Shortening {
                 && first.worker().equals(next.worker())
                 && first.thread().equals(next.thread())
                 && first.source().equals(next.source())
-                && series(first).isPresent()
-                && series(first).equals(series(next));
+                && mergeKey(first).isPresent()
+                && mergeKey(first).equals(mergeKey(next));
     }
 
     private static boolean isComparedByText(Step step) {
@@ -73,7 +73,7 @@ final class Shortening {
     }
 
     /** The key by which consecutive steps are merged. Empty for steps that must be shown individually. */
-    private static Optional<String> series(Step step) {
+    private static Optional<String> mergeKey(Step step) {
         if (isComparedByText(step)) {
             return Optional.of(step.text() + " " + step.reply());
         }
@@ -87,29 +87,31 @@ final class Shortening {
     }
 
     private List<Step> choose(int rows) {
-        NavigableSet<Integer> kept = new TreeSet<>();
-        new Counterexample(steps).highlighted().map(steps::indexOf).ifPresent(kept::add);
+        NavigableSet<Integer> keptIndices = new TreeSet<>();
+        new Counterexample(steps).highlighted().map(steps::indexOf).ifPresent(keptIndices::add);
         for (int index : Relevance.nearest(steps, CANDIDATES_PER_ROW * rows)) {
-            if (kept.add(index) && kept.size() > 1 && withGaps(kept).size() > rows) {
-                kept.remove(index);
+            if (keptIndices.add(index)
+                    && keptIndices.size() > 1
+                    && withGaps(keptIndices).size() > rows) {
+                keptIndices.remove(index);
             }
         }
-        return withGaps(kept);
+        return withGaps(keptIndices);
     }
 
-    private List<Step> withGaps(NavigableSet<Integer> kept) {
+    private List<Step> withGaps(NavigableSet<Integer> keptIndices) {
         List<Step> shown = new ArrayList<>();
-        int next = kept.first();
-        for (int index : kept) {
-            shown.addAll(folded(steps.subList(next, index)));
+        int next = keptIndices.first();
+        for (int index : keptIndices) {
+            shown.addAll(collapseToGap(steps.subList(next, index)));
             shown.add(steps.get(index));
             next = index + 1;
         }
-        shown.addAll(folded(steps.subList(next, steps.size())));
+        shown.addAll(collapseToGap(steps.subList(next, steps.size())));
         return shown;
     }
 
-    private List<Step> folded(List<Step> skipped) {
+    private List<Step> collapseToGap(List<Step> skipped) {
         return skipped.size() < 2 ? skipped : List.of(gap(skipped));
     }
 

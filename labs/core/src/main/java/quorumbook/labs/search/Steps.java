@@ -25,8 +25,8 @@ public final class Steps {
         for (Event event : events) {
             if (event instanceof Event.Requested request) {
                 steps.add(Step.of(Kind.REQUEST, event, request.worker(), textOf(request))
-                        .answered(++requests, request.reply())
-                        .from(request.source()));
+                        .withNumberAndReply(++requests, request.reply())
+                        .withSource(request.source()));
             } else {
                 ofProgram(event).or(() -> ofIntervention(event)).ifPresent(steps::add);
             }
@@ -44,17 +44,18 @@ public final class Steps {
 
     /** The steps of these events together with the calls of Kafka clients, in causal order. */
     static List<Step> of(List<Event> events, ClientCalls calls, CausalOrder order) {
-        Deque<Step> waiting = new ArrayDeque<>(
+        Deque<Step> pendingCallSteps = new ArrayDeque<>(
                 CallSteps.of(calls.all(), events.get(events.size() - 1).at()));
         List<Step> steps = new ArrayList<>();
         for (Step recorded : of(order.sorted(events))) {
             Step step = recorded.at(order.timeOf(recorded.event()));
-            while (!waiting.isEmpty() && !waiting.element().at().isAfter(step.at())) {
-                steps.add(waiting.remove());
+            while (!pendingCallSteps.isEmpty()
+                    && !pendingCallSteps.element().at().isAfter(step.at())) {
+                steps.add(pendingCallSteps.remove());
             }
             steps.add(withSource(step, calls));
         }
-        steps.addAll(waiting);
+        steps.addAll(pendingCallSteps);
         return steps.stream()
                 .map(step -> step.isExpiry() && !isFollowedByRequest(step, steps)
                         ? step.withText(Texts.of("watch event Expired; no request follows"))
@@ -75,7 +76,7 @@ public final class Steps {
 
     private static Step withSource(Step step, ClientCalls calls) {
         if (step.event() instanceof Event.Reported report) {
-            return step.from(calls.callOf(report).flatMap(ClientCall::source));
+            return step.withSource(calls.callOf(report).flatMap(ClientCall::source));
         }
         if (!(step.event() instanceof Event.Requested request)) {
             return step;
@@ -84,7 +85,7 @@ public final class Steps {
             return step.withText(Texts.of("auto commit {0}", request.details()));
         }
         return calls.senderOf(request)
-                .map(call -> step.withText(nameOf(request, call)).from(call.source()))
+                .map(call -> step.withText(nameOf(request, call)).withSource(call.source()))
                 .orElse(step);
     }
 

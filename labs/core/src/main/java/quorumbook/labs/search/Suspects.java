@@ -28,10 +28,10 @@ final class Suspects {
         Suspects all = new Suspects(steps, values);
         return Stream.of(
                         all.writes(),
-                        all.last(1, index -> all.isWrongState(steps.get(index))),
-                        all.last(1, index -> DefaultWatcher.got(steps.get(index))),
-                        all.last(2, index -> values.differsIn(Dependencies.callIn(steps.get(index)))),
-                        all.last(1, index -> isError(steps.get(index))))
+                        all.lastMatching(1, index -> all.isWrongState(steps.get(index))),
+                        all.lastMatching(1, index -> DefaultWatcher.receivedEventOf(steps.get(index))),
+                        all.lastMatching(2, index -> values.differsIn(Dependencies.callIn(steps.get(index)))),
+                        all.lastMatching(1, index -> isError(steps.get(index))))
                 .flatMap(List::stream)
                 .collect(Collectors.toSet());
     }
@@ -41,21 +41,21 @@ final class Suspects {
      * the same write by two different workers, or else the last two.
      */
     private List<Integer> writes() {
-        Set<String> wrong = values.wrongNames();
-        long[] matches = steps.stream()
-                .mapToLong(step -> FailureValues.names(data(step)).stream()
-                        .filter(wrong::contains)
+        Set<String> wrongNames = values.wrongNames();
+        long[] scores = steps.stream()
+                .mapToLong(step -> FailureValues.names(searchableText(step)).stream()
+                        .filter(wrongNames::contains)
                         .mapToLong(String::length)
                         .sum())
                 .toArray();
-        long most = Arrays.stream(matches).reduce(1, Math::max);
-        List<Integer> best = last(MAX_COMPARED, index -> matches[index] == most);
+        long bestScore = Arrays.stream(scores).reduce(1, Math::max);
+        List<Integer> best = lastMatching(MAX_COMPARED, index -> scores[index] == bestScore);
         return best.stream()
                 .flatMap(second -> best.stream()
                         .filter(first -> first < second && isRepeatedBy(steps.get(first), steps.get(second)))
                         .map(first -> List.of(first, second)))
                 .findFirst()
-                .orElseGet(() -> last(2, best::contains));
+                .orElseGet(() -> lastMatching(2, best::contains));
     }
 
     private static boolean isRepeatedBy(Step first, Step second) {
@@ -63,7 +63,7 @@ final class Suspects {
     }
 
     /** The text of a step in which the differing words and ids are searched. Polls count too: a lost record occurs only in a poll. */
-    private String data(Step step) {
+    private String searchableText(Step step) {
         if (Dependencies.isWrite(step)) {
             return step.event() instanceof Event.Requested request ? request.path() + " " + step.text() : step.text();
         }
@@ -87,7 +87,7 @@ final class Suspects {
                 || step.text().equals("abortTransaction");
     }
 
-    private List<Integer> last(int count, IntPredicate test) {
+    private List<Integer> lastMatching(int count, IntPredicate test) {
         List<Integer> all =
                 IntStream.range(0, steps.size()).filter(test).boxed().toList();
         return all.subList(Math.max(0, all.size() - count), all.size());

@@ -20,15 +20,15 @@ public final class ThreadRaces {
 
     static List<Step> addTo(List<Step> steps, Event failure, ClientCalls calls) {
         List<Step> named = steps.stream()
-                .map(step -> step.on(thread(step, calls).orElse("")))
+                .map(step -> step.withThread(thread(step, calls).orElse("")))
                 .toList();
-        Set<String> racing = IntStream.range(0, named.size())
-                .filter(index -> isOvertaken(named, index)
+        Set<String> racingWorkers = IntStream.range(0, named.size())
+                .filter(index -> isInterleavedWithOtherThread(named, index)
                         || (isOverlap(failure) && named.get(index).event() instanceof Event.Reported))
                 .mapToObj(index -> named.get(index).worker())
                 .collect(Collectors.toSet());
         return named.stream()
-                .map(step -> racing.contains(step.worker()) ? step : step.on(""))
+                .map(step -> racingWorkers.contains(step.worker()) ? step : step.withThread(""))
                 .toList();
     }
 
@@ -66,7 +66,7 @@ public final class ThreadRaces {
     }
 
     /** Whether another thread acted on the same {@link #subject} between this step and its thread's next step or the call's end. */
-    private static boolean isOvertaken(List<Step> steps, int index) {
+    private static boolean isInterleavedWithOtherThread(List<Step> steps, int index) {
         Step first = steps.get(index);
         for (int next = index + 1; next < steps.size() && !first.thread().isEmpty(); next++) {
             Step second = steps.get(next);

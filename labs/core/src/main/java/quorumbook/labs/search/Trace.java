@@ -11,16 +11,19 @@ public record Trace(Plan plan, List<Visit> visits) {
     /** The points passed while recovering from the first fault: all later points, except the suffix shared with the fault-free run. */
     List<Visit> recovery(Trace undisturbed) {
         Point disturbed = firstPoint();
-        List<Visit> now = after(disturbed);
-        List<Visit> usual = undisturbed.after(disturbed);
-        int common = 0;
-        while (common < Math.min(now.size(), usual.size())
-                && now.get(now.size() - 1 - common)
+        List<Visit> actualVisits = after(disturbed);
+        List<Visit> undisturbedVisits = undisturbed.after(disturbed);
+        int commonSuffixLength = 0;
+        while (commonSuffixLength < Math.min(actualVisits.size(), undisturbedVisits.size())
+                && actualVisits
+                        .get(actualVisits.size() - 1 - commonSuffixLength)
                         .point()
-                        .isSimilarTo(usual.get(usual.size() - 1 - common).point())) {
-            common++;
+                        .isSimilarTo(undisturbedVisits
+                                .get(undisturbedVisits.size() - 1 - commonSuffixLength)
+                                .point())) {
+            commonSuffixLength++;
         }
-        return now.subList(0, now.size() - common);
+        return actualVisits.subList(0, actualVisits.size() - commonSuffixLength);
     }
 
     /** The point at which the plan injects its first fault or pause. */

@@ -3,7 +3,7 @@ package quorumbook.labs.search;
 import java.util.List;
 
 /** A point that a run has passed, with the faults and pauses that could have been injected there. */
-public record Visit(Point point, List<Injection> possible, Kind kind) {
+public record Visit(Point point, List<Injection> possibleInjections, Kind kind) {
     /** Whether the point is a read or a write in one of two interleaved calls, or else {@code PLAIN}. The planner skips some reads. */
     public enum Kind {
         PLAIN,
@@ -12,6 +12,6 @@ public record Visit(Point point, List<Injection> possible, Kind kind) {
     }
 
     public Visit {
-        possible = List.copyOf(possible);
+        possibleInjections = List.copyOf(possibleInjections);
     }
 }

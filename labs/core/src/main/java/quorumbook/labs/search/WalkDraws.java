@@ -9,25 +9,25 @@ import java.util.SplittableRandom;
  */
 public record WalkDraws(int walk, int position) {
     /** Each walk multiplies each action kind's weight by one of these factors, as some bugs need many or no actions of a kind. */
-    private static final List<Double> EMPHASIS = List.of(0.3, 1.0, 1.0, 2.5);
+    private static final List<Double> WEIGHT_FACTORS = List.of(0.3, 1.0, 1.0, 2.5);
 
-    private static final double SHARE_AT_ONCE = 0.25;
-    private static final double SHARE_WHEN_IDLE = 0.2;
+    private static final double PROBABILITY_OF_NO_REQUESTS = 0.25;
+    private static final double PROBABILITY_OF_IDLE = 0.2;
 
     /** Draws how many requests each worker may send before this step, or {@link WalkStep#IDLE}. */
-    public int requests(int most) {
+    public int requests(int maxRequests) {
         SplittableRandom random = random(position, "requests");
         double kind = random.nextDouble();
-        if (kind < SHARE_WHEN_IDLE) {
+        if (kind < PROBABILITY_OF_IDLE) {
             return WalkStep.IDLE;
         }
-        return kind < SHARE_WHEN_IDLE + SHARE_AT_ONCE ? 0 : 1 + random.nextInt(most);
+        return kind < PROBABILITY_OF_IDLE + PROBABILITY_OF_NO_REQUESTS ? 0 : 1 + random.nextInt(maxRequests);
     }
 
     /** Draws a rank for a kind of action. The lowest rank wins, with a probability proportional to the weight (rendezvous hashing). */
     public double rankOfKind(String kind, int weight) {
-        double emphasis = EMPHASIS.get(random(-1, kind).nextInt(EMPHASIS.size()));
-        return -StrictMath.log(1 - random(position, kind).nextDouble()) / (weight * emphasis);
+        double weightFactor = WEIGHT_FACTORS.get(random(-1, kind).nextInt(WEIGHT_FACTORS.size()));
+        return -StrictMath.log(1 - random(position, kind).nextDouble()) / (weight * weightFactor);
     }
 
     /** Among the actions of one kind, the one with the lowest rank is chosen. */

@@ -27,16 +27,16 @@ public final class WalkShrinker {
             return walk;
         }
         WalkPlan best = shortest(shortest(walk, failing), runner.failing(intersections(failing)));
-        int chunk = chunkOf(best);
-        while (best.steps().size() > 1 && (chunk > 0 || !failing.isEmpty())) {
-            failing = runner.failing(withoutEachChunk(best, Math.max(1, chunk)));
+        int chunkSize = chunkSizeOf(best);
+        while (best.steps().size() > 1 && (chunkSize > 0 || !failing.isEmpty())) {
+            failing = runner.failing(withoutEachChunk(best, Math.max(1, chunkSize)));
             best = shortest(shortest(best, failing), runner.failing(intersections(failing)));
-            chunk = Math.min(chunk / 2, chunkOf(best));
+            chunkSize = Math.min(chunkSize / 2, chunkSizeOf(best));
         }
         return best;
     }
 
-    private static int chunkOf(WalkPlan walk) {
+    private static int chunkSizeOf(WalkPlan walk) {
         return (walk.steps().size() + CHUNKS - 1) / CHUNKS;
     }
 
@@ -58,10 +58,10 @@ public final class WalkShrinker {
                 .limit(CHUNKS / 2);
     }
 
-    private static List<WalkPlan> withoutEachChunk(WalkPlan walk, int chunk) {
+    private static List<WalkPlan> withoutEachChunk(WalkPlan walk, int chunkSize) {
         int size = walk.steps().size();
-        return IntStream.iterate(0, from -> from < size, from -> from + chunk)
-                .mapToObj(from -> without(walk, from, Math.min(size, from + chunk)))
+        return IntStream.iterate(0, from -> from < size, from -> from + chunkSize)
+                .mapToObj(from -> without(walk, from, Math.min(size, from + chunkSize)))
                 .toList();
     }
 

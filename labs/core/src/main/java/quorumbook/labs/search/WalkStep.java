@@ -12,7 +12,8 @@ public record WalkStep(int position, String action, int requests) {
     public static final int IDLE = -1;
 
     /** Adds the request count of a removed previous step, so that this step keeps its place among the program's requests. */
-    WalkStep delayedBy(int earlier) {
-        return new WalkStep(position, action, earlier == IDLE || requests == IDLE ? IDLE : earlier + requests);
+    WalkStep delayedBy(int earlierRequests) {
+        return new WalkStep(
+                position, action, earlierRequests == IDLE || requests == IDLE ? IDLE : earlierRequests + requests);
     }
 }

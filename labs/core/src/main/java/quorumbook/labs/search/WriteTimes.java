@@ -20,7 +20,7 @@ public final class WriteTimes {
     static final Set<String> ZOOKEEPER_WRITES = Set.of("create", "setData", "delete", "multi");
 
     private final List<Event> events;
-    private final Map<String, Integer> nextOfWorker = new HashMap<>();
+    private final Map<String, Integer> nextEventIndexByWorker = new HashMap<>();
 
     /** @param events not empty; the last one is the failure */
     public WriteTimes(List<Event> events) {
@@ -29,46 +29,46 @@ public final class WriteTimes {
 
     /** @param transactions in the order of their zxids, which the result keeps */
     public List<Write> ofZooKeeper(List<List<Write>> transactions) {
-        List<Write> placed = new ArrayList<>();
+        List<Write> timedWrites = new ArrayList<>();
         for (List<Write> transaction : transactions) {
-            Optional<Instant> replied = replyTo(transaction.get(0));
+            Optional<Instant> replied = replyTimeOf(transaction.get(0));
             if (replied.isPresent() || isBeforeFailure(transaction.get(0))) {
-                Instant at = replied.orElseGet(() -> shownBy(
+                Instant at = replied.orElseGet(() -> timeOfRevealingEvent(
                         transaction.get(0),
                         event -> event instanceof Event.Notified watch
                                 && !watch.path().isEmpty()
                                 && transaction.stream()
                                         .anyMatch(write -> write.target().startsWith(watch.path()))));
-                transaction.forEach(write -> placed.add(write.at(at)));
+                transaction.forEach(write -> timedWrites.add(write.at(at)));
             }
         }
-        for (int index = placed.size() - 2; index >= 0; index--) {
-            Instant next = placed.get(index + 1).at();
-            if (placed.get(index).at().isAfter(next)) {
-                placed.set(index, placed.get(index).at(next));
+        for (int index = timedWrites.size() - 2; index >= 0; index--) {
+            Instant next = timedWrites.get(index + 1).at();
+            if (timedWrites.get(index).at().isAfter(next)) {
+                timedWrites.set(index, timedWrites.get(index).at(next));
             }
         }
-        return placed;
+        return timedWrites;
     }
 
     public List<Write> ofKafka(List<Write> writes) {
         return writes.stream()
                 .filter(this::isBeforeFailure)
-                .map(write ->
-                        write.at(shownBy(write, event -> event instanceof Event.Requested request && request.ok())))
+                .map(write -> write.at(timeOfRevealingEvent(
+                        write, event -> event instanceof Event.Requested request && request.ok())))
                 .toList();
     }
 
     /** The time of the reply to this write. A worker's transactions are matched, in order, with its successful write requests. */
-    private Optional<Instant> replyTo(Write write) {
-        for (int index = nextOfWorker.getOrDefault(write.client(), 0); index < events.size(); index++) {
+    private Optional<Instant> replyTimeOf(Write write) {
+        for (int index = nextEventIndexByWorker.getOrDefault(write.client(), 0); index < events.size(); index++) {
             if (events.get(index) instanceof Event.Requested request
                     && request.worker().equals(write.client())
                     && request.ok()
                     && ZOOKEEPER_WRITES.contains(request.operation())
                     && !request.path().isEmpty()
                     && write.target().startsWith(request.path())) {
-                nextOfWorker.put(write.client(), index + 1);
+                nextEventIndexByWorker.put(write.client(), index + 1);
                 return Optional.of(request.at());
             }
         }
@@ -79,7 +79,7 @@ public final class WriteTimes {
         return !write.at().isAfter(failure().at());
     }
 
-    private Instant shownBy(Write write, Predicate<Event> shows) {
+    private Instant timeOfRevealingEvent(Write write, Predicate<Event> shows) {
         Instant end = write.at().plusMillis(1);
         return events.stream()
                 .filter(event -> !event.at().isBefore(write.at()) && event.at().isBefore(end))

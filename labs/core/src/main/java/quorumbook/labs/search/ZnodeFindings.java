@@ -37,22 +37,24 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
     }
 
     private Optional<String> secondCreate(int index, Event.Requested create) {
-        int first =
-                lastBefore(index, create.worker(), each -> each.operation().equals("create") && isNamed(each.reply()));
+        int first = lastBefore(
+                index,
+                create.worker(),
+                each -> each.operation().equals("create") && isMentionedInFailure(each.reply()));
         boolean replyWasLost = first >= 0
                 && steps.get(first + 1).event() instanceof Event.Intervened intervention
                 && intervention.cause() == Event.Intervention.DISCONNECTION;
-        return replyWasLost && isNamed(create.reply())
+        return replyWasLost && isMentionedInFailure(create.reply())
                 ? Optional.of(Texts.of(Causes.SECOND_CREATE, steps.get(first).number(), create.worker()))
                 : Optional.empty();
     }
 
     /** A watch on a deleted sequential znode never fires, because its name is never created again. */
     private Optional<String> watchOfADeletedZnode(int index, Event.Requested exists) {
-        boolean waitsForIt = exists.watch()
+        boolean waitsForWatch = exists.watch()
                 && Waited.timeoutOf(failure).isPresent()
                 && lastBefore(steps.size(), exists.worker(), any -> true) == index;
-        return waitsForIt && exists.reply().equals("NoNode") && isNamed(exists.path())
+        return waitsForWatch && exists.reply().equals("NoNode") && isMentionedInFailure(exists.path())
                 ? Optional.of(Texts.of("the znode is already gone, so this watch never fires"))
                 : Optional.empty();
     }
@@ -87,7 +89,7 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
     }
 
     /** Whether the failure's actual text mentions this sequential znode. The text may abbreviate the znode to its sequence number. */
-    private boolean isNamed(String znode) {
+    private boolean isMentionedInFailure(String znode) {
         Matcher number = SEQUENCE_NUMBER.matcher(znode);
         return number.find() && values.actual().contains(number.group());
     }

@@ -328,7 +328,7 @@ class CounterexampleTest {
     void aCaseOpensAtTheSecondCreateIfTheFailureNamesBothZnodes() {
         loseTheReplyOfACreate();
         request("a", "create", "/n-", "", "n-0000000007");
-        assertThat(failWith("", "…0000000005, …0000000007").opening().map(Step::number))
+        assertThat(failWith("", "…0000000005, …0000000007").startingStep().map(Step::number))
                 .contains(2);
     }
 
@@ -338,7 +338,7 @@ class CounterexampleTest {
         request("a", "create", "/n-", "", "n-0000000007");
         Counterexample example = failWith("", "…0000000007");
         assertThat(example.cause()).isEmpty();
-        assertThat(example.opening().map(Step::text)).contains("the reply is lost");
+        assertThat(example.startingStep().map(Step::text)).contains("the reply is lost");
         assertThat(example.highlighted().flatMap(Step::source).map(SourceLine::line))
                 .contains(4);
     }

@@ -64,7 +64,7 @@ record Episode(
                 ? Counterexample.at(history, failure).map(Counterexample::steps).orElse(List.of())
                 : Steps.of(events);
         CausalOrder order = CausalOrder.of(history);
-        return Optional.of(new Episode(events, steps, named, isSearchCase, order.placed(writes), server))
+        return Optional.of(new Episode(events, steps, named, isSearchCase, order.withAdjustedTimes(writes), server))
                 .filter(episode -> isSearchCase || events.stream().anyMatch(Episode::isOfClient));
     }
 
@@ -98,7 +98,7 @@ record Episode(
 
     /** The step that the failure page shows first for a case of a fault search. Empty for a scripted trial. */
     Optional<Step> opening() {
-        return new Counterexample(steps).opening().filter(any -> isSearchCase);
+        return new Counterexample(steps).startingStep().filter(any -> isSearchCase);
     }
 
     /**

@@ -35,7 +35,7 @@ class CallBarsTest {
                 List.of(
                         new Event.Called(AT, "copy 3", "get", Event.CallEnd.RETURNED, "1", Optional.empty()),
                         note,
-                        new Event.Violated(AT, ConflictingCalls.EXPECTED, STALE.why(), Optional.empty())));
+                        new Event.Violated(AT, ConflictingCalls.EXPECTED, STALE.explanation(), Optional.empty())));
     }
 
     private static List<String> lines(Event note) {
@@ -81,10 +81,10 @@ class CallBarsTest {
         var others = List.of(returned("a", "take", "x", 0, 5), returned("b", "clear", "", 1, 2));
 
         assertThat(ConflictingCalls.of(new Violation<>(returned("c", "take", "x", 5, 9), others, Optional.empty()))
-                        .why())
+                        .explanation())
                 .hasToString("take returned x, which no order of the calls allows together with take = x; clear");
         assertThat(ConflictingCalls.of(new Violation<>(returned("c", "take", "", 6, 9), others, Optional.empty()))
-                        .why())
+                        .explanation())
                 .hasToString("take returned nothing after these calls had finished: take = x; clear");
     }
 
