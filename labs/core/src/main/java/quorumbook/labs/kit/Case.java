@@ -73,7 +73,7 @@ public final class Case extends Trial {
      */
     public void disturb(Worker worker, Disturbance... disturbances) {
         runtime.injector()
-                .open(
+                .openWindow(
                         worker.name(),
                         Stream.of(disturbances).map(each -> each.rule).toList());
     }
@@ -83,7 +83,7 @@ public final class Case extends Trial {
      * for an outage that lasts as long as the condition in {@link Disturbance#where} is true.
      */
     public void disturbAlways(Worker worker, Disturbance disturbance) {
-        runtime.injector().open(worker.name(), List.of(disturbance.rule), true);
+        runtime.injector().openWindow(worker.name(), List.of(disturbance.rule), true);
     }
 
     /** Lets the workers finish what they are doing. Afterwards no disturbance runs or begins. */

@@ -112,7 +112,7 @@ public final class Walk {
         if (requests.length == 0 || IntStream.of(requests).anyMatch(each -> each < 1)) {
             throw new IllegalArgumentException("The spacing of a walk must be at least 1.");
         }
-        walker.chooseSpacing(requests);
+        walker.chooseMaxRequestsBetweenActions(requests);
         return this;
     }
 

@@ -115,13 +115,13 @@ public final class ZooKeeperFaults {
     }
 
     private List<Disturbance> shortOutages(Worker worker) {
-        Trial.Action outage = () -> outages(worker).keepingSessions(SHORT_OUTAGE, () -> {});
+        Trial.Action outage = () -> outages(worker).cutOffKeepingSessions(SHORT_OUTAGE, () -> {});
         long seconds = SHORT_OUTAGE.toSeconds();
         IdleOutage idle = new IdleOutage(
                 worker,
                 "{0} cannot reach ZooKeeper for {1} s",
                 SHORT_OUTAGE,
-                meanwhile -> outages(worker).keepingSessions(SHORT_OUTAGE, meanwhile::run));
+                meanwhile -> outages(worker).cutOffKeepingSessions(SHORT_OUTAGE, meanwhile::run));
         return asFirstFault(
                 Disturbance.disconnection(
                         "this reply is lost, and ZooKeeper is unreachable for {0} s", outage, seconds),
@@ -135,7 +135,7 @@ public final class ZooKeeperFaults {
     }
 
     private List<Disturbance> longOutages(Worker worker) {
-        Trial.Action outage = () -> outages(worker).losingSessions(OUTAGE_AFTER_EXPIRY, () -> {});
+        Trial.Action outage = () -> outages(worker).cutOffLosingSessions(OUTAGE_AFTER_EXPIRY, () -> {});
         String atReply = "this reply is lost, and an outage outlasts the session";
         Trial.Action nowAndInTheRetry = () -> {
             repeatsAnOutage = true;
@@ -162,7 +162,7 @@ public final class ZooKeeperFaults {
                 worker,
                 "{0} cannot reach ZooKeeper until {1} s after Expired",
                 afterExpiry,
-                meanwhile -> outages(worker).losingSessions(afterExpiry, meanwhile::run));
+                meanwhile -> outages(worker).cutOffLosingSessions(afterExpiry, meanwhile::run));
     }
 
     /** An outage at an idle point. */

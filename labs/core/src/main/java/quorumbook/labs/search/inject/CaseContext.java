@@ -30,7 +30,7 @@ public final class CaseContext extends ScenarioContext {
     private final CaseData data = new CaseData(bench());
     private final Thread scenarioThread = Thread.currentThread();
     private final Map<Thread, String> checkOfThread = new ConcurrentHashMap<>();
-    private final Set<Thread> intervening = ConcurrentHashMap.newKeySet();
+    private final Set<Thread> interveningThreads = ConcurrentHashMap.newKeySet();
 
     CaseContext(Bench trial, CaseSetting setting, Injector injector, CaseEnd end) {
         super(trial.forCase(() -> end.isOver() || setting.cancelled().getAsBoolean()));
@@ -87,19 +87,19 @@ public final class CaseContext extends ScenarioContext {
 
     public void intervene(Event.Intervention cause, Sentence description, LabAction action) throws Exception {
         record(at -> new Event.Intervened(at, cause, description));
-        boolean outermost = intervening.add(Thread.currentThread());
+        boolean outermost = interveningThreads.add(Thread.currentThread());
         try {
             action.run();
         } finally {
             if (outermost) {
-                intervening.remove(Thread.currentThread());
+                interveningThreads.remove(Thread.currentThread());
             }
         }
     }
 
     @Override
     public void describe(String template, Object... arguments) {
-        if (!intervening.contains(Thread.currentThread())) {
+        if (!interveningThreads.contains(Thread.currentThread())) {
             record(at -> new Event.Intervened(at, Event.Intervention.SCENARIO, Sentence.of(template, arguments)));
         }
     }
@@ -108,7 +108,7 @@ public final class CaseContext extends ScenarioContext {
     public <T> Eventually.Sight<T> poll(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
-        Eventually.Sight<Optional<T>> seen = pollInParts(
+        Eventually.Sight<Optional<T>> observation = pollWithExtensions(
                 patience,
                 Collections.max(List.of(timeout, minimumTimeout)),
                 () -> exceptionScopes.readUnlessLeaving(value),
@@ -117,19 +117,22 @@ public final class CaseContext extends ScenarioContext {
         exceptionScopes.pendingExit().ifPresent(exit -> {
             throw exit;
         });
-        return new Eventually.Sight<>(seen.last().flatMap(last -> last), seen.satisfied(), seen.failure());
+        return new Eventually.Sight<>(
+                observation.last().flatMap(last -> last), observation.satisfied(), observation.failure());
     }
 
-    private <T> Eventually.Sight<T> pollInParts(
+    private <T> Eventually.Sight<T> pollWithExtensions(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
-        Duration part = timeout.dividedBy(timeoutDivisor);
-        Eventually.Sight<T> seen = pollSinceDisturbance(patience, part, value, condition);
+        Duration partialTimeout = timeout.dividedBy(timeoutDivisor);
+        Eventually.Sight<T> observation = pollSinceDisturbance(patience, partialTimeout, value, condition);
         // On a busy machine, waiting longer is cheaper than repeating the case in new JVMs.
-        for (int parts = 1; parts < timeoutDivisor && !seen.satisfied() && wasBusy(patience.waited(), part); parts++) {
-            seen = pollSinceDisturbance(patience, part, value, condition);
+        for (int parts = 1;
+                parts < timeoutDivisor && !observation.satisfied() && wasBusy(patience.waited(), partialTimeout);
+                parts++) {
+            observation = pollSinceDisturbance(patience, partialTimeout, value, condition);
         }
-        return seen;
+        return observation;
     }
 
     /** Whether the machine was busy: it had little idle CPU time, or the program's JVMs used much CPU time, mostly for other cases. */
@@ -140,13 +143,13 @@ public final class CaseContext extends ScenarioContext {
     <T> Eventually.Sight<T> pollSinceDisturbance(
             Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
-        Eventually.Sight<T> seen = patience.look(timeout, value, condition);
-        while (!seen.satisfied()
+        Eventually.Sight<T> observation = patience.look(timeout, value, condition);
+        while (!observation.satisfied()
                 && isScenarioThread()
                 && injector.undisturbedFor().compareTo(timeout) < 0) {
-            seen = patience.look(timeout.minus(injector.undisturbedFor()), value, condition);
+            observation = patience.look(timeout.minus(injector.undisturbedFor()), value, condition);
         }
-        return seen;
+        return observation;
     }
 
     boolean isScenarioThread() {

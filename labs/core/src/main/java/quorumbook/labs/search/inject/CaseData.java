@@ -39,7 +39,7 @@ public final class CaseData {
     private final Instant began = Instant.now();
     private final Set<String> roots = ConcurrentHashMap.newKeySet();
     private final Set<String> topics = ConcurrentHashMap.newKeySet();
-    private final Map<Long, String> workers = new ConcurrentHashMap<>();
+    private final Map<Long, String> workersBySession = new ConcurrentHashMap<>();
 
     /** How far the bench's clock is ahead of the servers' system clock, which may have been adjusted since the attempt began. */
     private final Duration clockOffset;
@@ -55,7 +55,7 @@ public final class CaseData {
     }
 
     void addSession(long session, String worker) {
-        workers.put(session, worker);
+        workersBySession.put(session, worker);
     }
 
     void deleteZnodes() throws KeeperException, InterruptedException {
@@ -111,7 +111,7 @@ public final class CaseData {
         return servers(NodeId.Kind.ZK).stream()
                 .filter(server -> logBytes(server) <= MAX_FILE_BYTES)
                 .map(server -> Stored.on(bench.cluster(), server))
-                .map(stored -> stored.transactionsBelow(roots, began.minus(CLOCK_TOLERANCE), workers))
+                .map(stored -> stored.transactionsBelow(roots, began.minus(CLOCK_TOLERANCE), workersBySession))
                 .max(Comparator.comparingInt(List::size))
                 .orElse(List.of());
     }

@@ -13,7 +13,7 @@ import quorumbook.labs.worker.TrialOutput;
 /** Stores the first reason for which a case ends. Thread-safe, because injected faults can end it from the proxy's threads. */
 final class CaseEnd {
     // Guarded by this.
-    private final List<Function<Instant, Event>> notes = new ArrayList<>();
+    private final List<Function<Instant, Event>> deferredEvents = new ArrayList<>();
     private Optional<List<Event>> failure = Optional.empty();
     private Optional<String> check = Optional.empty();
     private Optional<Exception> error = Optional.empty();
@@ -47,7 +47,7 @@ final class CaseEnd {
 
     /** Stores an event that the trial adds to its history when it judges this case. Until then, it may be in an earlier phase. */
     synchronized void note(Function<Instant, Event> note) {
-        notes.add(note);
+        deferredEvents.add(note);
     }
 
     synchronized void error(Exception cause) {
@@ -58,9 +58,18 @@ final class CaseEnd {
     }
 
     synchronized CaseResult finish(
-            Instant began, Trace trace, boolean reached, TrialOutput output, CaseData data, int requests) {
+            Instant began, Trace trace, boolean reachedAllInjections, TrialOutput output, CaseData data, int requests) {
         over = true;
         return new CaseResult(
-                began, trace, reached, requests, failure, check, error, List.copyOf(notes), output, data::writesUntil);
+                began,
+                trace,
+                reachedAllInjections,
+                requests,
+                failure,
+                check,
+                error,
+                List.copyOf(deferredEvents),
+                output,
+                data::writesUntil);
     }
 }

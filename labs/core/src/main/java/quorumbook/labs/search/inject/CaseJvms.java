@@ -27,16 +27,16 @@ public final class CaseJvms implements AutoCloseable {
     /** Chooses the JVM for each worker of one case. */
     final class Placement {
         private final AtomicInteger workers = new AtomicInteger();
-        private volatile Optional<Programs> common = Optional.empty();
+        private volatile Optional<Programs> singleJvm = Optional.empty();
 
         /** @param jvmCount the number of JVMs over which the case's workers are distributed */
         Programs next(int jvmCount) {
             int index = workers.getAndIncrement() % jvmCount;
-            return common.orElse((client, reach, call, sink) -> jvm(index).start(client, reach, call, sink));
+            return singleJvm.orElse((client, reach, call, sink) -> jvm(index).start(client, reach, call, sink));
         }
 
         void useOneJvm() throws NotRunnableException {
-            common = Optional.of(jvm(0).pinned());
+            singleJvm = Optional.of(jvm(0).pinned());
         }
     }
 

@@ -59,7 +59,7 @@ public final class CaseRuntime {
         Bench bench = context.bench();
         try {
             scenario.run();
-            closeWindows();
+            stopInjectingAndWait();
             bench.history()
                     .last(Event.Unproved.class)
                     .ifPresent(fault -> end.error(new ClusterException(
@@ -69,7 +69,12 @@ public final class CaseRuntime {
         }
         int requests = bench.history().all(Event.Requested.class).size();
         CaseResult result = end.finish(
-                bench.begun(), trace.get(), injector.reachedAll(), context.output(), context.data(), requests);
+                bench.begun(),
+                trace.get(),
+                injector.hasAppliedAllInjections(),
+                context.output(),
+                context.data(),
+                requests);
         cleanUp(result, resources);
         return result;
     }
@@ -107,15 +112,15 @@ public final class CaseRuntime {
         trace = stepsTaken;
     }
 
-    /** @param mostAtOnce how many workers the exercise runs at one time */
-    public WorkerBackend host(String name, int mostAtOnce) {
-        CaseTraffic own = new CaseTraffic(context, injector, gate, WorkerNames.translatable(name));
-        if (traffic.putIfAbsent(name, own) != null) {
+    /** @param maxConcurrentWorkers how many workers the exercise runs at one time */
+    public WorkerBackend host(String name, int maxConcurrentWorkers) {
+        CaseTraffic workerTraffic = new CaseTraffic(context, injector, gate, WorkerNames.translatable(name));
+        if (traffic.putIfAbsent(name, workerTraffic) != null) {
             throw new IllegalArgumentException("The case has two workers named \"%s\".".formatted(name));
         }
         // A random walk may replace its workers many times, and starting a JVM for each worker would take too long.
-        int jvms = setting.plan().walk().isPresent() ? Math.max(1, mostAtOnce) : Integer.MAX_VALUE;
-        return new HostedBackend(context, setting, own, placement.next(jvms));
+        int jvms = setting.plan().walk().isPresent() ? Math.max(1, maxConcurrentWorkers) : Integer.MAX_VALUE;
+        return new HostedBackend(context, setting, workerTraffic, placement.next(jvms));
     }
 
     public void useOneJvm() throws NotRunnableException {
@@ -148,10 +153,10 @@ public final class CaseRuntime {
     public void stopDisturbing() throws InterruptedException {
         context.bench().patience().holds(Timeouts.MOMENT, () -> !injector.awaitsPoint());
         settle();
-        closeWindows();
+        stopInjectingAndWait();
     }
 
-    void closeWindows() throws InterruptedException {
+    void stopInjectingAndWait() throws InterruptedException {
         injector.closeWindows();
         if (!context.bench().patience().holds(Timeouts.CALL.multipliedBy(3), () -> !injector.isRunning())) {
             throw new ClusterException("A disturbance did not end. Is the machine busy?");

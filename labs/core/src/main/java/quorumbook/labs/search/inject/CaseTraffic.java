@@ -27,8 +27,8 @@ final class CaseTraffic implements Interceptor {
     private final Injector injector;
     private final RequestGate gate;
     private final String worker;
-    private final AtomicInteger events = new AtomicInteger();
-    private volatile long activeAt = System.nanoTime();
+    private final AtomicInteger eventCount = new AtomicInteger();
+    private volatile long lastActivityNanos = System.nanoTime();
     private volatile boolean reconnecting;
 
     CaseTraffic(CaseContext context, Injector injector, RequestGate gate, String worker) {
@@ -39,7 +39,7 @@ final class CaseTraffic implements Interceptor {
     }
 
     private void markActive() {
-        activeAt = System.nanoTime();
+        lastActivityNanos = System.nanoTime();
     }
 
     void killed() {
@@ -47,7 +47,7 @@ final class CaseTraffic implements Interceptor {
     }
 
     Duration quietFor() {
-        Duration quiet = Duration.ofNanos(System.nanoTime() - activeAt);
+        Duration quiet = Duration.ofNanos(System.nanoTime() - lastActivityNanos);
         return reconnecting && quiet.compareTo(RECONNECT_TIME) < 0 ? Duration.ZERO : quiet;
     }
 
@@ -58,13 +58,13 @@ final class CaseTraffic implements Interceptor {
 
     @Override
     public Optional<ReplyHandler> request(ClientRequest request, int id) {
-        Runnable answered = gate.enter(worker, this::markActive);
+        Runnable onAnswered = gate.enter(worker, this::markActive);
         reconnecting = false;
         Optional<DisturbanceRule> planned =
                 injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST, Timing.BEFORE_REPLY));
         if (planned.filter(each -> each.timing == Timing.BEFORE_REQUEST && disconnects(each, request, id))
                 .isPresent()) {
-            answered.run();
+            onAnswered.run();
             return Optional.empty();
         }
         Optional<DisturbanceRule> atReply = planned.filter(each -> each.timing == Timing.BEFORE_REPLY);
@@ -74,7 +74,7 @@ final class CaseTraffic implements Interceptor {
                 record(request, id, reply);
                 boolean passes =
                         atReply.filter(each -> disconnects(each, request, id)).isEmpty();
-                answered.run();
+                onAnswered.run();
                 return passes;
             }
 
@@ -128,7 +128,7 @@ final class CaseTraffic implements Interceptor {
             context.endWith(e);
         } finally {
             reconnecting = effect.disconnects();
-            activeAt = System.nanoTime();
+            lastActivityNanos = System.nanoTime();
             injector.end();
         }
         return true;
@@ -149,13 +149,13 @@ final class CaseTraffic implements Interceptor {
         if (handshake.isExpiryOf(handshake.asked())) {
             notified(Event.Notified.EXPIRED, "");
         }
-        activeAt = System.nanoTime();
+        lastActivityNanos = System.nanoTime();
         reconnecting = false;
     }
 
     private void record(Function<Instant, Event> event) {
-        activeAt = System.nanoTime();
-        if (events.incrementAndGet() <= MAX_EVENTS) {
+        lastActivityNanos = System.nanoTime();
+        if (eventCount.incrementAndGet() <= MAX_EVENTS) {
             context.record(event);
         }
     }

@@ -9,7 +9,7 @@ import quorumbook.labs.worker.LabAction;
 
 /** Lets a scenario abandon a block of steps when a worker's call has thrown. Scopes belong to one thread, and can be nested. */
 public final class ExceptionScopes {
-    private final List<Scope> open = new CopyOnWriteArrayList<>();
+    private final List<Scope> openScopes = new CopyOnWriteArrayList<>();
 
     /** Thrown to leave the steps of exactly this scope. */
     private static final class Scope extends RuntimeException {
@@ -26,15 +26,15 @@ public final class ExceptionScopes {
     /** Runs the steps, and abandons them if {@code hasThrown} becomes true while they wait for something. */
     public void run(LabAction steps, BooleanSupplier hasThrown) throws Exception {
         Scope scope = new Scope(hasThrown);
-        open.add(scope);
+        openScopes.add(scope);
         try {
             steps.run();
-        } catch (Scope left) {
-            if (!left.equals(scope)) {
-                throw left;
+        } catch (Scope thrownScope) {
+            if (!thrownScope.equals(scope)) {
+                throw thrownScope;
             }
         } finally {
-            open.remove(scope);
+            openScopes.remove(scope);
         }
     }
 
@@ -42,14 +42,14 @@ public final class ExceptionScopes {
     <T> Optional<T> readUnlessLeaving(Callable<T> value) throws Exception {
         try {
             return Optional.of(value.call());
-        } catch (Scope left) {
+        } catch (Scope thrownScope) {
             return Optional.empty();
         }
     }
 
     /** The exception that the current thread must throw to leave a scope, instead of waiting any longer. */
     Optional<? extends RuntimeException> pendingExit() {
-        return open.stream()
+        return openScopes.stream()
                 .filter(scope -> scope.thread.equals(Thread.currentThread()) && scope.hasThrown.getAsBoolean())
                 .findFirst();
     }

@@ -31,19 +31,19 @@ public final class Injector {
     private final Plan plan;
     private final Map<String, Window> windows = new HashMap<>();
     private final Map<String, Integer> windowCounts = new HashMap<>();
-    private final Set<DisturbanceRule> used = new HashSet<>();
+    private final Set<DisturbanceRule> usedRules = new HashSet<>();
     private final List<Visit> visits = new ArrayList<>();
     /** A random walk's disturbances by worker: {@code armed} waits for the next request, {@code triggered} applies to the current one. */
     private final Map<String, DisturbanceRule> armed = new HashMap<>();
 
     private final Map<String, DisturbanceRule> triggered = new HashMap<>();
     private boolean lostProtectedCreate;
-    private int begun;
+    private int startedInjections;
     private int repeatsLeft;
-    private int applied;
-    private int running;
-    private long begunAt;
-    private long lastAt = System.nanoTime();
+    private int appliedCount;
+    private int runningCount;
+    private long injectionStartNanos;
+    private long lastDisturbanceNanos = System.nanoTime();
 
     private record Window(
             String name, List<DisturbanceRule> disturbances, boolean always, Map<String, Integer> occurrences) {}
@@ -52,12 +52,12 @@ public final class Injector {
         this.plan = plan;
     }
 
-    public synchronized void open(String worker, List<DisturbanceRule> disturbances) {
-        open(worker, disturbances, false);
+    public synchronized void openWindow(String worker, List<DisturbanceRule> disturbances) {
+        openWindow(worker, disturbances, false);
     }
 
     /** @param always if true, the plan is ignored, and the first applicable disturbance is injected at every point */
-    public synchronized void open(String worker, List<DisturbanceRule> disturbances, boolean always) {
+    public synchronized void openWindow(String worker, List<DisturbanceRule> disturbances, boolean always) {
         windows.put(
                 worker,
                 new Window(
@@ -131,7 +131,7 @@ public final class Injector {
         for (Injection candidate : possible) {
             if (takeNext(candidate) || takeRepeat(candidate)) {
                 DisturbanceRule disturbance = window.disturbances().get(candidate.disturbance());
-                used.add(disturbance);
+                usedRules.add(disturbance);
                 lostProtectedCreate |= losesProtectedCreate(disturbance, request);
                 return Optional.of(disturbance);
             }
@@ -147,8 +147,8 @@ public final class Injector {
     }
 
     private boolean isAllowedNow(DisturbanceRule disturbance, ClientRequest request) {
-        return (begun > 0 || !disturbance.recoveryOnly)
-                && (disturbance.repeats > 0 || !used.contains(disturbance))
+        return (startedInjections > 0 || !disturbance.recoveryOnly)
+                && (disturbance.repeats > 0 || !usedRules.contains(disturbance))
                 && !(lostProtectedCreate && losesProtectedCreate(disturbance, request));
     }
 
@@ -163,20 +163,22 @@ public final class Injector {
         Optional<Injection> next = next().filter(each ->
                 each.point().equals(candidate.point()) && each.disturbance() == candidate.disturbance());
         if (next.isPresent()) {
-            begun++;
+            startedInjections++;
             repeatsLeft = next.get().times() - 1;
-            begunAt = System.nanoTime();
-            lastAt = begunAt;
+            injectionStartNanos = System.nanoTime();
+            lastDisturbanceNanos = injectionStartNanos;
         }
         return next.isPresent();
     }
 
     private boolean takeRepeat(Injection candidate) {
         long now = System.nanoTime();
-        if (repeatsLeft == 0 || now - lastAt > LONG_PAUSE.toNanos() || now - begunAt > MAX_REPEATING.toNanos()) {
+        if (repeatsLeft == 0
+                || now - lastDisturbanceNanos > LONG_PAUSE.toNanos()
+                || now - injectionStartNanos > MAX_REPEATING.toNanos()) {
             return false;
         }
-        Injection current = plan.injections().get(begun - 1);
+        Injection current = plan.injections().get(startedInjections - 1);
         boolean repeats =
                 current.point().isSimilarTo(candidate.point()) && current.disturbance() == candidate.disturbance();
         repeatsLeft -= repeats ? 1 : 0;
@@ -184,7 +186,7 @@ public final class Injector {
     }
 
     private Optional<Injection> next() {
-        return plan.injections().stream().skip(begun).findFirst();
+        return plan.injections().stream().skip(startedInjections).findFirst();
     }
 
     /** Marks the disturbance as running. Returns false instead if the scenario has stopped disturbing since {@link #visit}. */
@@ -194,14 +196,14 @@ public final class Injector {
                 && (window == null || !window.disturbances().contains(disturbance))) {
             return false;
         }
-        applied++;
-        running++;
+        appliedCount++;
+        runningCount++;
         return true;
     }
 
     synchronized void end() {
-        running--;
-        lastAt = System.nanoTime();
+        runningCount--;
+        lastDisturbanceNanos = System.nanoTime();
     }
 
     /** Whether the plan has a point in an open window that the program has not reached yet. */
@@ -212,20 +214,20 @@ public final class Injector {
     }
 
     synchronized boolean isRunning() {
-        return running > 0;
+        return runningCount > 0;
     }
 
     /** The time since the last disturbance ended, or else since the case began. */
     synchronized Duration undisturbedFor() {
-        return running > 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - lastAt);
+        return runningCount > 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - lastDisturbanceNanos);
     }
 
     public synchronized int applied() {
-        return applied;
+        return appliedCount;
     }
 
-    synchronized boolean reachedAll() {
-        return applied >= plan.injections().size();
+    synchronized boolean hasAppliedAllInjections() {
+        return appliedCount >= plan.injections().size();
     }
 
     synchronized Trace trace() {

@@ -14,7 +14,7 @@ import quorumbook.labs.worker.WorkerDriver;
 /** Interleaves the calls of two workers by injecting two pauses: the first worker pauses, and then the second worker pauses. */
 public final class Interleaving {
     /** A worker that sends no request for this long is assumed to wait for the paused worker, for example for a lock. */
-    private static final Duration BLOCKED = Duration.ofMillis(500);
+    private static final Duration BLOCKED_AFTER = Duration.ofMillis(500);
 
     /** Less than the time after which the paused worker's client would give up its connection. */
     private static final Duration MAX_PAUSE = Duration.ofMillis(2500);
@@ -35,9 +35,9 @@ public final class Interleaving {
 
     public void run(Invocation firstCall) throws Exception {
         second.prepare();
-        run.injector().open(first.name(), List.of(pause(first, second, this::runSecond)));
+        run.injector().openWindow(first.name(), List.of(pause(first, second, this::runSecond)));
         run.injector()
-                .open(
+                .openWindow(
                         second.name(),
                         List.of(pause(second, first, this::runFirst).onlyInRecovery()));
         if (first.start(firstCall)
@@ -46,7 +46,7 @@ public final class Interleaving {
             first.awaitReturn();
         }
         startSecond();
-        run.closeWindows();
+        run.stopInjectingAndWait();
     }
 
     private static DisturbanceRule pause(WorkerDriver paused, WorkerDriver other, LabAction action) {
@@ -77,18 +77,18 @@ public final class Interleaving {
         long before = worker.requestCount();
         // A worker counts as blocked only after its first request, because opening a client in a new JVM takes longer.
         run.context().bench().patience().holds(MAX_PAUSE, new Callable<>() {
-            private long seen = before;
-            private long seenAt = System.nanoTime();
+            private long lastRequestCount = before;
+            private long lastRequestNanos = System.nanoTime();
 
             @Override
             public Boolean call() {
-                if (worker.requestCount() != seen) {
-                    seen = worker.requestCount();
-                    seenAt = System.nanoTime();
+                if (worker.requestCount() != lastRequestCount) {
+                    lastRequestCount = worker.requestCount();
+                    lastRequestNanos = System.nanoTime();
                 }
                 return worker.end().isPresent()
                         || paused.getAsBoolean()
-                        || (seen > 0 && System.nanoTime() - seenAt > BLOCKED.toNanos());
+                        || (lastRequestCount > 0 && System.nanoTime() - lastRequestNanos > BLOCKED_AFTER.toNanos());
             }
         });
     }

@@ -12,40 +12,41 @@ import java.util.function.BooleanSupplier;
 /** Holds back workers' requests in their proxies, so that a {@link Walker} can act between two requests. It is initially open. */
 public final class WalkGate implements RequestGate {
     // Guarded by this.
-    private final Set<String> paused = new HashSet<>();
-    private final Set<String> killed = new HashSet<>();
-    private final Set<String> reports = new HashSet<>();
-    private final List<String> waiting = new ArrayList<>();
+    private final Set<String> pausedWorkers = new HashSet<>();
+    private final Set<String> killedWorkers = new HashSet<>();
+    private final Set<String> gatedReportKinds = new HashSet<>();
+    private final List<String> waitingWorkers = new ArrayList<>();
     private final Map<String, List<AtomicBoolean>> replies = new HashMap<>();
     private boolean open = true;
     private int permits;
 
     /** Whether a request of the worker has arrived, and has not been let through yet. */
     synchronized boolean isWaiting(String worker) {
-        return waiting.contains(worker);
+        return waitingWorkers.contains(worker);
     }
 
     @Override
     public synchronized Runnable enter(String worker, Runnable onRelease) {
-        waiting.add(worker);
+        waitingWorkers.add(worker);
         try {
-            while (holds(worker)) {
+            while (holdsBack(worker)) {
                 wait();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         onRelease.run();
-        waiting.remove(worker);
+        waitingWorkers.remove(worker);
         AtomicBoolean answered = new AtomicBoolean();
-        if (!open && !killed.contains(worker)) {
+        if (!open && !killedWorkers.contains(worker)) {
             repliesTo(worker).add(answered);
         }
         return () -> answered.set(true);
     }
 
-    private boolean holds(String worker) {
-        return !killed.contains(worker) && (paused.contains(worker) || (!open && hasUsedItsPermits(worker)));
+    private boolean holdsBack(String worker) {
+        return !killedWorkers.contains(worker)
+                && (pausedWorkers.contains(worker) || (!open && hasUsedItsPermits(worker)));
     }
 
     private List<AtomicBoolean> repliesTo(String worker) {
@@ -70,16 +71,16 @@ public final class WalkGate implements RequestGate {
 
     /** Whether the worker cannot proceed. No traffic counts too, as a request on a connection that the server closed gets no reply. */
     synchronized boolean hasStopped(String worker, BooleanSupplier isSilent) {
-        if (holds(worker)) {
+        if (holdsBack(worker)) {
             return repliesTo(worker).stream().allMatch(AtomicBoolean::get) || isSilent.getAsBoolean();
         }
-        return killed.contains(worker) || (!waiting.contains(worker) && isSilent.getAsBoolean());
+        return killedWorkers.contains(worker) || (!waitingWorkers.contains(worker) && isSilent.getAsBoolean());
     }
 
     /** Stops counting the worker's requests, so that requests left in its closed connections do not use up permits. */
     @Override
     public synchronized void killed(String worker) {
-        killed.add(worker);
+        killedWorkers.add(worker);
         notifyAll();
     }
 
@@ -89,30 +90,30 @@ public final class WalkGate implements RequestGate {
     }
 
     public synchronized void pause(String worker) {
-        paused.add(worker);
+        pausedWorkers.add(worker);
     }
 
     public synchronized void resume(String worker) {
-        paused.remove(worker);
+        pausedWorkers.remove(worker);
         notifyAll();
     }
 
     public synchronized boolean isPaused(String worker) {
-        return paused.contains(worker);
+        return pausedWorkers.contains(worker);
     }
 
     public synchronized void countReports(String what) {
-        reports.add(what);
+        gatedReportKinds.add(what);
     }
 
     @Override
     public synchronized boolean countsReports(String what) {
-        return reports.contains(what);
+        return gatedReportKinds.contains(what);
     }
 
     @Override
     public synchronized void releaseAll() {
-        paused.clear();
+        pausedWorkers.clear();
         open();
     }
 }

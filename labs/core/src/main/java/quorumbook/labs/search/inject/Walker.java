@@ -17,7 +17,7 @@ import quorumbook.labs.worker.LabAction;
 
 /** Runs a random walk: each step lets some of the workers' requests through the gate, and then runs a random action. Not thread-safe. */
 public final class Walker {
-    private static final int DEFAULT_SPACING = 8;
+    private static final int DEFAULT_MAX_REQUESTS_BETWEEN_ACTIONS = 8;
 
     private final CaseRuntime run;
     private final Supplier<Stream<Action>> actions;
@@ -25,9 +25,9 @@ public final class Walker {
     private final Optional<WalkPlan> plan;
 
     private final WalkGate gate = new WalkGate();
-    private final List<WalkStep> taken = new ArrayList<>();
+    private final List<WalkStep> takenSteps = new ArrayList<>();
     private Callable<Boolean> hasWork = () -> false;
-    private int spacing = DEFAULT_SPACING;
+    private int maxRequestsBetweenActions = DEFAULT_MAX_REQUESTS_BETWEEN_ACTIONS;
     private int requestsSinceAction = WalkStep.IDLE;
     private boolean hasRun;
 
@@ -52,8 +52,8 @@ public final class Walker {
         return gate;
     }
 
-    public void chooseSpacing(int... requests) {
-        spacing = requests[plan.map(WalkPlan::number).orElse(0) % requests.length];
+    public void chooseMaxRequestsBetweenActions(int... requests) {
+        maxRequestsBetweenActions = requests[plan.map(WalkPlan::number).orElse(0) % requests.length];
     }
 
     public void busyWhile(Callable<Boolean> condition) {
@@ -82,11 +82,11 @@ public final class Walker {
             }
             for (int position = 0; plan.get().steps().isEmpty() && position < steps; position++) {
                 WalkDraws draws = new WalkDraws(plan.get().number(), position);
-                take(position, draws.requests(spacing), ranked(draws), invariants);
+                take(position, draws.requests(maxRequestsBetweenActions), ranked(draws), invariants);
             }
         }
-        check(invariants);
-        run.closeWindows();
+        checkInvariants(invariants);
+        run.stopInjectingAndWait();
     }
 
     private List<Action> ranked(WalkDraws draws) {
@@ -102,7 +102,7 @@ public final class Walker {
             if (requests != WalkStep.IDLE && letThrough(requests)) {
                 requestsSinceAction += requests;
             } else {
-                check(invariants);
+                checkInvariants(invariants);
             }
         }
         Optional<Action> chosen = firstPossible(candidates);
@@ -114,7 +114,7 @@ public final class Walker {
             take(position, WalkStep.IDLE, candidates, invariants);
             return;
         }
-        taken.add(new WalkStep(position, action.id, requestsSinceAction));
+        takenSteps.add(new WalkStep(position, action.id, requestsSinceAction));
         requestsSinceAction = 0;
         if (!action.needsIdle) {
             gate.allow(0);
@@ -157,7 +157,7 @@ public final class Walker {
                 && run.isQuietFor(CaseRuntime.QUIET);
     }
 
-    private void check(LabAction invariants) throws Exception {
+    private void checkInvariants(LabAction invariants) throws Exception {
         gate.open();
         requestsSinceAction = WalkStep.IDLE;
         invariants.run();
@@ -172,7 +172,7 @@ public final class Walker {
 
     /** The steps that have happened, from which the walk can be repeated. */
     private Trace trace() {
-        return plan.map(own -> new Trace(Plan.of(new WalkPlan(own.number(), taken)), List.of()))
+        return plan.map(own -> new Trace(Plan.of(new WalkPlan(own.number(), takenSteps)), List.of()))
                 .orElseGet(run.injector()::trace);
     }
 }

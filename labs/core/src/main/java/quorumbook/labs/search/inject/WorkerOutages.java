@@ -37,7 +37,7 @@ public final class WorkerOutages implements AutoCloseable {
         this.expirer = DaemonThreads.start("quorumbook-session-expirer", this::expireUnusedSessions);
     }
 
-    public void keepingSessions(Duration length, LabAction meanwhile) throws InterruptedException {
+    public void cutOffKeepingSessions(Duration length, LabAction meanwhile) throws InterruptedException {
         outage.begin();
         try {
             runOnAnotherThread(meanwhile);
@@ -48,7 +48,7 @@ public final class WorkerOutages implements AutoCloseable {
     }
 
     /** @param afterExpiry how long new connections are refused after the clients have received {@code Expired} */
-    public void losingSessions(Duration afterExpiry, LabAction meanwhile) throws InterruptedException {
+    public void cutOffLosingSessions(Duration afterExpiry, LabAction meanwhile) throws InterruptedException {
         lostSession = true;
         outage.begin();
         try {
@@ -77,7 +77,7 @@ public final class WorkerOutages implements AutoCloseable {
     }
 
     private void end() {
-        step(Sentence.of("{0} can reach ZooKeeper again", worker.name()));
+        recordStep(Sentence.of("{0} can reach ZooKeeper again", worker.name()));
         outage.end();
     }
 
@@ -94,8 +94,8 @@ public final class WorkerOutages implements AutoCloseable {
         try {
             while (true) {
                 Eventually.pause(Timeouts.MOMENT, "the program may leave a session behind");
-                if (!unused().isEmpty()) {
-                    expireUnlessResumed(new ArrayList<>(unused()));
+                if (!abandonedSessions().isEmpty()) {
+                    expireUnlessResumed(new ArrayList<>(abandonedSessions()));
                 }
             }
         } catch (InterruptedException e) {
@@ -110,23 +110,23 @@ public final class WorkerOutages implements AutoCloseable {
         // A client that is starved of CPU may reconnect too late and lose its session. That is fair: the exercise
         // requires handling expiry.
         Eventually.holds(RECONNECT_TIME, () -> {
-            sessions.retainAll(unused());
+            sessions.retainAll(abandonedSessions());
             return sessions.isEmpty();
         });
         if (!sessions.isEmpty()) {
             lostSession = true;
-            step(Sentence.of("the server ends the old session of {0}", worker.name()));
+            recordStep(Sentence.of("the server ends the old session of {0}", worker.name()));
         }
         for (Handshake session : sessions) {
             outage.endSession(context.bench().cluster(), session);
         }
     }
 
-    private List<Handshake> unused() {
+    private List<Handshake> abandonedSessions() {
         return outage.isActive() ? List.of() : outage.unconnectedSessions();
     }
 
-    private void step(Sentence description) {
+    private void recordStep(Sentence description) {
         context.record(at -> new Event.Intervened(at, Event.Intervention.SCENARIO, description));
     }
 

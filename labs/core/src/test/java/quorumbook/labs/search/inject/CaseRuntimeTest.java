@@ -56,7 +56,7 @@ class CaseRuntimeTest {
     private void disturb(Effect.Kind kind, LabAction action) {
         runtime.host("a", 1);
         runtime.injector()
-                .open(
+                .openWindow(
                         "a",
                         List.of(new DisturbanceRule(
                                 new Effect(Sentence.of("it happens"), request -> action.run(), kind))));

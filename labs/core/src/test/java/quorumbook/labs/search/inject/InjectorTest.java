@@ -36,7 +36,7 @@ class InjectorTest {
 
     private static Injector injector(DisturbanceRule disturbance, Injection... plan) {
         Injector injector = new Injector(new Plan(0, List.of(plan)));
-        injector.open("a", List.of(disturbance));
+        injector.openWindow("a", List.of(disturbance));
         return injector;
     }
 
@@ -90,7 +90,7 @@ class InjectorTest {
         injector.closeWindows();
 
         assertThat(injector.begin("a", lost)).isFalse();
-        assertThat(injector.reachedAll()).isFalse();
+        assertThat(injector.hasAppliedAllInjections()).isFalse();
     }
 
     @Test
@@ -104,7 +104,7 @@ class InjectorTest {
     @Test
     void aDisturbanceThatAlwaysHappensGivesTheSearchNoPoints() {
         Injector injector = new Injector(Plan.undisturbed(0));
-        injector.open("a", List.of(rule(Effect.Kind.CHANGE)), true);
+        injector.openWindow("a", List.of(rule(Effect.Kind.CHANGE)), true);
 
         assertThat(disturbed(injector, READ, READ)).containsExactly(true, true);
         assertThat(injector.trace().visits()).isEmpty();
@@ -115,7 +115,7 @@ class InjectorTest {
         Injector injector = injector(lostReply(), at("getData", 1, 1));
         assertThat(injector.awaitsPoint()).isTrue();
 
-        injector.open("a", List.of(lostReply()));
+        injector.openWindow("a", List.of(lostReply()));
 
         assertThat(injector.awaitsPoint()).isFalse();
         assertThat(disturbed(injector, READ)).containsExactly(false);
