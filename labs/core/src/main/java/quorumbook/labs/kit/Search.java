@@ -105,8 +105,8 @@ public final class Search {
                     "The search \"%s\" has no walks. Create it with Claim.holdsInWalks(…).".formatted(phase()));
         }
         List<Integer> kept =
-                Stream.concat(strategy.kept().stream(), Stream.of(walks)).toList();
-        return with(spec.with(new Strategy.Walks(strategy.count(), kept)));
+                Stream.concat(strategy.extraSeeds().stream(), Stream.of(walks)).toList();
+        return with(spec.withStrategy(new Strategy.Walks(strategy.count(), kept)));
     }
 
     /**
@@ -132,7 +132,7 @@ public final class Search {
      * the default is 8.
      */
     public Search budget(int cases) {
-        return with(spec.with(spec.strategy().withBudget(requirePositive(cases))));
+        return with(spec.withStrategy(spec.strategy().withBudget(requirePositive(cases))));
     }
 
     /**

@@ -11,7 +11,7 @@ public interface CaseExecutor {
     void start(CaseRun run);
 
     /** Blocks until any case has ended since the last call, or until the timeout. */
-    void awaitAnyEnd(Duration longest) throws InterruptedException;
+    void awaitAnyEnd(Duration timeout) throws InterruptedException;
 
     /** The time on a monotonic clock. */
     Duration now();

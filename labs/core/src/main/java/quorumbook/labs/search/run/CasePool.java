@@ -26,12 +26,12 @@ final class CasePool implements AutoCloseable {
     private final long seed;
     private final CaseQueue queue;
     private final RunningCases cases;
-    private final List<Waves> planned = new ArrayList<>();
-    private final Set<Task> started = new HashSet<>();
+    private final List<Waves> wavesBySearch = new ArrayList<>();
+    private final Set<Task> startedTasks = new HashSet<>();
     private final Map<Task, CaseRun> running = new HashMap<>();
     private final Map<Task, CaseRun> finished = new HashMap<>();
-    private final Map<Task, Trace> passed = new HashMap<>();
-    private Duration adapted;
+    private final Map<Task, Trace> passedTraces = new HashMap<>();
+    private Duration lastAdaptedAt;
 
     /** One search: its cases so far, and the traces of the waves that have passed. */
     private record Waves(Strategy strategy, int firstNumber, List<Task> tasks, List<List<Trace>> traces) {}
@@ -42,35 +42,35 @@ final class CasePool implements AutoCloseable {
         this.seed = seed;
         this.queue = new CaseQueue(searches);
         this.cases = new RunningCases(executor);
-        this.adapted = executor.now();
+        this.lastAdaptedAt = executor.now();
         for (SearchSpec search : searches) {
             int firstNumber = executor.reserveNumbers(search.strategy().caseNumbers());
-            planned.add(new Waves(search.strategy(), firstNumber, new ArrayList<>(), new ArrayList<>()));
+            wavesBySearch.add(new Waves(search.strategy(), firstNumber, new ArrayList<>(), new ArrayList<>()));
         }
-        first.ifPresent(run -> planned.get(0).tasks().add(new Task(0, 0, run.plan())));
+        first.ifPresent(run -> wavesBySearch.get(0).tasks().add(new Task(0, 0, run.plan())));
         IntStream.range(0, searches.size()).forEach(this::planWave);
         first.ifPresent(run -> ended(new Task(0, 0, run.plan()), run));
     }
 
     /** The search's tasks, as a live list. When all of them have passed, the next wave is appended. */
     List<Task> tasksOf(int search) {
-        return planned.get(search).tasks();
+        return wavesBySearch.get(search).tasks();
     }
 
     /** Waits for the task's result. Earlier cases must be passed or dismissed. {@code progress} gets the number of finished cases. */
     CaseResult await(Task task, IntConsumer progress) throws ExecutionException, InterruptedException {
-        queue.reach(task.search());
+        queue.advanceToSearch(task.search());
         advance();
-        int shown = -1;
+        int reportedCount = -1;
         while (!finished.containsKey(task)) {
-            if (shown != finished.size()) {
-                shown = finished.size();
-                progress.accept(shown);
+            if (reportedCount != finished.size()) {
+                reportedCount = finished.size();
+                progress.accept(reportedCount);
             }
             executor.awaitAnyEnd(ADAPT_INTERVAL);
             advance();
-            if (executor.now().minus(adapted).compareTo(ADAPT_INTERVAL) >= 0) {
-                adapted = executor.now();
+            if (executor.now().minus(lastAdaptedAt).compareTo(ADAPT_INTERVAL) >= 0) {
+                lastAdaptedAt = executor.now();
                 queue.adapt(executor::hasIdleProcessor);
                 advance();
             }
@@ -111,8 +111,8 @@ final class CasePool implements AutoCloseable {
      * not depend on when the case starts. A case that restarts after a cancellation needs new paths, and gets a new number.
      */
     private int numberOf(Task task) {
-        return started.add(task)
-                ? planned.get(task.search()).firstNumber() + task.position()
+        return startedTasks.add(task)
+                ? wavesBySearch.get(task.search()).firstNumber() + task.position()
                 : executor.reserveNumbers(1);
     }
 
@@ -127,18 +127,21 @@ final class CasePool implements AutoCloseable {
     }
 
     private void pass(Task task, Trace trace) {
-        passed.put(task, trace);
-        Waves waves = planned.get(task.search());
-        if (passed.keySet().containsAll(waves.tasks())) {
+        passedTraces.put(task, trace);
+        Waves waves = wavesBySearch.get(task.search());
+        if (passedTraces.keySet().containsAll(waves.tasks())) {
             int earlier = waves.traces().stream().mapToInt(List::size).sum();
             waves.traces()
-                    .add(waves.tasks().stream().skip(earlier).map(passed::get).toList());
+                    .add(waves.tasks().stream()
+                            .skip(earlier)
+                            .map(passedTraces::get)
+                            .toList());
             planWave(task.search());
         }
     }
 
     private void planWave(int search) {
-        Waves waves = planned.get(search);
+        Waves waves = wavesBySearch.get(search);
         for (Plan plan : waves.strategy().nextWave(waves.traces(), seed)) {
             // Skip the very first case if it already ran before this pool was created.
             if (!waves.tasks().equals(List.of(new Task(0, 0, plan)))) {

@@ -12,18 +12,18 @@ import quorumbook.labs.search.Plan;
 
 /** Decides which case of a fault search starts next. A failure suspends all later cases until it is dismissed as not reproducible. */
 final class CaseQueue {
-    private static final int GROWTH_STEP = 4;
-    private static final int MAX_GROWTH = 16;
+    private static final int EXTRA_PARALLELISM_STEP = 4;
+    private static final int MAX_EXTRA_PARALLELISM = 16;
     private static final Comparator<Task> JUDGING_ORDER =
             Comparator.comparingInt(Task::search).thenComparingInt(Task::position);
 
     private final List<SearchSpec> searches;
     private final NavigableSet<Task> queued = new TreeSet<>(JUDGING_ORDER);
     private final NavigableSet<Task> failures = new TreeSet<>(JUDGING_ORDER);
-    private final Set<Task> ofEarlierIncident = new HashSet<>();
-    private int current;
-    private int dismissed;
-    private int growth;
+    private final Set<Task> failuresOfCountedIncident = new HashSet<>();
+    private int currentSearch;
+    private int dismissedIncidents;
+    private int extraParallelism;
 
     /** @param position its index among the cases of its search */
     record Task(int search, int position, Plan plan) {}
@@ -37,8 +37,8 @@ final class CaseQueue {
     }
 
     /** Called when all searches before this one have passed. */
-    void reach(int search) {
-        current = search;
+    void advanceToSearch(int search) {
+        currentSearch = search;
     }
 
     void fail(Task task) {
@@ -48,9 +48,9 @@ final class CaseQueue {
     void dismiss(Task failure) {
         failures.remove(failure);
         // Count concurrent failures once: a single incident, such as the exit of a shared JVM, fails several cases.
-        if (!ofEarlierIncident.remove(failure)) {
-            dismissed++;
-            ofEarlierIncident.addAll(failures);
+        if (!failuresOfCountedIncident.remove(failure)) {
+            dismissedIncidents++;
+            failuresOfCountedIncident.addAll(failures);
         }
     }
 
@@ -59,20 +59,23 @@ final class CaseQueue {
     }
 
     RunMode mode() {
-        return dismissed > 0 ? RunMode.FULL_TIMEOUTS : RunMode.SHORT_TIMEOUTS;
+        return dismissedIncidents > 0 ? RunMode.FULL_TIMEOUTS : RunMode.SHORT_TIMEOUTS;
     }
 
     /** Allows more parallel cases while a processor is idle. Measuring that costs time, so it is done only if a case is ready to start. */
     void adapt(BooleanSupplier hasIdleProcessor) {
         boolean grows = queued.stream().anyMatch(this::isDue) && hasIdleProcessor.getAsBoolean();
-        growth = grows ? Math.min(MAX_GROWTH, growth + GROWTH_STEP) : Math.max(0, growth - GROWTH_STEP);
+        extraParallelism = grows
+                ? Math.min(MAX_EXTRA_PARALLELISM, extraParallelism + EXTRA_PARALLELISM_STEP)
+                : Math.max(0, extraParallelism - EXTRA_PARALLELISM_STEP);
     }
 
     /** Removes and returns the next case that may start in addition to the running ones, if there is one. */
     Optional<Task> poll(Set<Task> running) {
         // Raise the limit gradually: cases that start together share JVMs, and could exceed the sandbox's thread limit.
-        growth = (int) Math.min(
-                growth, running.stream().filter(task -> !mostlyWaits(task)).count());
+        extraParallelism = (int) Math.min(
+                extraParallelism,
+                running.stream().filter(task -> !mostlyWaits(task)).count());
         long walks =
                 running.stream().filter(task -> task.plan().walk().isPresent()).count();
         Optional<Task> next = queued.stream()
@@ -98,9 +101,10 @@ final class CaseQueue {
 
     private boolean isDue(Task task) {
         return !isSuspended(task)
-                && (task.search() <= current
-                        || (current > 0 && mostlyWaits(task))
-                        || searches.subList(current, task.search() + 1).stream().allMatch(SearchSpec::runsInAnyOrder));
+                && (task.search() <= currentSearch
+                        || (currentSearch > 0 && mostlyWaits(task))
+                        || searches.subList(currentSearch, task.search() + 1).stream()
+                                .allMatch(SearchSpec::runsInAnyOrder));
     }
 
     private boolean mostlyWaits(Task task) {
@@ -117,7 +121,8 @@ final class CaseQueue {
 
     /** The parallelism limit. It is lowered if a program's cases keep interfering with each other, for example through a fixed path. */
     private int limit(Task task) {
-        int limit = Math.max(1, searches.get(task.search()).parallelism() / Math.max(1, dismissed * dismissed));
-        return limit == SearchSpec.DEFAULT_PARALLELISM ? limit + growth : limit;
+        int limit = Math.max(
+                1, searches.get(task.search()).parallelism() / Math.max(1, dismissedIncidents * dismissedIncidents));
+        return limit == SearchSpec.DEFAULT_PARALLELISM ? limit + extraParallelism : limit;
     }
 }

@@ -17,9 +17,9 @@ public final class CaseTally implements SearchLog {
     private final Clock clock;
     private final Instant deadline;
     private final BiConsumer<Integer, Long> listener;
-    private final Map<Integer, Long> passed = new HashMap<>();
-    private final Map<Integer, Long> excused = new HashMap<>();
-    private int current;
+    private final Map<Integer, Long> passedByScenario = new HashMap<>();
+    private final Map<Integer, Long> excusedByScenario = new HashMap<>();
+    private int currentSearch;
 
     /** @param listener receives the index and the number of counted cases of each search that has ended without a failure */
     public CaseTally(Clock clock, Instant deadline, BiConsumer<Integer, Long> listener) {
@@ -29,14 +29,14 @@ public final class CaseTally implements SearchLog {
     }
 
     public int currentSearch() {
-        return current;
+        return currentSearch;
     }
 
     @Override
     public void begin(int search) {
-        current = search;
-        passed.clear();
-        excused.clear();
+        currentSearch = search;
+        passedByScenario.clear();
+        excusedByScenario.clear();
     }
 
     @Override
@@ -59,18 +59,18 @@ public final class CaseTally implements SearchLog {
     public void casePassed(CaseResult result, CaseOutcome outcome) {
         int scenario = result.trace().plan().scenario();
         if (result.isExcused()) {
-            excused.merge(scenario, 1L, Long::sum);
+            excusedByScenario.merge(scenario, 1L, Long::sum);
         } else if (result.reached()) {
-            passed.merge(scenario, 1L, Long::sum);
+            passedByScenario.merge(scenario, 1L, Long::sum);
         }
     }
 
     @Override
     public void searchPassed() {
         listener.accept(
-                current,
-                passed.entrySet().stream()
-                        .filter(scenario -> scenario.getValue() > excused.getOrDefault(scenario.getKey(), 0L))
+                currentSearch,
+                passedByScenario.entrySet().stream()
+                        .filter(scenario -> scenario.getValue() > excusedByScenario.getOrDefault(scenario.getKey(), 0L))
                         .mapToLong(Map.Entry::getValue)
                         .sum());
     }

@@ -10,7 +10,7 @@ public interface SearchLog {
 
     void progress(int search, int finishedCases);
 
-    void confirming(int search, CaseResult first);
+    void confirming(int search, CaseResult unconfirmedFailure);
 
     /** Makes the trial show the output of this case, in place of any earlier case's output. */
     void keepOutput(CaseResult result);

@@ -44,7 +44,7 @@ public final class SearchRunner {
             SearchListener listener,
             boolean jvmsAreUsed) {
         this.searches = searches.stream()
-                .map(each -> each.with(each.strategy().withWalksUpTo(listener.walks())))
+                .map(each -> each.withStrategy(each.strategy().withWalksUpTo(listener.walks())))
                 .toList();
         this.executor = executor;
         this.log = log;
@@ -63,8 +63,9 @@ public final class SearchRunner {
                 .filter(retryable.and(
                         each -> last.filter(searches.get(each)::canRetry).isPresent()))
                 .findFirst();
-        Optional<Failure> again = search.isPresent() ? retry(search.getAsInt(), last.orElseThrow()) : Optional.empty();
-        return again.isPresent() ? again : runAll(seed);
+        Optional<Failure> repeatedFailure =
+                search.isPresent() ? retry(search.getAsInt(), last.orElseThrow()) : Optional.empty();
+        return repeatedFailure.isPresent() ? repeatedFailure : runAll(seed);
     }
 
     private Optional<Failure> retry(int search, FailedCase last) throws Exception {
@@ -201,8 +202,8 @@ public final class SearchRunner {
     }
 
     private static void throwIfNotRunnable(CaseResult result) throws NotRunnableException {
-        if (result.error().orElse(null) instanceof NotRunnableException notDefined) {
-            throw notDefined;
+        if (result.error().orElse(null) instanceof NotRunnableException notRunnable) {
+            throw notRunnable;
         }
     }
 }

@@ -16,7 +16,7 @@ public record SearchSpec(String phase, Strategy strategy, int parallelism, boole
         this(phase, strategy, DEFAULT_PARALLELISM, false, false);
     }
 
-    public SearchSpec with(Strategy other) {
+    public SearchSpec withStrategy(Strategy other) {
         return new SearchSpec(phase, other, parallelism, startsEarly, independent);
     }
 

@@ -64,15 +64,15 @@ public sealed interface Strategy {
         }
     }
 
-    /** Runs the random walks with the seeds from 1 to {@code count} and the seeds in {@code kept}, in one wave. */
-    record Walks(int count, List<Integer> kept) implements Strategy {
+    /** Runs the random walks with the seeds from 1 to {@code count} and the seeds in {@code extraSeeds}, in one wave. */
+    record Walks(int count, List<Integer> extraSeeds) implements Strategy {
         @Override
         public List<Plan> nextWave(List<List<Trace>> earlier, long seed) {
             return earlier.isEmpty() ? plans() : List.of();
         }
 
         private List<Plan> plans() {
-            return Stream.concat(IntStream.rangeClosed(1, count).boxed(), kept.stream())
+            return Stream.concat(IntStream.rangeClosed(1, count).boxed(), extraSeeds.stream())
                     .distinct()
                     .map(number -> Plan.of(new WalkPlan(number, List.of())))
                     .toList();
@@ -90,7 +90,7 @@ public sealed interface Strategy {
 
         @Override
         public Strategy withBudget(int cases) {
-            return new Walks(cases, kept);
+            return new Walks(cases, extraSeeds);
         }
 
         @Override

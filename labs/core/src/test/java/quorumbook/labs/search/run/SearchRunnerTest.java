@@ -127,7 +127,7 @@ class SearchRunnerTest {
 
     @Test
     void aLastFailureThatFitsNoIndependentSearchIsKeptForALaterList() {
-        for (SearchSpec search : List.of(WALKS, WRITES.withParallelism(1), WRITES.with(WALKS.strategy()))) {
+        for (SearchSpec search : List.of(WALKS, WRITES.withParallelism(1), WRITES.withStrategy(WALKS.strategy()))) {
             FakeCases cases = afterFailing(withBug(PASS, PASS));
             assertThat(cases.verdict(READS, search)).isEqualTo("pass");
             assertThat(cases.history).startsWith("begin 0");
