@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** A thread-safe map that compares keys by identity, and drops an entry when its key has been garbage collected. */
 final class WeakIdentityMap<K, V> {
     private final Map<Reference<?>, V> entries = new ConcurrentHashMap<>();
-    private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
+    private final ReferenceQueue<Object> collectedKeys = new ReferenceQueue<>();
 
     void put(K key, V value) {
-        for (Reference<?> gone = collected.poll(); gone != null; gone = collected.poll()) {
+        for (Reference<?> gone = collectedKeys.poll(); gone != null; gone = collectedKeys.poll()) {
             entries.remove(gone);
         }
-        entries.put(new Key(key, collected), value);
+        entries.put(new Key(key, collectedKeys), value);
     }
 
     Optional<V> get(K key) {

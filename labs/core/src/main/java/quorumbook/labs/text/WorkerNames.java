@@ -21,7 +21,7 @@ public final class WorkerNames {
             "teller {0}",
             "worker {0}");
 
-    private static final List<String> WORDS = List.of(
+    private static final List<String> SINGLE_WORD_NAMES = List.of(
             Texts.of("cache"),
             Texts.of("caller"),
             Texts.of("client"),
@@ -43,10 +43,10 @@ public final class WorkerNames {
 
     /** Returns an equal string that {@link Texts} can translate, or the name itself if it is not a known worker name. */
     public static String translatable(String name) {
-        int number = name.lastIndexOf(' ') + 1;
-        int template = TEMPLATES.indexOf(name.substring(0, number) + "{0}");
+        int numberStart = name.lastIndexOf(' ') + 1;
+        int template = TEMPLATES.indexOf(name.substring(0, numberStart) + "{0}");
         return template >= 0
-                ? Texts.of(TEMPLATES.get(template), name.substring(number))
-                : WORDS.stream().filter(name::equals).findFirst().orElse(name);
+                ? Texts.of(TEMPLATES.get(template), name.substring(numberStart))
+                : SINGLE_WORD_NAMES.stream().filter(name::equals).findFirst().orElse(name);
     }
 }
