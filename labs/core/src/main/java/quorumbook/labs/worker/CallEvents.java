@@ -50,9 +50,9 @@ public final class CallEvents {
     }
 
     /** Removes the quotes and escapes with which JShell prints a string value. Other values are returned unchanged. */
-    private static String unquoted(String shown) {
-        return shown.matches("(?s)\"(?:[^\"\\\\]++|\\\\[\"\\\\nrtbf0-7])*+\"")
-                ? shown.substring(1, shown.length() - 1).translateEscapes()
-                : shown;
+    private static String unquoted(String printedValue) {
+        return printedValue.matches("(?s)\"(?:[^\"\\\\]++|\\\\[\"\\\\nrtbf0-7])*+\"")
+                ? printedValue.substring(1, printedValue.length() - 1).translateEscapes()
+                : printedValue;
     }
 }

@@ -26,21 +26,21 @@ public final class Race {
         for (WorkerDriver racer : racers) {
             racer.awaitPrepared();
         }
-        Map<WorkerDriver, Integer> reads = new ConcurrentHashMap<>();
+        Map<WorkerDriver, Integer> readCounts = new ConcurrentHashMap<>();
         Set<WorkerDriver> started = ConcurrentHashMap.newKeySet();
-        AtomicBoolean over = new AtomicBoolean();
+        AtomicBoolean lockstepEnded = new AtomicBoolean();
         try {
             for (WorkerDriver racer : racers) {
                 racer.proxy().beforeReply(RequestKind.READ, path, () -> {
-                    int own = reads.merge(racer, 1, Integer::sum);
+                    int ownReadCount = readCounts.merge(racer, 1, Integer::sum);
                     if (!Eventually.holds(
                             TIMEOUT,
-                            () -> over.get()
+                            () -> lockstepEnded.get()
                                     || racers.stream()
-                                            .allMatch(other -> reads.getOrDefault(other, 0) >= own
+                                            .allMatch(other -> readCounts.getOrDefault(other, 0) >= ownReadCount
                                                     || (started.contains(other)
                                                             && other.end().isPresent())))) {
-                        over.set(true);
+                        lockstepEnded.set(true);
                     }
                 });
                 racer.start(call.apply(racers.indexOf(racer)));
@@ -50,7 +50,7 @@ public final class Race {
                 racer.awaitReturn();
             }
         } finally {
-            over.set(true);
+            lockstepEnded.set(true);
         }
     }
 }

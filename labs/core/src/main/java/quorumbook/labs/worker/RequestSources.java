@@ -23,27 +23,27 @@ final class RequestSources {
     private record Key(String operation, String path, int xid) {}
 
     static List<Event> addTo(
-            List<Event> events, Map<Event, Integer> xids, String worker, List<ProgramLog.Request> queued) {
-        Map<Key, List<ProgramLog.Request>> queuedByKey = queued.stream()
+            List<Event> events, Map<Event, Integer> xids, String worker, List<ProgramLog.Request> loggedRequests) {
+        Map<Key, List<ProgramLog.Request>> loggedByKey = loggedRequests.stream()
                 .collect(Collectors.groupingBy(request -> new Key(
                         ClientRequest.zooKeeperOperation(request.type()).orElse(""), request.path(), request.xid())));
-        List<Event> located = new ArrayList<>(events);
-        indicesOfRequests(events, xids, worker).forEach((key, seen) -> {
-            List<ProgramLog.Request> sent = queuedByKey.getOrDefault(key, List.of());
-            int dropped = sent.size() - seen.size();
+        List<Event> eventsWithSources = new ArrayList<>(events);
+        indicesOfRequests(events, xids, worker).forEach((key, eventIndices) -> {
+            List<ProgramLog.Request> sent = loggedByKey.getOrDefault(key, List.of());
+            int dropped = sent.size() - eventIndices.size();
             boolean inOrder = sent.stream().noneMatch(ProgramLog.Request::overlaps);
-            for (int nth = 0; dropped >= 0 && nth < seen.size(); nth++) {
-                int index = seen.get(nth);
+            for (int nth = 0; dropped >= 0 && nth < eventIndices.size(); nth++) {
+                int index = eventIndices.get(nth);
                 List<ProgramLog.Request> candidates = inOrder ? sent.subList(nth, nth + dropped + 1) : sent;
-                located.set(
+                eventsWithSources.set(
                         index,
                         ((Event.Requested) events.get(index))
                                 .sentFrom(
-                                        common(candidates, ProgramLog.Request::source),
-                                        common(candidates, each -> Optional.of(each.caller()))));
+                                        commonValue(candidates, ProgramLog.Request::source),
+                                        commonValue(candidates, each -> Optional.of(each.caller()))));
             }
         });
-        return located;
+        return eventsWithSources;
     }
 
     private static Map<Key, List<Integer>> indicesOfRequests(
@@ -62,9 +62,9 @@ final class RequestSources {
         return indices;
     }
 
-    private static <T> Optional<T> common(
-            List<ProgramLog.Request> candidates, Function<ProgramLog.Request, Optional<T>> fact) {
-        Optional<T> first = fact.apply(candidates.get(0));
-        return candidates.stream().map(fact).allMatch(first::equals) ? first : Optional.empty();
+    private static <T> Optional<T> commonValue(
+            List<ProgramLog.Request> candidates, Function<ProgramLog.Request, Optional<T>> property) {
+        Optional<T> first = property.apply(candidates.get(0));
+        return candidates.stream().map(property).allMatch(first::equals) ? first : Optional.empty();
     }
 }

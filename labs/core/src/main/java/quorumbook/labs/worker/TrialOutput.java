@@ -27,11 +27,11 @@ public final class TrialOutput {
     private final Map<Event, Integer> requestIds = new ConcurrentHashMap<>();
 
     // Guarded by this.
-    private final Map<String, Instant> killed = new HashMap<>();
+    private final Map<String, Instant> killTimes = new HashMap<>();
     private final List<Event.Diagnostic> events = new ArrayList<>();
     private final Map<String, List<ProgramLog.Request>> requests = new HashMap<>();
     private final Map<String, Deque<Event.CallStarted>> callsByMethod = new HashMap<>();
-    private List<Event.Diagnostic> ofCase = List.of();
+    private List<Event.Diagnostic> caseOutput = List.of();
 
     public TrialOutput(Clock clock) {
         this.clock = clock;
@@ -49,12 +49,12 @@ public final class TrialOutput {
 
     /** Ends the worker's log at this time, since an exception that a program throws while it is being killed is not its mistake. */
     synchronized void killed(String worker) {
-        killed.putIfAbsent(worker, clock.instant());
+        killTimes.putIfAbsent(worker, clock.instant());
     }
 
     synchronized void add(String worker, ProgramLog log) {
         // Remove the entry, because a later worker may have the same name.
-        Instant end = Objects.requireNonNullElseGet(killed.remove(worker), clock::instant);
+        Instant end = Objects.requireNonNullElseGet(killTimes.remove(worker), clock::instant);
         List<Event.ClientCalled> calls = log.activity().calls().stream()
                 .map(each -> new Event.ClientCalled(each.getKey(), worker, each.getValue()))
                 .toList();
@@ -89,7 +89,7 @@ public final class TrialOutput {
 
     /** Stores a case's output in place of the previous case's output, because the workers of all cases have the same names. */
     public synchronized void replaceCase(List<Event.Diagnostic> output) {
-        ofCase = output;
+        caseOutput = output;
     }
 
     /** Adds a failing case's output when partial points are computed. Those cases ran in sequence, so timestamps distinguish them. */
@@ -99,17 +99,17 @@ public final class TrialOutput {
 
     public synchronized List<Event.Diagnostic> events() {
         Stream<Event.CallStarted> calls = callsByMethod.values().stream().flatMap(Deque::stream);
-        return Stream.concat(calls, Stream.concat(events.stream(), ofCase.stream()))
+        return Stream.concat(calls, Stream.concat(events.stream(), caseOutput.stream()))
                 .sorted(Comparator.comparing(Event::at))
                 .toList();
     }
 
     /** Returns the same events, with the source line that sent each request added where it is known. */
     public synchronized List<Event> withSources(List<Event> history) {
-        List<Event> located = history;
+        List<Event> eventsWithSources = history;
         for (Map.Entry<String, List<ProgramLog.Request>> worker : requests.entrySet()) {
-            located = RequestSources.addTo(located, requestIds, worker.getKey(), worker.getValue());
+            eventsWithSources = RequestSources.addTo(eventsWithSources, requestIds, worker.getKey(), worker.getValue());
         }
-        return located;
+        return eventsWithSources;
     }
 }

@@ -30,7 +30,7 @@ public final class WorkerDriver implements AutoCloseable {
     private volatile boolean closing;
     private volatile long requestsBeforeCall;
 
-    private Optional<Reach> direct = Optional.empty();
+    private Optional<Reach> directAddresses = Optional.empty();
     private volatile Invocation call = Invocation.NOTHING;
     private volatile UnaryOperator<String> describeResult = UnaryOperator.identity();
 
@@ -68,7 +68,7 @@ public final class WorkerDriver implements AutoCloseable {
     }
 
     public void connectTo(Reach addresses) {
-        direct = Optional.of(addresses);
+        directAddresses = Optional.of(addresses);
     }
 
     public void describeResults(UnaryOperator<String> description) {
@@ -93,11 +93,11 @@ public final class WorkerDriver implements AutoCloseable {
         callCount.incrementAndGet();
         call = next;
         context.output().callStarted(name, next);
-        requestsBeforeCall = direct.isEmpty() ? requestCount() : 0;
+        requestsBeforeCall = directAddresses.isEmpty() ? requestCount() : 0;
         if (program.isPresent()) {
             program.get().call(next.java());
         } else {
-            Reach reach = direct.orElseGet(
+            Reach reach = directAddresses.orElseGet(
                     () -> new Reach(proxy.links().connectString(), proxy.links().bootstrapServers()));
             program = Optional.of(backend.programs().start(name, reach, next.java(), this::receive));
             // An injected fault may have killed the worker before start() returned.
@@ -240,6 +240,6 @@ public final class WorkerDriver implements AutoCloseable {
         }
         program.ifPresent(Program::close);
         program = Optional.empty();
-        proxy.opened().ifPresent(backend::release);
+        proxy.linksIfOpen().ifPresent(backend::release);
     }
 }

@@ -52,7 +52,7 @@ public final class WorkerExpectations {
     public void awaitEqual(String subject, Callable<?> expected, Callable<?> actual, Duration timeout)
             throws InterruptedException {
         Patience patience = context.bench().patience();
-        Map.Entry<String, String> seen = valueOf(context.poll(
+        Map.Entry<String, String> observation = valueOf(context.poll(
                 patience,
                 timeout,
                 () -> Map.entry(expected.call().toString(), actual.call().toString()),
@@ -61,17 +61,17 @@ public final class WorkerExpectations {
         if (worker.failure().isPresent()) {
             worker.awaitReturn();
         }
-        compare(subject, seen.getKey(), seen.getValue(), Optional.of(patience));
+        compare(subject, observation.getKey(), observation.getValue(), Optional.of(patience));
     }
 
-    private static <T> T valueOf(Eventually.Sight<T> seen) {
-        if (seen.failure().isPresent()) {
-            Exception cause = seen.failure().get();
+    private static <T> T valueOf(Eventually.Sight<T> observation) {
+        if (observation.failure().isPresent()) {
+            Exception cause = observation.failure().get();
             throw cause instanceof RuntimeException unchecked
                     ? unchecked
                     : new ClusterException(Texts.of("The lab could not read the cluster: {0}", cause), cause);
         }
-        return seen.value();
+        return observation.value();
     }
 
     public void expectBlocked() throws InterruptedException {

@@ -22,23 +22,24 @@ import quorumbook.labs.text.Texts;
 public final class WorkerProxy {
     private final ScenarioContext context;
     private final String name;
-    private final Optional<Interceptor> traffic;
+    private final Optional<Interceptor> interceptor;
     private final WatchTracker watches;
     private volatile boolean lostASession;
     // Guarded by this.
     private Optional<ClientLinks> links = Optional.empty();
 
-    WorkerProxy(ScenarioContext context, String name, Optional<Interceptor> traffic) {
+    WorkerProxy(ScenarioContext context, String name, Optional<Interceptor> interceptor) {
         this.context = context;
         this.name = name;
-        this.traffic = traffic;
-        this.watches = new WatchTracker(traffic);
+        this.interceptor = interceptor;
+        this.watches = new WatchTracker(interceptor);
     }
 
     public synchronized ClientLinks links() {
         if (links.isEmpty()) {
             links = Optional.of(ClientLinks.to(
-                    context.bench().cluster(), node -> node.kind() == NodeId.Kind.ZK ? Optional.of(watches) : traffic));
+                    context.bench().cluster(),
+                    node -> node.kind() == NodeId.Kind.ZK ? Optional.of(watches) : interceptor));
         }
         return links.get();
     }
@@ -80,8 +81,8 @@ public final class WorkerProxy {
     public void cutOff(LabAction action) throws Exception {
         context.describe("{0} is cut off from ZooKeeper", name);
         context.during(new Fault.ClientsCut(link()), () -> {
-            long refused = link().refusals();
-            context.bench().patience().holds(Timeouts.REACTION, () -> link().refusals() > refused);
+            long refusalsBefore = link().refusals();
+            context.bench().patience().holds(Timeouts.REACTION, () -> link().refusals() > refusalsBefore);
             action.run();
         });
         context.describe("{0} can reach ZooKeeper again", name);
@@ -125,7 +126,7 @@ public final class WorkerProxy {
         return lostASession;
     }
 
-    public synchronized Optional<ClientLinks> opened() {
+    public synchronized Optional<ClientLinks> linksIfOpen() {
         return links;
     }
 }

@@ -17,9 +17,9 @@ public final class WorkerReports {
     public static final int MAX_RECORDED = 2_000;
 
     private final ScenarioContext context;
-    private final Map<String, String> last = new ConcurrentHashMap<>();
-    private final Map<String, String> overlapped = new ConcurrentHashMap<>();
-    private final Map<String, Integer> changes = new ConcurrentHashMap<>();
+    private final Map<String, String> lastValues = new ConcurrentHashMap<>();
+    private final Map<String, String> overlappedValues = new ConcurrentHashMap<>();
+    private final Map<String, Integer> changeCounts = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
     private volatile Consumer<Report> listener = this::record;
     private volatile Predicate<Report> holdAt = report -> false;
@@ -73,33 +73,34 @@ public final class WorkerReports {
     }
 
     private void record(Report report) {
-        if (!last.getOrDefault(report.what(), report.value()).equals(report.value())) {
-            changes.merge(report.what(), 1, Integer::sum);
+        if (!lastValues.getOrDefault(report.what(), report.value()).equals(report.value())) {
+            changeCounts.merge(report.what(), 1, Integer::sum);
         }
         if (count.incrementAndGet() <= MAX_RECORDED) {
             context.record(at -> new Event.Reported(at, report.client(), report.what(), report.value()));
-            overlapped.compute(report.what(), (what, earlier) -> report.overlaps() > 0 ? last.get(what) : null);
-            last.put(report.what(), report.value());
+            overlappedValues.compute(
+                    report.what(), (what, earlier) -> report.overlaps() > 0 ? lastValues.get(what) : null);
+            lastValues.put(report.what(), report.value());
         } else {
-            last.replace(report.what(), report.value());
+            lastValues.replace(report.what(), report.value());
         }
     }
 
     public Optional<String> last(String what) {
-        return Optional.ofNullable(last.get(what));
+        return Optional.ofNullable(lastValues.get(what));
     }
 
     /** The second-to-last value of this kind, if the last {@code report} call began while another thread's call had not returned. */
     public Optional<String> overlappedByLast(String what) {
-        return Optional.ofNullable(overlapped.get(what));
+        return Optional.ofNullable(overlappedValues.get(what));
     }
 
     /** How many reports had a different value than the report before. */
     public int changes(String what) {
-        return changes.getOrDefault(what, 0);
+        return changeCounts.getOrDefault(what, 0);
     }
 
     boolean isEmpty() {
-        return last.isEmpty();
+        return lastValues.isEmpty();
     }
 }

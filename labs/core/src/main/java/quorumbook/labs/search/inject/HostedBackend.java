@@ -46,9 +46,9 @@ record HostedBackend(CaseContext context, CaseSetting setting, CaseTraffic traff
 
     @Override
     public void beforeClose(WorkerProxy proxy, Runnable kill) {
-        proxy.opened().ifPresent(ClientLinks::disconnect);
+        proxy.linksIfOpen().ifPresent(ClientLinks::disconnect);
         kill.run();
-        proxy.opened().ifPresent(ClientLinks::closeSessions);
+        proxy.linksIfOpen().ifPresent(ClientLinks::closeSessions);
     }
 
     /** Keeps the ports open: a stopped worker's clients may keep connecting, and must not reach a later case's proxy on that port. */
