@@ -10,7 +10,7 @@ import quorumbook.labs.io.DaemonThreads;
 public final class Background implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(15);
 
-    private final AtomicInteger done = new AtomicInteger();
+    private final AtomicInteger completedSteps = new AtomicInteger();
     private final Thread thread;
     private volatile boolean stopping;
     private volatile Optional<Exception> failure = Optional.empty();
@@ -36,8 +36,8 @@ public final class Background implements AutoCloseable {
     private void run(Step step) {
         try {
             while (!stopping) {
-                step.take(done.get());
-                done.incrementAndGet();
+                step.take(completedSteps.get());
+                completedSteps.incrementAndGet();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -48,13 +48,14 @@ public final class Background implements AutoCloseable {
 
     /** The number of steps that have completed. */
     public int done() {
-        return done.get();
+        return completedSteps.get();
     }
 
     /** Waits until {@code steps} further steps have completed. Returns false if the timeout passes or the thread ends first. */
     public boolean awaitMore(int steps, Duration timeout) throws InterruptedException {
-        int wanted = done.get() + steps;
-        return Eventually.holds(timeout, () -> done.get() >= wanted || !thread.isAlive()) && done.get() >= wanted;
+        int wanted = completedSteps.get() + steps;
+        return Eventually.holds(timeout, () -> completedSteps.get() >= wanted || !thread.isAlive())
+                && completedSteps.get() >= wanted;
     }
 
     /**
@@ -73,7 +74,7 @@ public final class Background implements AutoCloseable {
         }
         if (failure.isPresent()) {
             throw new IllegalStateException(
-                    thread.getName() + " stopped after " + done + " steps: " + failure.get(), failure.get());
+                    thread.getName() + " stopped after " + completedSteps + " steps: " + failure.get(), failure.get());
         }
     }
 }

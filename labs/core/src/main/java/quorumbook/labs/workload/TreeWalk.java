@@ -49,8 +49,8 @@ public final class TreeWalk {
 
     /** Reads a subtree with one request for each znode. Returns false if it exceeds the size limit. */
     private boolean readSubtree(String path) throws KeeperException, InterruptedException {
-        List<OpResult> seen = client.multi(List.of(Op.getData(path), Op.getChildren(path)));
-        for (OpResult each : seen) {
+        List<OpResult> results = client.multi(List.of(Op.getData(path), Op.getChildren(path)));
+        for (OpResult each : results) {
             if (each instanceof OpResult.ErrorResult refused) {
                 KeeperException.Code why = KeeperException.Code.get(refused.getErr());
                 if (why == KeeperException.Code.NONODE) {
@@ -60,12 +60,12 @@ public final class TreeWalk {
                 throw KeeperException.create(why, path);
             }
         }
-        OpResult.GetDataResult result = (OpResult.GetDataResult) seen.get(0);
+        OpResult.GetDataResult result = (OpResult.GetDataResult) results.get(0);
         if (!sizeLimit.holds(path.length() + result.getStat().getDataLength())) {
             return false;
         }
         znodes.add(znode(path, result.getData(), result.getStat()));
-        List<String> children = ((OpResult.GetChildrenResult) seen.get(1)).getChildren();
+        List<String> children = ((OpResult.GetChildrenResult) results.get(1)).getChildren();
         for (String child : children.stream().sorted().toList()) {
             if (!readSubtree((path.equals("/") ? "" : path) + "/" + child)) {
                 return false;

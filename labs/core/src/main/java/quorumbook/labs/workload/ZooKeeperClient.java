@@ -34,18 +34,18 @@ public final class ZooKeeperClient implements AutoCloseable {
      * Opens a session, and waits until it is connected.
      *
      * @param name the client's name in the history
-     * @param session the session timeout
+     * @param sessionTimeout the session timeout
      * @throws ClusterException if no server accepts the client within the session timeout
      */
-    public static ZooKeeperClient open(String name, String connectString, Duration session, Recorder recorder)
+    public static ZooKeeperClient open(String name, String connectString, Duration sessionTimeout, Recorder recorder)
             throws InterruptedException {
         try {
-            ZooKeeper client = new ZooKeeper(connectString, (int) session.toMillis(), event -> {});
-            if (!Eventually.holds(session, () -> client.getState().isConnected())) {
+            ZooKeeper client = new ZooKeeper(connectString, (int) sessionTimeout.toMillis(), event -> {});
+            if (!Eventually.holds(sessionTimeout, () -> client.getState().isConnected())) {
                 client.close((int) Duration.ofSeconds(1).toMillis());
                 throw new ClusterException(Texts.of(
                         "No ZooKeeper server of {0} served within {1} s. Look at /cluster: is a majority running?",
-                        connectString, session.toSeconds()));
+                        connectString, sessionTimeout.toSeconds()));
             }
             return new ZooKeeperClient(name, client, recorder);
         } catch (IOException e) {
