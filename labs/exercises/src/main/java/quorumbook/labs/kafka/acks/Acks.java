@@ -26,10 +26,10 @@ import quorumbook.labs.probe.ReplicaProbe;
  * killed. Reference producers show what each acks setting loses under this fault, and the learner's program must lose nothing.
  */
 public final class Acks extends Exercise {
-    static final List<String> SETTINGS = List.of("0", "1", "all");
+    static final List<String> ACKS_SETTINGS = List.of("0", "1", "all");
 
     /** The topic of the lesson's experiment, in which the learner loses a record on purpose. */
-    private static final String EXPERIMENT = "risky";
+    private static final String EXPERIMENT_TOPIC = "risky";
 
     static final Claim TOPIC = Claim.of(
                     "topic-keeps-three-copies",
@@ -62,7 +62,7 @@ public final class Acks extends Exercise {
                 .on(KRaft.combined(3), Capability.PAUSE, Capability.KILL)
                 .given(draw -> draw.word("topic", "payments-")
                         .put("many", Integer.toString(AcksScript.RECORDS_WITHOUT_FAULTS)))
-                .asks(SETTINGS.stream().map(Acks::question).toArray(Question<?>[]::new))
+                .asks(ACKS_SETTINGS.stream().map(Acks::question).toArray(Question<?>[]::new))
                 .program(3, TOPIC, ACKNOWLEDGED, NONE_LOST, PREDICTED)
                 .onFailure(
                         "send sends every record, and returns when the outcome of each is known",
@@ -70,7 +70,7 @@ public final class Acks extends Exercise {
                 .onFailure(
                         "send reports every record that was acknowledged, also when the leader dies",
                         "send did not report some records that were acknowledged.")
-                .onFailure(Round.LOSS, "{3} of the records that send reported as acknowledged were lost.")
+                .onFailure(Round.LOSS_MESSAGE, "{3} of the records that send reported as acknowledged were lost.")
                 .script(trial -> new AcksScript(trial).run()));
     }
 
@@ -86,7 +86,7 @@ public final class Acks extends Exercise {
     @Override
     public Optional<String> measuredResult(History history, String question) {
         List<Round> rounds = Round.all(Evidence.of(history).lastTrial());
-        return SETTINGS.stream()
+        return ACKS_SETTINGS.stream()
                 .filter(acks -> !rounds.isEmpty() && question(acks).id().equals(question))
                 .map(acks -> AcksChecks.result(rounds, acks))
                 .findFirst();
@@ -100,7 +100,7 @@ public final class Acks extends Exercise {
 
     @Override
     public boolean isAtRest(Bench bench) throws IOException {
-        return lacksQuorum(bench) || new PartitionProbe(bench, EXPERIMENT).isSettled();
+        return lacksQuorum(bench) || new PartitionProbe(bench, EXPERIMENT_TOPIC).isSettled();
     }
 
     /**
@@ -132,7 +132,7 @@ public final class Acks extends Exercise {
     /** Compares the predictions with the usual losses. Used when the learner's program does not work, so no leader was killed. */
     private static Verdict usualLosses(Evidence evidence) {
         return Verdicts.firstFailureOf(
-                SETTINGS,
+                ACKS_SETTINGS,
                 acks -> question(acks)
                         .answer(evidence)
                         .compare(

@@ -26,10 +26,12 @@ final class AcksChecks {
         }
         String actual = Message.of(
                 "partitions: {0}, replicas: {1}, min.insync.replicas={2}",
-                topic.partitions().size(), topic.partitions().get(0).replicas(), trial.get(AcksScript.MINIMUM));
+                topic.partitions().size(),
+                topic.partitions().get(0).replicas(),
+                trial.get(AcksScript.MIN_IN_SYNC_REPLICAS));
         boolean right = topic.partitions().size() == 1
                 && topic.partitions().get(0).replicas() == 3
-                && trial.get(AcksScript.MINIMUM).equals("2");
+                && trial.get(AcksScript.MIN_IN_SYNC_REPLICAS).equals("2");
         return right
                 ? pass("{0}", actual)
                 : failure.see("kafka-topics --describe --topic {0}", topic.topic())
@@ -62,16 +64,16 @@ final class AcksChecks {
         }
         long effective = rounds.stream().filter(Round::wasEffective).count();
         require(
-                effective >= Round.NEEDED,
+                effective >= Round.EFFECTIVE_ROUNDS_NEEDED,
                 "only {0} of the {1} rounds that are needed showed anything: in the others the machine was too busy, even acks=1 lost nothing, or send had not returned long after them",
                 effective,
-                Round.NEEDED);
+                Round.EFFECTIVE_ROUNDS_NEEDED);
         return pass("no reported record was lost in {0} rounds that lost records with acks=1", effective);
     }
 
     static Verdict predictions(Evidence trial) {
         List<Round> rounds = Round.all(trial);
-        for (String acks : Acks.SETTINGS) {
+        for (String acks : Acks.ACKS_SETTINGS) {
             for (Round round : rounds) {
                 if (round.within().satisfies(new NoAcknowledgedRecordLost(round.referenceTopic(acks), 1))
                         instanceof Verdict.Unknown undecided) {
@@ -85,7 +87,7 @@ final class AcksChecks {
                     acks);
         }
         return firstFailureOf(
-                Acks.SETTINGS,
+                Acks.ACKS_SETTINGS,
                 acks -> Acks.question(acks).answer(trial).compare(lost(rounds, acks) > 0, "{0}", result(rounds, acks)));
     }
 

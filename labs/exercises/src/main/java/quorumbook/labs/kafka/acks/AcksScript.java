@@ -32,14 +32,14 @@ import quorumbook.labs.program.Program;
 final class AcksScript {
     static final int RECORDS_WITHOUT_FAULTS = 1000;
 
-    static final Note<String> MINIMUM = Note.text("min.insync.replicas");
+    static final Note<String> MIN_IN_SYNC_REPLICAS = Note.text("min.insync.replicas");
     static final Note<Long> REPORTED_WITHOUT_FAULTS = Note.number("acknowledged in peace");
     static final Note<String> END_WITHOUT_FAULTS = Note.text("end in peace");
 
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration PROPAGATION = Duration.ofSeconds(2);
+    private static final Duration CONFIG_PROPAGATION_TIMEOUT = Duration.ofSeconds(2);
     private static final int RECORDS_PER_ROUND = 300;
 
     /** Twice the producers' delivery timeout: with a small buffer, some records are only queued after earlier records have expired. */
@@ -65,9 +65,9 @@ final class AcksScript {
         Event.TopicSeen seen = TopicProbe.current(bench, topic);
         bench.note(seen);
         if (!seen.partitions().isEmpty()) {
-            Eventually.look(PROPAGATION, () -> TopicProbe.minimum(bench.admin(), topic), "2"::equals)
+            Eventually.look(CONFIG_PROPAGATION_TIMEOUT, () -> TopicProbe.minimum(bench.admin(), topic), "2"::equals)
                     .last()
-                    .ifPresent(minimum -> trial.note(MINIMUM, minimum));
+                    .ifPresent(minimum -> trial.note(MIN_IN_SYNC_REPLICAS, minimum));
         }
         trial.continueIf(trial.holds(Acks.TOPIC));
         runProgram(seen);
@@ -96,49 +96,52 @@ final class AcksScript {
 
     private void runProgram(Event.TopicSeen seen) throws Exception {
         awaitInSync(List.of(topic));
-        Map<TopicPartition, Long> begins = TopicProbe.ends(bench.admin(), seen);
+        Map<TopicPartition, Long> startOffsets = TopicProbe.ends(bench.admin(), seen);
         trial.continueIf(sendsWithoutFaults());
-        int effective = 0;
-        for (int number = 1; effective < Round.NEEDED && number - effective <= Round.MAX_INEFFECTIVE + 1; number++) {
+        int effectiveRounds = 0;
+        for (int number = 1;
+                effectiveRounds < Round.EFFECTIVE_ROUNDS_NEEDED
+                        && number - effectiveRounds <= Round.MAX_INEFFECTIVE + 1;
+                number++) {
             trial.phase(Message.of("round {0}, the leader dies", number));
             bench.phase(Message.of("round {0} begins", number));
             trial.note(Round.NUMBER, (long) number);
-            killLeader(number, effective == 0);
+            killLeader(number, effectiveRounds == 0);
             // Drop the records' keys, which no check needs, to keep the history small.
-            List<Event.LogEntry> entries =
-                    TopicProbe.logFrom(begins, trial.cluster().bootstrapServers(), TopicProbe.ends(bench.admin(), seen))
-                            .stream()
-                            .map(entry -> new Event.LogEntry(
-                                    entry.partition(), entry.offset(), Optional.empty(), entry.value()))
-                            .toList();
+            List<Event.LogEntry> entries = TopicProbe.logFrom(
+                            startOffsets, trial.cluster().bootstrapServers(), TopicProbe.ends(bench.admin(), seen))
+                    .stream()
+                    .map(entry ->
+                            new Event.LogEntry(entry.partition(), entry.offset(), Optional.empty(), entry.value()))
+                    .toList();
             trial.record(at -> new Event.LogSeen(at, topic, entries));
             Round round = Round.all(Evidence.of(bench.history()).lastTrial()).get(number - 1);
             if (!(round.verdict() instanceof Verdict.Pass)) {
                 return;
             }
-            effective += round.wasEffective() ? 1 : 0;
+            effectiveRounds += round.wasEffective() ? 1 : 0;
         }
     }
 
     /** A program that ends with records unreported is run again, because a 3-second machine freeze makes correct programs lose some. */
     private boolean sendsWithoutFaults() throws NotRunnableException, InterruptedException {
         trial.phase("your program sends without faults");
-        for (String letter : List.of("a", "d")) {
-            Sender sender = new Sender(trial, "sender 1", trial.number() + letter + "-", RECORDS_WITHOUT_FAULTS);
+        for (String valueTag : List.of("a", "d")) {
+            Sender sender = new Sender(trial, "sender 1", trial.number() + valueTag + "-", RECORDS_WITHOUT_FAULTS);
             Patience patience = bench.patience();
             sender.send();
             boolean ended = sender.awaitEnd(patience, TIMEOUT);
-            boolean all = sender.acknowledged() == RECORDS_WITHOUT_FAULTS;
+            boolean allAcknowledged = sender.acknowledged() == RECORDS_WITHOUT_FAULTS;
             trial.note(
                     END_WITHOUT_FAULTS,
                     sender.worker().end().map(Program.End::inBrief).orElse(Message.of("has not ended in time")));
             trial.note(
                     REPORTED_WITHOUT_FAULTS,
                     (long) sender.acknowledged(),
-                    all ? Optional.empty() : Optional.of(patience.waited()));
+                    allAcknowledged ? Optional.empty() : Optional.of(patience.waited()));
             sender.worker().close();
-            if (all || !ended) {
-                return all;
+            if (allAcknowledged || !ended) {
+                return allAcknowledged;
             }
         }
         return false;
@@ -188,7 +191,7 @@ final class AcksScript {
             });
             bench.phase(Message.of("round {0}: {1} was killed; a follower takes over", round, NodeId.kafka(leader)));
             if (!survivor.awaitEnd(bench.patience(), LAST_REPORTS_TIMEOUT)) {
-                trial.note(Round.SILENT, Message.of("for {0} s", LAST_REPORTS_TIMEOUT.toSeconds()));
+                trial.note(Round.STILL_RUNNING_AFTER_KILL, Message.of("for {0} s", LAST_REPORTS_TIMEOUT.toSeconds()));
             }
             trial.closeWorkers();
             replicas.await(
@@ -197,17 +200,18 @@ final class AcksScript {
                     Message.of("round {0}: {1} restarts and copies the new leader's log", round, NodeId.kafka(leader)));
             // A leader with too few replicas in sync hides its newest records (KIP-966).
             awaitInSync(topics);
-            references.noteLogs();
+            references.recordTopicContents();
         }
     }
 
     /** Creates a sender with random values. Otherwise a program could write them before the fault, and report them during it. */
-    private Sender sender(String name, String letter, int round) {
+    private Sender sender(String name, String valueTag, int round) {
         return new Sender(
                 trial,
                 name,
                 "%d%s%d-%04x-"
-                        .formatted(trial.number(), letter, round, trial.random().nextInt(0x10000)),
+                        .formatted(
+                                trial.number(), valueTag, round, trial.random().nextInt(0x10000)),
                 RECORDS_PER_ROUND);
     }
 

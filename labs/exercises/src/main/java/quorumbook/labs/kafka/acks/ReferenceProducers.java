@@ -39,7 +39,7 @@ final class ReferenceProducers implements AutoCloseable {
     private final Bench bench;
     private final String trial;
     private final int round;
-    private final Map<String, KafkaSender> byAcks = new LinkedHashMap<>();
+    private final Map<String, KafkaSender> sendersByAcks = new LinkedHashMap<>();
 
     ReferenceProducers(Bench bench, String trial, int round) {
         this.bench = bench;
@@ -53,7 +53,7 @@ final class ReferenceProducers implements AutoCloseable {
     }
 
     List<String> topics() {
-        return Acks.SETTINGS.stream().map(this::topic).toList();
+        return Acks.ACKS_SETTINGS.stream().map(this::topic).toList();
     }
 
     private String topic(String acks) {
@@ -82,9 +82,9 @@ final class ReferenceProducers implements AutoCloseable {
      */
     void open() throws InterruptedException {
         String brokers = bench.cluster().bootstrapServers();
-        for (String acks : Acks.SETTINGS) {
+        for (String acks : Acks.ACKS_SETTINGS) {
             KafkaSender sender = KafkaSender.open("acks=" + acks, brokers, acks, SHORT_TIMEOUTS, bench.journal());
-            byAcks.put(acks, sender);
+            sendersByAcks.put(acks, sender);
             AtomicInteger attempt = new AtomicInteger();
             // On a busy machine, the first send may exceed the producer's timeout, so it is retried.
             if (!Eventually.holds(
@@ -104,7 +104,7 @@ final class ReferenceProducers implements AutoCloseable {
      * then waits, because the leader may answer these fetches slightly later than it acknowledges the record.
      */
     void answerLastFetches() throws InterruptedException {
-        KafkaSender sender = Objects.requireNonNull(byAcks.get("1"));
+        KafkaSender sender = Objects.requireNonNull(sendersByAcks.get("1"));
         Future<?> unused = sender.send(topic("1"), "k", "last fetch");
         sender.flush();
         Eventually.pause(FETCH_WAIT, "the leader answers the last fetches");
@@ -114,15 +114,15 @@ final class ReferenceProducers implements AutoCloseable {
     void send() {
         for (int number = 1; number < RECORDS; number++) {
             String value = Integer.toString(number);
-            byAcks.forEach((acks, sender) -> {
+            sendersByAcks.forEach((acks, sender) -> {
                 Future<?> unused = sender.send(topic(acks), "k", value);
             });
         }
-        byAcks.values().forEach(KafkaSender::flush);
+        sendersByAcks.values().forEach(KafkaSender::flush);
     }
 
     /** Records the current content of the producers' topics in the history. */
-    void noteLogs() throws ExecutionException, InterruptedException {
+    void recordTopicContents() throws ExecutionException, InterruptedException {
         for (String topic : topics()) {
             Event.LogSeen log = TopicProbe.log(bench, topic);
             bench.journal().note(at -> new Event.LogSeen(at, topic, log.entries()));
@@ -131,6 +131,6 @@ final class ReferenceProducers implements AutoCloseable {
 
     @Override
     public void close() {
-        byAcks.values().forEach(KafkaSender::close);
+        sendersByAcks.values().forEach(KafkaSender::close);
     }
 }

@@ -26,24 +26,24 @@ import quorumbook.labs.kit.Trial;
  */
 record Round(int number, Evidence until, Evidence within) {
     /** Two {@linkplain #wasEffective effective} rounds: one with a small producer buffer, and one that kills the new leader. */
-    static final int NEEDED = 2;
+    static final int EFFECTIVE_ROUNDS_NEEDED = 2;
 
     /** How many {@linkplain #wasEffective ineffective} rounds are tolerated before the trial gives up. */
     static final int MAX_INEFFECTIVE = 2;
 
-    static final String LOSS =
+    static final String LOSS_MESSAGE =
             "In round {0}, the check paused both followers. Your program reported {1} of its records as acknowledged. {2} The new leader lacks {3} of the reported records";
 
     static final Note<Long> NUMBER = Note.number("round");
-    static final Note<String> SILENT = Note.text("silent after the leader's death");
+    static final Note<String> STILL_RUNNING_AFTER_KILL = Note.text("silent after the leader's death");
 
     /** Records how much CPU time was available to the program while the followers were paused. */
     static final Note<String> SENDING = Note.text("sending under the fault");
 
     static final Note<SendOutcomes> SEND_OUTCOMES = new Note<>("fates", SendOutcomes::parse, SendOutcomes::toString);
 
-    /** The outcomes that a worker's producers had delivered when {@code send} ended. {@code told} counts the records with an outcome. */
-    record SendOutcomes(String sender, int records, int told, int acknowledged) {
+    /** The outcomes that a worker's producers had delivered when {@code send} ended. {@code completed} counts the records with an outcome. */
+    record SendOutcomes(String sender, int records, int completed, int acknowledged) {
         private static final Pattern STORED = Pattern.compile("(.+): (\\d+) records, (\\d+) told, (\\d+) acknowledged");
 
         private static SendOutcomes parse(String text) {
@@ -57,17 +57,17 @@ record Round(int number, Evidence until, Evidence within) {
 
         @Override
         public String toString() {
-            return Message.of("{0}: {1} records, {2} told, {3} acknowledged", sender, records, told, acknowledged);
+            return Message.of("{0}: {1} records, {2} told, {3} acknowledged", sender, records, completed, acknowledged);
         }
     }
 
     static List<Round> all(Evidence trial) {
         List<Event> events = trial.history().events();
-        List<Event.Noted> begins = trial.events(NUMBER);
+        List<Event.Noted> roundStarts = trial.events(NUMBER);
         List<Round> rounds = new ArrayList<>();
-        for (int at = 0; at < begins.size() && NUMBER.read(begins.get(at)) == at + 1; at++) {
-            int end = at + 1 < begins.size() ? events.indexOf(begins.get(at + 1)) : events.size();
-            rounds.add(new Round(at + 1, trial.part(0, end), trial.part(events.indexOf(begins.get(at)), end)));
+        for (int at = 0; at < roundStarts.size() && NUMBER.read(roundStarts.get(at)) == at + 1; at++) {
+            int end = at + 1 < roundStarts.size() ? events.indexOf(roundStarts.get(at + 1)) : events.size();
+            rounds.add(new Round(at + 1, trial.part(0, end), trial.part(events.indexOf(roundStarts.get(at)), end)));
         }
         return rounds;
     }
@@ -75,10 +75,10 @@ record Round(int number, Evidence until, Evidence within) {
     /** Passes if the program reported exactly the acknowledged records, and none of them was lost. */
     Verdict verdict() {
         String topic = until.given("topic");
-        Verdict kept = SentRecords.of(within.history(), topic).isEmpty()
+        Verdict survivalVerdict = SentRecords.of(within.history(), topic).isEmpty()
                 ? unknown("{0} was not read after the leader had died in round {1}", topic, number)
                 : until.satisfies(new NoAcknowledgedRecordLost(topic, AcksScript.RECORDS_WITHOUT_FAULTS));
-        if (kept instanceof Verdict.Fail lost) {
+        if (survivalVerdict instanceof Verdict.Fail lost) {
             return new Verdict.Fail(
                     Message.of("every record that send reported is in {0}", topic),
                     describeLoss(topic),
@@ -88,7 +88,7 @@ record Round(int number, Evidence until, Evidence within) {
         // This note is missing if the program uses transactions, or sends values that are neither strings nor bytes.
         for (Event.Noted noted : within.events(SEND_OUTCOMES)) {
             SendOutcomes outcomes = SEND_OUTCOMES.read(noted);
-            if (outcomes.told() < outcomes.records()) {
+            if (outcomes.completed() < outcomes.records()) {
                 return within.expected("send sends every record, and returns when the outcome of each is known")
                         .at(noted)
                         .actual("it ended when some were still in flight, or not sent yet");
@@ -102,7 +102,7 @@ record Round(int number, Evidence until, Evidence within) {
                         .actual("some were acknowledged, and it did not report them");
             }
         }
-        return kept;
+        return survivalVerdict;
     }
 
     /** Describes the events of this round in order. The surviving worker may report records after the leader was killed. */
@@ -121,7 +121,7 @@ record Round(int number, Evidence until, Evidence within) {
                 ? Message.of("Then the check killed the leader.")
                 : Message.of("Then the check killed the leader, and your program reported {0} more.", late);
         return Message.of(
-                LOSS,
+                LOSS_MESSAGE,
                 number,
                 reports.size() - late,
                 kill,
@@ -157,6 +157,6 @@ record Round(int number, Evidence until, Evidence within) {
         // A program that was starved of CPU may have sent nothing before the fault was over.
         boolean starved = within.events(SENDING).stream()
                 .anyMatch(noted -> noted.inVain().flatMap(Waited::doubt).isPresent());
-        return lost("1") > 0 && !within.has(SILENT) && !starved;
+        return lost("1") > 0 && !within.has(STILL_RUNNING_AFTER_KILL) && !starved;
     }
 }

@@ -34,7 +34,7 @@ final class Sender {
     /** A buffer for about 20 records. The first records then fail and the last succeed, which exposes checking only the last send. */
     private static final String SMALL_BUFFER = ", \"buffer.memory\", 500, \"batch.size\", 500";
 
-    private static final String UNDER_FAULT = """
+    private static final String CODE_FOR_FAULT_ROUND = """
         {
             quorumbook.agent.GivenKafka.atMost(java.util.Map.of("delivery.timeout.ms", {0}, "request.timeout.ms", 1000{1}));
             {2};
@@ -74,7 +74,7 @@ final class Sender {
     /** Sends one record to load the classes, and then holds the worker. It bootstraps from the leader, as the followers will be paused. */
     void prepare(NodeId leader, boolean smallBuffer) throws NotRunnableException, InterruptedException {
         String java = Message.of(
-                UNDER_FAULT,
+                CODE_FOR_FAULT_ROUND,
                 DELIVERY_TIMEOUT.toMillis(),
                 smallBuffer ? SMALL_BUFFER : "",
                 call(warmUpPrefix, 1),
@@ -85,8 +85,8 @@ final class Sender {
                 .start(new Call("send", java));
     }
 
-    private String call(String first, int records) {
-        return Call.of("send", trial.given("topic"), first, records).java();
+    private String call(String valuePrefix, int records) {
+        return Call.of("send", trial.given("topic"), valuePrefix, records).java();
     }
 
     private void record(Report report) {
@@ -121,11 +121,11 @@ final class Sender {
     }
 
     /** Returns whether the program ended. After a timeout, it waits again if the program has reported more records meanwhile. */
-    boolean awaitEnd(Patience patience, Duration silence) throws InterruptedException {
+    boolean awaitEnd(Patience patience, Duration timeout) throws InterruptedException {
         int before = -1;
         for (int waits = 0; waits < MAX_WAITS && acknowledged() > before; waits++) {
             before = acknowledged();
-            if (worker.awaitEnd(patience, silence).isPresent()) {
+            if (worker.awaitEnd(patience, timeout).isPresent()) {
                 return true;
             }
         }

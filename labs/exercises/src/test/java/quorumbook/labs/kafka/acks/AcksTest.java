@@ -168,7 +168,8 @@ class AcksTest {
     @ValueSource(ints = {1, 2})
     void cannotTellWhenARoundLostNothingAndNoOtherCameForIt(int idle) {
         begins();
-        IntStream.rangeClosed(1, Round.NEEDED).forEach(round -> round(round, round == idle ? IDLE : NONE));
+        IntStream.rangeClosed(1, Round.EFFECTIVE_ROUNDS_NEEDED)
+                .forEach(round -> round(round, round == idle ? IDLE : NONE));
 
         assertThat(judged("no-acknowledged-record-is-lost", history())).isInstanceOf(Verdict.Unknown.class);
     }
@@ -178,7 +179,8 @@ class AcksTest {
     void countsOnlyRoundsThatTookSomething(int idle) {
         answers("yes", "yes", "no");
         begins();
-        IntStream.rangeClosed(1, Round.NEEDED + 1).forEach(round -> round(round, round == idle ? IDLE : NONE));
+        IntStream.rangeClosed(1, Round.EFFECTIVE_ROUNDS_NEEDED + 1)
+                .forEach(round -> round(round, round == idle ? IDLE : NONE));
 
         assertThat(verdicts()).allMatch(Verdict.Pass.class::isInstance);
     }
@@ -215,7 +217,7 @@ class AcksTest {
     void cannotTellWhenNobodyReadWhatAcksAllKept() {
         answers("yes", "yes", "no");
         whole(NONE);
-        events.remove(lastLookAt(ReferenceProducers.topic("all", "0", Round.NEEDED)));
+        events.remove(lastLookAt(ReferenceProducers.topic("all", "0", Round.EFFECTIVE_ROUNDS_NEEDED)));
 
         assertThat(judged("you-foretold-the-losses", history())).isInstanceOf(Verdict.Unknown.class);
     }
@@ -307,7 +309,7 @@ class AcksTest {
 
     private void whole(Lost inEachRound) {
         begins();
-        IntStream.rangeClosed(1, Round.NEEDED).forEach(round -> round(round, inEachRound));
+        IntStream.rangeClosed(1, Round.EFFECTIVE_ROUNDS_NEEDED).forEach(round -> round(round, inEachRound));
     }
 
     private void begins() {
