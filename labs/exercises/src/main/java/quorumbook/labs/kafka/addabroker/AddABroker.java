@@ -49,13 +49,13 @@ public final class AddABroker extends Exercise {
     static final int BROKERS = 4;
     private static final int PARTITIONS = 8;
     private static final int REPLICAS = 2;
-    private static final NodeId NEW = NodeId.kafka(BROKERS);
+    private static final NodeId NEW_BROKER = NodeId.kafka(BROKERS);
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final Question<Long> AT_FIRST = new Question<>(
+    private static final Question<Long> AUTOMATICALLY_MOVED_REPLICAS = new Question<>(
             "replicas-at-first",
             "You start kafka4. How many of the 16 replicas does Kafka move to it automatically?",
             AnswerType.number());
-    private static final Map<String, Object> SHOP_SETTINGS = Map.of(
+    private static final Map<String, Object> PRODUCER_SETTINGS = Map.of(
             "enable.metrics.push",
             false,
             "linger.ms",
@@ -78,7 +78,7 @@ public final class AddABroker extends Exercise {
                         .with(ServerSettings.DEFAULT.with("auto.leader.rebalance.enable", false)))
                 .given(draw -> draw.word("orders", "orders-"))
                 .setUp(AddABroker::setUp)
-                .asks(AT_FIRST)
+                .asks(AUTOMATICALLY_MOVED_REPLICAS)
                 .inspect(AddABroker::inspect));
     }
 
@@ -106,7 +106,7 @@ public final class AddABroker extends Exercise {
         new ReplicaProbe(bench).await(List.of(topic), TIMEOUT, "get its leaders", ReplicaProbe::isFullyInSync);
         String id = TopicProbe.current(bench, topic).id();
         bench.journal().note(at -> TOPIC_ID.event(at, id));
-        var producer = Topics.producer(bench, SHOP_SETTINGS);
+        var producer = Topics.producer(bench, PRODUCER_SETTINGS);
         Load.start(
                 bench,
                 () -> producer.close(Duration.ZERO),
@@ -117,29 +117,29 @@ public final class AddABroker extends Exercise {
 
     @Override
     public boolean isAtRest(Bench bench) throws ExecutionException, InterruptedException {
-        return Placement.moving(bench.admin()) == 0 && MetadataLog.isKnownToAll(bench.admin(), TIMEOUT);
+        return Placement.movingPartitionCount(bench.admin()) == 0 && MetadataLog.isKnownToAll(bench.admin(), TIMEOUT);
     }
 
     private static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException {
         String topic = bench.given().value("orders");
         ReplicaProbe probe = new ReplicaProbe(bench);
         List<String> down = Replication.brokersDown(bench);
-        List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
+        List<Event> events = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
         if (down.isEmpty()) {
-            Eventually.holds(TIMEOUT, () -> Placement.moving(bench.admin()) == 0);
+            Eventually.holds(TIMEOUT, () -> Placement.movingPartitionCount(bench.admin()) == 0);
             if (!MetadataLog.isKnownTo(List.of(1, 2, 3, BROKERS), bench.admin(), TIMEOUT)) {
                 throw new ClusterException("Not all four brokers answer yet. /await waits for them.");
             }
             Event.TopicSeen current = TopicProbe.current(bench, topic);
-            seen.add(current);
-            seen.add(Placement.MOVING.event(current.at(), Placement.moving(bench.admin())));
-            seen.addAll(probe.partitions(topic));
+            events.add(current);
+            events.add(Placement.MOVING.event(current.at(), Placement.movingPartitionCount(bench.admin())));
+            events.addAll(probe.partitions(topic));
             if (!current.partitions().isEmpty()) {
-                seen.add(Placement.THROTTLED.event(current.at(), Placement.throttled(bench.admin(), topic)));
+                events.add(Placement.THROTTLED.event(current.at(), Placement.throttledResources(bench.admin(), topic)));
             }
         }
-        seen.addAll(Load.of(bench).totals(bench.clock().instant()));
-        return seen;
+        events.addAll(Load.of(bench).totals(bench.clock().instant()));
+        return events;
     }
 
     @Override
@@ -157,12 +157,13 @@ public final class AddABroker extends Exercise {
     @Override
     public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
         Evidence evidence = Evidence.of(history);
-        if (evidence.actions().nodes().stream().anyMatch(node -> !node.equals(NEW))) {
+        if (evidence.actions().nodes().stream().anyMatch(node -> !node.equals(NEW_BROKER))) {
             return Optional.of("kafka1, kafka2 and kafka3 have to run without interruption.");
         }
         return evidence.actions()
                 .first()
-                .filter(any -> history.prediction(AT_FIRST.id()).isEmpty())
+                .filter(any ->
+                        history.prediction(AUTOMATICALLY_MOVED_REPLICAS.id()).isEmpty())
                 .map(start -> "You started kafka4 before you answered the question.");
     }
 
@@ -178,12 +179,12 @@ public final class AddABroker extends Exercise {
         String replicas = "replicas-are-balanced";
         return List.of(
                 check("empty-start-was-predicted", "you predicted what a new broker gets", AddABroker::prediction),
-                check(added, "kafka4 runs, and the other brokers were left running", AddABroker::added)
+                check(added, "kafka4 runs, and the other brokers were left running", AddABroker::brokerWasAdded)
                         .onFailure("kafka4 is not running.")
                         .onFailure(
                                 "kafka1, kafka2 and kafka3 run without interruption",
                                 "One of the first three brokers was interrupted."),
-                check(kept, "the topic is the same, with 8 partitions of 2 replicas", AddABroker::kept)
+                check(kept, "the topic is the same, with 8 partitions of 2 replicas", AddABroker::topicWasKept)
                         .onFailure("The topic was removed, or its number of partitions or replicas has changed.")
                         .after(added),
                 check(
@@ -220,20 +221,21 @@ public final class AddABroker extends Exercise {
 
     private static Deadline deadline(Evidence evidence) {
         return Deadline.within(
-                evidence.actions().on(NEW).first().map(evidence::before).orElse(evidence), "kafka4 was started");
+                evidence.actions().on(NEW_BROKER).first().map(evidence::before).orElse(evidence), "kafka4 was started");
     }
 
     private static Verdict prediction(Evidence evidence) {
         Deadline deadline = deadline(evidence);
-        Verdict inTime = deadline.metBy(evidence, AT_FIRST);
+        Verdict inTime = deadline.metBy(evidence, AUTOMATICALLY_MOVED_REPLICAS);
         return inTime.outcome() == Verdict.Outcome.PASS
-                ? AT_FIRST.answer(evidence, deadline)
+                ? AUTOMATICALLY_MOVED_REPLICAS
+                        .answer(evidence, deadline)
                         .compare(0L, "it gets none: Kafka never moves an existing replica by itself")
                 : inTime;
     }
 
-    private static Verdict added(Evidence evidence) {
-        Actions onOthers = evidence.actions().where(done -> !Actions.node(done).equals(NEW));
+    private static Verdict brokerWasAdded(Evidence evidence) {
+        Actions onOthers = evidence.actions().where(done -> !Actions.node(done).equals(NEW_BROKER));
         if (!onOthers.all().isEmpty()) {
             return evidence.expected("kafka1, kafka2 and kafka3 run without interruption")
                     .at(onOthers.first().orElseThrow())
@@ -249,7 +251,7 @@ public final class AddABroker extends Exercise {
                 : unknownThen("/reset", "{0} ended although nobody asked it to", down);
     }
 
-    private static Verdict kept(Evidence evidence) {
+    private static Verdict topicWasKept(Evidence evidence) {
         Event.TopicSeen topic = evidence.last(Event.TopicSeen.class);
         Failure failure = evidence.expected(
                         "the original topic {0}, with {1} partitions of {2} replicas",
@@ -272,13 +274,13 @@ public final class AddABroker extends Exercise {
     }
 
     private static Verdict balanced(
-            Evidence evidence, String what, Function<List<Event.PartitionSeen>, List<Long>> count, int even) {
+            Evidence evidence, String what, Function<List<Event.PartitionSeen>, List<Long>> count, int evenShare) {
         List<Event.PartitionSeen> partitions = evidence.all(Event.PartitionSeen.class);
         require(partitions.size() == PARTITIONS, "not every partition was seen");
         List<Long> counts = count.apply(partitions);
-        return counts.stream().allMatch(each -> Math.abs(each - even) <= 1)
+        return counts.stream().allMatch(each -> Math.abs(each - evenShare) <= 1)
                 ? pass("{0} on kafka1 to kafka4: {1}", what, counts)
-                : evidence.expected("{0} to {1} {2} on each broker", even - 1, even + 1, what)
+                : evidence.expected("{0} to {1} {2} on each broker", evenShare - 1, evenShare + 1, what)
                         .see("kafka-topics --describe --topic {0}", evidence.given("orders"))
                         .actual("kafka1 to kafka4 have {0}", counts);
     }

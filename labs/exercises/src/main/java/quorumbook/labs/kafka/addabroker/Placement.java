@@ -18,12 +18,12 @@ final class Placement {
 
     private Placement() {}
 
-    static long moving(Admin admin) throws ExecutionException, InterruptedException {
+    static long movingPartitionCount(Admin admin) throws ExecutionException, InterruptedException {
         return admin.listPartitionReassignments().reassignments().get().size();
     }
 
     /** The brokers, and the topic, that have a replication throttle. */
-    static List<String> throttled(Admin admin, String topic) throws ExecutionException, InterruptedException {
+    static List<String> throttledResources(Admin admin, String topic) throws ExecutionException, InterruptedException {
         List<ConfigResource> resources = new ArrayList<>(List.of(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
         admin.describeCluster()
                 .nodes()
