@@ -28,7 +28,7 @@ final class ClickTopic {
     private static final int MAX_RECORDS = Worker.MAX_REPORTS * 3 / 4;
 
     private final String topic;
-    private final String stem;
+    private final String valuePrefix;
     private final KafkaProducer<String, String> producer;
 
     // Guarded by this.
@@ -37,7 +37,7 @@ final class ClickTopic {
 
     ClickTopic(Case run) throws Exception {
         this.topic = Topics.fresh(run, "case", PARTITIONS);
-        this.stem = "c" + (10 + run.random().nextInt(90));
+        this.valuePrefix = "c" + (10 + run.random().nextInt(90));
         this.producer = Topics.producer(run.bench(), Map.of("enable.metrics.push", false));
         run.closeAtEnd(() -> producer.close(Duration.ZERO));
     }
@@ -89,7 +89,7 @@ final class ClickTopic {
     private synchronized void send(int count) {
         for (int sent = 0; sent < count; sent++) {
             int partition = partitionOf(values.size());
-            String value = stem + "-p" + partition + "-" + values.size() / PARTITIONS;
+            String value = valuePrefix + "-p" + partition + "-" + values.size() / PARTITIONS;
             sends.add(producer.send(new ProducerRecord<>(topic, partition, "visitor", value)));
             values.add(value);
         }

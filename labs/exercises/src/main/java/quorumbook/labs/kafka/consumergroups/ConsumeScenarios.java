@@ -28,7 +28,7 @@ final class ConsumeScenarios {
     private static final Pattern PARTITION = Pattern.compile("(\\d{1,9})(?=[\\s,\\]}]|$)");
 
     /** Not a round number, after which a program might commit, and large enough to give one partition two records. */
-    private static final int FIRST_RECORDS = 7;
+    private static final int INITIAL_RECORD_COUNT = 7;
 
     /** Allows for a program that reports its partitions only after each poll, with a poll timeout of ten seconds. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(12);
@@ -47,8 +47,8 @@ final class ConsumeScenarios {
     private final ClickTopic clicks;
     private final WorkerGroup group;
     private final List<Worker> members = new ArrayList<>();
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
-    private final Map<String, String> names = new HashMap<>();
+    private final Set<String> reportedValues = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> workerNamesByMemberId = new HashMap<>();
     private boolean forbidsRepeats;
 
     ConsumeScenarios(Case run, String protocol) throws Exception {
@@ -59,7 +59,7 @@ final class ConsumeScenarios {
     }
 
     void readAlone() throws Exception {
-        List<String> values = clicks.append(FIRST_RECORDS);
+        List<String> values = clicks.append(INITIAL_RECORD_COUNT);
         start(nextMember());
         group.awaitProcessed(values);
     }
@@ -153,7 +153,7 @@ final class ConsumeScenarios {
                     Disturbance.changeAt(
                                     "this record has been reported before", report -> failAsRepeated(report.details()))
                             .duringReport(WorkerGroup.PROCESSED)
-                            .where(report -> !reported.add(report.details())));
+                            .where(report -> !reportedValues.add(report.details())));
         }
         run.step(
                 "{0} starts, with group.protocol={1}",
@@ -231,13 +231,13 @@ final class ConsumeScenarios {
     }
 
     private void awaitReportedPartitions() throws Exception {
-        List<Share> assigned = group.state().members().stream()
-                .map(member -> new Share(member.numbers().toString(), nameOf(member)))
+        List<MemberAssignment> assigned = group.state().members().stream()
+                .map(member -> new MemberAssignment(member.numbers().toString(), nameOf(member)))
                 .toList();
         String expected = describe(assigned);
         group.await("the last report(\"owns\", …) of each member", expected, REPORT_TIMEOUT, () -> {
-            List<Share> reports = members.stream()
-                    .map(member -> new Share(reportedPartitions(group, member), member.name()))
+            List<MemberAssignment> reports = members.stream()
+                    .map(member -> new MemberAssignment(reportedPartitions(group, member), member.name()))
                     .toList();
             return partitions(reports).equals(partitions(assigned)) ? expected : describe(reports);
         });
@@ -245,7 +245,7 @@ final class ConsumeScenarios {
 
     /** The member's worker name, only for messages. Workers join one at a time, so a new member id belongs to the latest worker. */
     private String nameOf(GroupStatus.Member member) {
-        return names.computeIfAbsent(
+        return workerNamesByMemberId.computeIfAbsent(
                 member.id(), id -> members.get(members.size() - 1).name());
     }
 
@@ -269,16 +269,16 @@ final class ConsumeScenarios {
                 .orElse("no report");
     }
 
-    private record Share(String partitions, String member) {}
+    private record MemberAssignment(String partitions, String member) {}
 
-    private static List<String> partitions(List<Share> shares) {
-        return shares.stream().map(Share::partitions).sorted().toList();
+    private static List<String> partitions(List<MemberAssignment> assignments) {
+        return assignments.stream().map(MemberAssignment::partitions).sorted().toList();
     }
 
-    private static String describe(List<Share> shares) {
-        return shares.stream()
-                .sorted(Comparator.comparing(Share::member))
-                .map(share -> Message.of("{0} ({1})", share.partitions(), share.member()))
+    private static String describe(List<MemberAssignment> assignments) {
+        return assignments.stream()
+                .sorted(Comparator.comparing(MemberAssignment::member))
+                .map(assignment -> Message.of("{0} ({1})", assignment.partitions(), assignment.member()))
                 .collect(Texts.joining(" and "));
     }
 }
