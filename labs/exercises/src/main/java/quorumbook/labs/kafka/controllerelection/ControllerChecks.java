@@ -29,14 +29,14 @@ final class ControllerChecks {
             return verdict;
         }
         ControllerTerms terms = ControllerTerms.of(evidence.history());
-        boolean gap = terms.all().stream()
+        boolean missedTermEnd = terms.all().stream()
                 .limit(Math.max(0, terms.all().size() - 1))
                 .anyMatch(term -> term.end().isEmpty());
         return terms.endedUnexpectedly()
                 .map(term -> unknownThen(
                         RESET, "the session of {0} ended by itself, as it does on a busy machine", broker(term)))
                 .orElse(
-                        gap
+                        missedTermEnd
                                 ? unknownThen(RESET, "the lab's client was disconnected when a controller's term ended")
                                 : verdict);
     }
@@ -93,7 +93,7 @@ final class ControllerChecks {
 
     static Verdict anotherTookOver(Evidence evidence) {
         Succession succession = succession(evidence);
-        ControllerTerm ended = succession.ended();
+        ControllerTerm ended = succession.endedTerm();
         String expected = "/controller disappears when the session of kafka{0} ends, and another broker creates it";
         if (ended.endedBeforeItsSession()) {
             return expected(evidence, ended.end().orElseThrow().index(), expected, succession.broker())
@@ -108,7 +108,7 @@ final class ControllerChecks {
                     .actual("it was created by a session that is no broker's");
         }
         long millis = Duration.between(
-                        evidence.history().events().get(succession.killed()).at(), next.at())
+                        evidence.history().events().get(succession.killIndex()).at(), next.at())
                 .toMillis();
         return pass(
                 "{0} created /controller {1} ms after the kill of kafka{2}, epoch {3}",
@@ -132,7 +132,7 @@ final class ControllerChecks {
 
     static Verdict deletedByHand(Evidence evidence) {
         Succession succession = succession(evidence);
-        if (succession.deleted().isEmpty()) {
+        if (succession.deletedTerm().isEmpty()) {
             ControllerTerm last = succession.terms().last().orElseThrow();
             Failure failure = expected(
                     evidence,
@@ -151,7 +151,7 @@ final class ControllerChecks {
                             ? "it went when its broker did, or was deleted after that"
                             : "it is still the one that was created after the kill");
         }
-        ControllerTerm deleted = succession.deleted().orElseThrow();
+        ControllerTerm deleted = succession.deletedTerm().orElseThrow();
         ControllerTerm next = succession
                 .afterDeletion()
                 .orElseThrow(
@@ -167,7 +167,7 @@ final class ControllerChecks {
                         broker(next), broker(deleted), requireNextEpoch(deleted, next));
     }
 
-    static Verdict isGenuine(Evidence evidence) {
+    static Verdict znodeWasWrittenByBroker(Evidence evidence) {
         if (ZnodeObservations.of(evidence.history().events())
                 .last(ControllerZnodes.CONTROLLER)
                 .isEmpty()) {

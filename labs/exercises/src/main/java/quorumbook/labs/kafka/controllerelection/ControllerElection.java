@@ -54,7 +54,7 @@ public final class ControllerElection extends Exercise {
                     Wait.SESSION,
                     "session-timeout",
                     Wait.SESSION));
-    static final Question<String> RULE = new Question<>(
+    static final Question<String> ELECTION_RULE = new Question<>(
             "what-decides",
             "What decides who is the next controller: first, highest, lowest or zxid?",
             AnswerType.oneOf("highest", "lowest", "first", "zxid"));
@@ -71,9 +71,9 @@ public final class ControllerElection extends Exercise {
         super(named("kafka/controller-election")
                 .on(new KafkaOnZooKeeper(BROKERS, Ensemble.of(3)), Capability.KILL)
                 .given(draw -> draw.word("topic", "trades-"))
-                .asks(RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER)
+                .asks(ELECTION_RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER)
                 .setUp(ControllerElection::setUp)
-                .inspect(bench -> new ControllerZnodes(bench).settled()));
+                .inspect(bench -> new ControllerZnodes(bench).observeWhenSettled()));
     }
 
     @Override
@@ -90,7 +90,7 @@ public final class ControllerElection extends Exercise {
                         "you-foretold-the-epoch",
                         "you-foretold-the-leader")
                 .revised()
-                .predicts("you-know-who-is-next", RULE, "first")
+                .predicts("you-know-who-is-next", ELECTION_RULE, "first")
                 .predicts("you-foretold-the-waits", AFTER_KILL, Wait.SESSION)
                 .predicts("you-foretold-the-waits", AFTER_DELETE, Wait.AT_ONCE)
                 .predicts("you-foretold-the-epoch", EPOCH, 2L)
@@ -102,7 +102,7 @@ public final class ControllerElection extends Exercise {
 
     @Override
     public void warm(Bench bench) throws KeeperException, InterruptedException {
-        new ControllerZnodes(bench).makeControllerByAHeadStart(FIRST_CONTROLLER);
+        new ControllerZnodes(bench).makeControllerByPausingOthers(FIRST_CONTROLLER);
     }
 
     private static void setUp(Bench bench) throws KeeperException, ExecutionException, InterruptedException {
@@ -134,8 +134,8 @@ public final class ControllerElection extends Exercise {
         Evidence evidence = Evidence.of(history);
         // Advise a reset only if there was a single kill, because a learner who repeats the experiment may still pass.
         boolean isFirstKill = evidence.actions().of(Verb.KILLED).all().size() == 1;
-        Verdict inTime =
-                PredictionChecks.deadline(evidence).metBy(evidence, RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER);
+        Verdict inTime = PredictionChecks.deadline(evidence)
+                .metBy(evidence, ELECTION_RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER);
         return Succession.of(history)
                 .filter(any -> isFirstKill && inTime instanceof Verdict.Fail)
                 .map(
@@ -151,7 +151,7 @@ public final class ControllerElection extends Exercise {
     @Override
     public List<Check> checks() {
         String killed = "controller-was-killed";
-        String took = "another-took-over";
+        String tookOver = "another-took-over";
         String deleted = "deleted-by-hand";
         return List.of(
                 check(killed, "the broker that was the controller was killed", ControllerChecks::wasKilled)
@@ -160,43 +160,47 @@ public final class ControllerElection extends Exercise {
                                 "nothing was done to any server",
                                 "Kill the controller's broker next, once you have answered the questions."),
                 check(
-                                took,
+                                tookOver,
                                 "another broker took over when the dead one's session had ended, one epoch higher",
-                                undisturbed(ControllerChecks::anotherTookOver))
+                                unknownIfDisturbed(ControllerChecks::anotherTookOver))
                         .onFailure("No broker took over in the way that the task describes.")
                         .after(killed),
                 check(
                                 deleted,
                                 "/controller was deleted while its broker lived, and came back one epoch higher",
-                                undisturbed(ControllerChecks::deletedByHand))
+                                unknownIfDisturbed(ControllerChecks::deletedByHand))
                         .onFailure("No broker has become the controller through your deletion of /controller.")
-                        .after(took),
+                        .after(tookOver),
                 safety(
                                 "controller-is-a-real-one",
                                 "/controller is as the controller itself wrote it",
-                                undisturbed(ControllerChecks::isGenuine))
+                                unknownIfDisturbed(ControllerChecks::znodeWasWrittenByBroker))
                         .onFailure("The znode /controller is not as a broker wrote it."),
                 check(
                         "answers-were-sealed-in-time",
                         "your answers were locked in before the kill",
-                        e -> PredictionChecks.deadline(e).metBy(e, RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER)),
-                check("you-know-who-is-next", "you know what decides who is next", undisturbed(PredictionChecks::rule))
-                        .after(took),
+                        e -> PredictionChecks.deadline(e)
+                                .metBy(e, ELECTION_RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER)),
+                check(
+                                "you-know-who-is-next",
+                                "you know what decides who is next",
+                                unknownIfDisturbed(PredictionChecks::rule))
+                        .after(tookOver),
                 check(
                                 "you-foretold-the-waits",
                                 "you predicted how long each takes",
-                                undisturbed(PredictionChecks::waits))
+                                unknownIfDisturbed(PredictionChecks::waits))
                         .after(deleted),
-                check("you-foretold-the-epoch", "you predicted the epoch", undisturbed(PredictionChecks::epoch))
+                check("you-foretold-the-epoch", "you predicted the epoch", unknownIfDisturbed(PredictionChecks::epoch))
                         .after(deleted),
                 check(
                                 "you-foretold-the-leader",
                                 "you predicted who leads the dead broker's partition",
-                                undisturbed(PredictionChecks::leader))
-                        .after(took));
+                                unknownIfDisturbed(PredictionChecks::leader))
+                        .after(tookOver));
     }
 
-    private static Judge undisturbed(Judge judge) {
+    private static Judge unknownIfDisturbed(Judge judge) {
         return evidence -> ControllerChecks.unlessDisturbed(evidence, judge.verdict(evidence));
     }
 }

@@ -47,10 +47,10 @@ record ControllerTerms(History history, List<ControllerTerm> all) {
         ControllerTerm term = all.get(termIndex);
         return term.endedBeforeItsSession()
                 && term.broker().isPresent()
-                && ranAt(term.end().orElseThrow().index(), term.broker().getAsInt());
+                && wasRunningAt(term.end().orElseThrow().index(), term.broker().getAsInt());
     }
 
-    private boolean ranAt(int index, int broker) {
+    private boolean wasRunningAt(int index, int broker) {
         boolean runs = true;
         for (int at = 0; at < index; at++) {
             if (history.events().get(at) instanceof Event.Done done
@@ -90,43 +90,43 @@ record ControllerTerms(History history, List<ControllerTerm> all) {
     /** Reconstructs the terms from the observations of single znodes. */
     private static final class TermCollector {
         private final History history;
-        private final Map<Long, Integer> firstSeen = new TreeMap<>();
-        private final TreeMap<Long, Znode> controllers = new TreeMap<>();
-        private final Map<Long, Integer> brokers = new HashMap<>();
-        private final Map<Long, Long> epochs = new HashMap<>();
-        private final TreeMap<Long, Integer> removals = new TreeMap<>();
+        private final Map<Long, Integer> firstIndexByCreationZxid = new TreeMap<>();
+        private final TreeMap<Long, Znode> znodesByCreationZxid = new TreeMap<>();
+        private final Map<Long, Integer> brokersBySession = new HashMap<>();
+        private final Map<Long, Long> epochsByZxid = new HashMap<>();
+        private final TreeMap<Long, Integer> removalIndexByZxid = new TreeMap<>();
         private final Map<Integer, Set<Long>> deregistrations = new HashMap<>();
-        private final Map<Long, Integer> lastAlive = new HashMap<>();
+        private final Map<Long, Integer> lastIndexBySession = new HashMap<>();
 
         TermCollector(History history) {
             this.history = history;
             for (int index = 0; index < history.events().size(); index++) {
                 Event event = history.events().get(index);
                 if (event instanceof Event.TreeSeen seen && !seen.znodes().isEmpty()) {
-                    take(index, seen.root(), seen.znodes().get(0));
+                    addObservation(index, seen.root(), seen.znodes().get(0));
                 } else if (event instanceof Event.ZnodeChanged changed && changed.change() == Event.Change.DELETED) {
-                    takeRemoval(index, changed);
+                    addRemoval(index, changed);
                 }
             }
         }
 
-        private void take(int index, String path, Znode znode) {
+        private void addObservation(int index, String path, Znode znode) {
             Matcher registration = REGISTRATION.matcher(path);
             if (path.equals(ControllerZnodes.CONTROLLER)) {
-                firstSeen.putIfAbsent(znode.czxid(), index);
-                controllers.put(znode.czxid(), znode);
+                firstIndexByCreationZxid.putIfAbsent(znode.czxid(), index);
+                znodesByCreationZxid.put(znode.czxid(), znode);
             } else if (path.equals(ControllerZnodes.EPOCH) && znode.data().matches("\\d{1,9}")) {
-                epochs.put(znode.mzxid(), Long.parseLong(znode.data()));
+                epochsByZxid.put(znode.mzxid(), Long.parseLong(znode.data()));
             } else if (registration.matches()) {
-                brokers.put(znode.ephemeralOwner(), Integer.parseInt(registration.group(1)));
-                lastAlive.put(znode.ephemeralOwner(), index);
+                brokersBySession.put(znode.ephemeralOwner(), Integer.parseInt(registration.group(1)));
+                lastIndexBySession.put(znode.ephemeralOwner(), index);
             }
         }
 
-        private void takeRemoval(int index, Event.ZnodeChanged changed) {
+        private void addRemoval(int index, Event.ZnodeChanged changed) {
             Matcher registration = REGISTRATION.matcher(changed.path());
             if (changed.path().equals(ControllerZnodes.CONTROLLER)) {
-                removals.put(changed.zxid(), index);
+                removalIndexByZxid.put(changed.zxid(), index);
             } else if (registration.matches()) {
                 deregistrations
                         .computeIfAbsent(Integer.parseInt(registration.group(1)), each -> new HashSet<>())
@@ -136,20 +136,20 @@ record ControllerTerms(History history, List<ControllerTerm> all) {
 
         ControllerTerms terms() {
             List<ControllerTerm> terms = new ArrayList<>();
-            controllers.forEach((creationZxid, znode) -> {
-                Long next = controllers.higherKey(creationZxid);
-                terms.add(term(znode, next == null ? Long.MAX_VALUE : next));
+            znodesByCreationZxid.forEach((creationZxid, znode) -> {
+                Long nextCreationZxid = znodesByCreationZxid.higherKey(creationZxid);
+                terms.add(term(znode, nextCreationZxid == null ? Long.MAX_VALUE : nextCreationZxid));
             });
             return new ControllerTerms(history, List.copyOf(terms));
         }
 
-        private ControllerTerm term(Znode znode, long next) {
-            int index = firstSeen.getOrDefault(znode.czxid(), 0);
-            OptionalInt broker = brokers.containsKey(znode.ephemeralOwner())
-                    ? OptionalInt.of(brokers.get(znode.ephemeralOwner()))
+        private ControllerTerm term(Znode znode, long nextCreationZxid) {
+            int index = firstIndexByCreationZxid.getOrDefault(znode.czxid(), 0);
+            OptionalInt broker = brokersBySession.containsKey(znode.ephemeralOwner())
+                    ? OptionalInt.of(brokersBySession.get(znode.ephemeralOwner()))
                     : OptionalInt.empty();
-            OptionalLong epoch = epochs.containsKey(znode.czxid())
-                    ? OptionalLong.of(epochs.get(znode.czxid()))
+            OptionalLong epoch = epochsByZxid.containsKey(znode.czxid())
+                    ? OptionalLong.of(epochsByZxid.get(znode.czxid()))
                     : OptionalLong.empty();
             return new ControllerTerm(
                     history.events().get(index).at(),
@@ -157,29 +157,29 @@ record ControllerTerms(History history, List<ControllerTerm> all) {
                     broker,
                     epoch,
                     znode,
-                    end(znode.czxid(), next, broker).or(() -> inferredEnd(znode, next)));
+                    end(znode.czxid(), nextCreationZxid, broker).or(() -> inferredEnd(znode, nextCreationZxid)));
         }
 
         /** Infers an unobserved deletion: a later {@code /controller} exists, and this znode's session was seen alive after that. */
-        private Optional<ControllerTerm.End> inferredEnd(Znode znode, long next) {
-            Integer index = firstSeen.get(next);
-            return index != null && lastAlive.getOrDefault(znode.ephemeralOwner(), -1) > index
+        private Optional<ControllerTerm.End> inferredEnd(Znode znode, long nextCreationZxid) {
+            Integer index = firstIndexByCreationZxid.get(nextCreationZxid);
+            return index != null && lastIndexBySession.getOrDefault(znode.ephemeralOwner(), -1) > index
                     ? Optional.of(
-                            new ControllerTerm.End(history.events().get(index).at(), index, next, false))
+                            new ControllerTerm.End(history.events().get(index).at(), index, nextCreationZxid, false))
                     : Optional.empty();
         }
 
-        private Optional<ControllerTerm.End> end(long creationZxid, long next, OptionalInt broker) {
-            Map.Entry<Long, Integer> removal = removals.higherEntry(creationZxid);
-            if (removal == null || removal.getKey() > next) {
+        private Optional<ControllerTerm.End> end(long creationZxid, long nextCreationZxid, OptionalInt broker) {
+            Map.Entry<Long, Integer> removal = removalIndexByZxid.higherEntry(creationZxid);
+            if (removal == null || removal.getKey() > nextCreationZxid) {
                 return Optional.empty();
             }
             long zxid = removal.getKey();
             int index = removal.getValue();
-            boolean session = broker.isPresent()
+            boolean endedWithSession = broker.isPresent()
                     && deregistrations.getOrDefault(broker.getAsInt(), Set.of()).contains(zxid);
             return Optional.of(
-                    new ControllerTerm.End(history.events().get(index).at(), index, zxid, session));
+                    new ControllerTerm.End(history.events().get(index).at(), index, zxid, endedWithSession));
         }
     }
 }

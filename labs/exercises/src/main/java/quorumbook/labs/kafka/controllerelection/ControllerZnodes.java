@@ -43,7 +43,7 @@ final class ControllerZnodes {
 
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
     /** The longest time for which the other brokers are paused in an election. It is much shorter than their session timeout. */
-    private static final Duration HEAD_START = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(500);
 
     private static final int MAX_DELETIONS = 50;
     private static final int NO_CONTROLLER = -1;
@@ -90,7 +90,7 @@ final class ControllerZnodes {
      * Like {@link #makeController(int)}, but briefly pauses the other brokers if the runtime can. Use it only on servers that no learner
      * observes. Without the pause, a broker that has just started keeps losing against brokers whose JVMs are warmed up.
      */
-    void makeControllerByAHeadStart(int broker) throws KeeperException, InterruptedException {
+    void makeControllerByPausingOthers(int broker) throws KeeperException, InterruptedException {
         List<NodeId> otherBrokers = IntStream.rangeClosed(1, ControllerElection.BROKERS)
                 .filter(other -> other != broker)
                 .mapToObj(NodeId::kafka)
@@ -118,7 +118,7 @@ final class ControllerZnodes {
             bench.zooKeeper().delete(CONTROLLER, -1);
             // If the wanted broker has not won within this time, it competes with the resumed brokers, and the caller
             // may retry.
-            boolean unused = Eventually.holds(HEAD_START, () -> read(CONTROLLER).isPresent());
+            boolean unused = Eventually.holds(MAX_PAUSE, () -> read(CONTROLLER).isPresent());
         } finally {
             paused.forEach(cluster::resume);
         }
@@ -178,14 +178,14 @@ final class ControllerZnodes {
         for (int partition = 0; partition < ControllerElection.BROKERS; partition++) {
             List<Integer> replicas = ControllerElection.replicas(partition);
             String path = state(topic, partition);
-            boolean led = Eventually.holds(
+            boolean hasLeader = Eventually.holds(
                     SETUP_TIMEOUT,
                     () -> read(path)
                             .flatMap(PartitionState::parse)
                             .filter(state -> state.isLedBy(replicas.get(0))
                                     && state.isr().size() == replicas.size())
                             .isPresent());
-            if (!led) {
+            if (!hasLeader) {
                 throw new ClusterException(Message.of(
                         "The brokers did not bring up topic {0} within {1} s. /reset starts with fresh servers.",
                         topic, SETUP_TIMEOUT.toSeconds()));
@@ -214,8 +214,8 @@ final class ControllerZnodes {
             return;
         }
         Znodes.recordChange(bench, event);
-        List<String> unread = event.getPath().equals(CONTROLLER) ? paths() : List.of(event.getPath());
-        unread.forEach(path -> client.getData(path, false, this::recordObservation, path));
+        List<String> pathsToRead = event.getPath().equals(CONTROLLER) ? paths() : List.of(event.getPath());
+        pathsToRead.forEach(path -> client.getData(path, false, this::recordObservation, path));
     }
 
     private void recordObservation(int code, String path, Object context, byte @Nullable [] data, @Nullable Stat stat) {
@@ -232,7 +232,7 @@ final class ControllerZnodes {
      * Waits until exactly the running brokers are registered, each partition has a live leader, and {@code /controller} exists. Returns the
      * observed znodes, and an event that says whether this state was reached before the timeout.
      */
-    List<Event> settled() throws KeeperException, InterruptedException {
+    List<Event> observeWhenSettled() throws KeeperException, InterruptedException {
         Eventually.Sight<List<Event>> result = Eventually.look(SETTLE_TIMEOUT, this::observe, this::isSettled);
         List<Event> seen = new ArrayList<>(result.satisfied() ? result.value() : observe());
         seen.add(SETTLED.event(bench.clock().instant(), result.satisfied()));
@@ -247,10 +247,10 @@ final class ControllerZnodes {
                 .filter(broker -> observations.last(registration(broker)).isPresent())
                 .boxed()
                 .toList();
-        boolean agreed = IntStream.rangeClosed(1, ControllerElection.BROKERS)
+        boolean registrationsMatch = IntStream.rangeClosed(1, ControllerElection.BROKERS)
                 .allMatch(broker -> registered.contains(broker)
                         == (bench.cluster().condition(NodeId.kafka(broker)) == Condition.RUNNING));
-        boolean led = IntStream.range(0, ControllerElection.BROKERS)
+        boolean hasLeader = IntStream.range(0, ControllerElection.BROKERS)
                 .allMatch(partition -> observations
                         .last(state(bench.given().value("topic"), partition))
                         .flatMap(PartitionState::parse)
@@ -258,7 +258,7 @@ final class ControllerZnodes {
                         .isPresent());
         // The owner of /controller is not checked: no election happens while it exists, and it is deleted with its
         // broker's registration.
-        return agreed && led && observations.last(CONTROLLER).isPresent();
+        return registrationsMatch && hasLeader && observations.last(CONTROLLER).isPresent();
     }
 
     private List<Event> observe() throws KeeperException, InterruptedException {

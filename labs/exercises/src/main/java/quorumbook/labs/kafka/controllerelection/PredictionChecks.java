@@ -27,7 +27,7 @@ final class PredictionChecks {
     static Deadline deadline(Evidence evidence) {
         return Deadline.within(
                 Succession.of(evidence.history())
-                        .map(succession -> evidence.part(0, succession.killed()))
+                        .map(succession -> evidence.part(0, succession.killIndex()))
                         .orElse(evidence),
                 "the controller is killed");
     }
@@ -40,7 +40,7 @@ final class PredictionChecks {
     }
 
     static Verdict rule(Evidence evidence) {
-        Prediction<String> prediction = answer(evidence, ControllerElection.RULE);
+        Prediction<String> prediction = answer(evidence, ControllerElection.ELECTION_RULE);
         return prediction.compare(
                 "first",
                 prediction.value().equals("zxid")
@@ -64,16 +64,17 @@ final class PredictionChecks {
         Succession succession = ControllerChecks.succession(evidence);
         OptionalLong after =
                 succession.afterDeletion().map(ControllerTerm::epoch).orElse(OptionalLong.empty());
-        require(after.isPresent() && succession.ended().epoch().isPresent(), "the last epoch was not seen");
-        long more = after.orElseThrow() - succession.ended().epoch().orElseThrow();
-        return prediction.compare(more, "{0} more: each new controller takes the next epoch", more);
+        require(after.isPresent() && succession.endedTerm().epoch().isPresent(), "the last epoch was not seen");
+        long epochIncrease =
+                after.orElseThrow() - succession.endedTerm().epoch().orElseThrow();
+        return prediction.compare(epochIncrease, "{0} more: each new controller takes the next epoch", epochIncrease);
     }
 
     static Verdict leader(Evidence evidence) {
         Prediction<Integer> prediction = answer(evidence, ControllerElection.NEW_LEADER);
         Succession succession = ControllerChecks.succession(evidence);
         ZnodeObservations before =
-                ZnodeObservations.of(evidence.history().events().subList(0, succession.killed()));
+                ZnodeObservations.of(evidence.history().events().subList(0, succession.killIndex()));
         List<Verdict> verdicts = IntStream.range(0, ControllerElection.BROKERS)
                 .filter(partition -> before.last(ControllerZnodes.state(evidence.given("topic"), partition))
                         .flatMap(PartitionState::parse)
@@ -98,7 +99,7 @@ final class PredictionChecks {
         String topic = prediction.evidence().given("topic");
         List<Event> events = succession.history().events();
         Optional<Integer> leader =
-                ZnodeObservations.of(events.subList(succession.killed(), events.size())).all().stream()
+                ZnodeObservations.of(events.subList(succession.killIndex(), events.size())).all().stream()
                         .filter(seen -> seen.root().equals(ControllerZnodes.state(topic, partition)))
                         .flatMap(seen -> seen.znodes().stream())
                         .flatMap(znode -> PartitionState.parse(znode).stream())

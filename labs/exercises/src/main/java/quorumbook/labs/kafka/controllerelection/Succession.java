@@ -16,11 +16,11 @@ import quorumbook.labs.kit.Actions;
  * learner made predictions for and completed by deleting {@code /controller}. So further experiments without new predictions do not harm
  * the learner's result.
  *
- * @param killed the index of the kill in the history
+ * @param killIndex the index of the kill in the history
  * @param broker the killed broker
  * @param termIndex the position of the killed controller's term among all terms
  */
-record Succession(ControllerTerms terms, int killed, int broker, int termIndex) {
+record Succession(ControllerTerms terms, int killIndex, int broker, int termIndex) {
     static Optional<Succession> of(History history) {
         ControllerTerms terms = ControllerTerms.of(history);
         List<Succession> all = new ArrayList<>();
@@ -36,10 +36,10 @@ record Succession(ControllerTerms terms, int killed, int broker, int termIndex) 
                 all.add(new Succession(terms, index, done.proof().node().number(), controller.getAsInt()));
             }
         }
-        List<Succession> ended =
+        List<Succession> completed =
                 all.stream().filter(each -> each.wasCompleted(all)).toList();
-        return last(ended.stream().filter(each -> each.wasPredicted(all)).toList())
-                .or(() -> last(ended))
+        return last(completed.stream().filter(each -> each.wasPredicted(all)).toList())
+                .or(() -> last(completed))
                 .or(() -> last(all));
     }
 
@@ -58,18 +58,18 @@ record Succession(ControllerTerms terms, int killed, int broker, int termIndex) 
     /** Whether the learner answered a question between the previous kill and this one. */
     private boolean wasPredicted(List<Succession> all) {
         int before = all.stream()
-                .mapToInt(Succession::killed)
-                .filter(index -> index < killed)
+                .mapToInt(Succession::killIndex)
+                .filter(index -> index < killIndex)
                 .max()
                 .orElse(0);
-        return history().events().subList(before, killed).stream().anyMatch(Event.Predicted.class::isInstance);
+        return history().events().subList(before, killIndex).stream().anyMatch(Event.Predicted.class::isInstance);
     }
 
     History history() {
         return terms.history();
     }
 
-    ControllerTerm ended() {
+    ControllerTerm endedTerm() {
         return terms.all().get(termIndex);
     }
 
@@ -78,12 +78,12 @@ record Succession(ControllerTerms terms, int killed, int broker, int termIndex) 
         return at(termIndex + 1);
     }
 
-    private Optional<ControllerTerm> at(int which) {
-        return which < terms.all().size() ? Optional.of(terms.all().get(which)) : Optional.empty();
+    private Optional<ControllerTerm> at(int index) {
+        return index < terms.all().size() ? Optional.of(terms.all().get(index)) : Optional.empty();
     }
 
     /** The first term after the kill that the learner ended by deleting {@code /controller}. */
-    Optional<ControllerTerm> deleted() {
+    Optional<ControllerTerm> deletedTerm() {
         return deletedTermIndex().stream().mapToObj(terms.all()::get).findFirst();
     }
 
