@@ -32,7 +32,7 @@ import quorumbook.labs.kit.Topics;
  * power loss destroys the records that no other replica has.
  */
 public final class CrashRecovery extends Exercise {
-    private static final List<Case> CASES = List.of(
+    private static final List<OutageQuestion> OUTAGE_QUESTIONS = List.of(
             question(
                     "kill-one-replica",
                     "The topic has one replica. Its broker is killed. Are acknowledged records lost?",
@@ -64,12 +64,13 @@ public final class CrashRecovery extends Exercise {
     private static final Note<List<String>> DOWN = Note.words("brokers down", " ");
 
     /** @param loses whether the explanation expects lost records. A different result means that the trial failed to cause the outage. */
-    private record Case(Question<Boolean> question, Outage outage, Topic topic, boolean loses, String explanation) {}
+    private record OutageQuestion(
+            Question<Boolean> question, Outage outage, Topic topic, boolean loses, String explanation) {}
 
     private static final Check ALL_RUN = safety(
                     "every-broker-runs", "every broker runs when the check begins", CrashRecovery::allRun)
             .onFailure("Not all brokers are running.");
-    private static final Check SHAPE = check(
+    private static final Check TOPIC_HAS_THREE_REPLICAS = check(
                     "topic-has-three-replicas",
                     "your topic has one partition with three replicas",
                     Replication.hasOnePartition(3))
@@ -89,12 +90,14 @@ public final class CrashRecovery extends Exercise {
                                         .with("broker.heartbeat.interval.ms", 400)),
                         Capability.KILL)
                 .given(draw -> draw.word("safe", "safe-"))
-                .asks(CASES.stream().map(Case::question).toArray(Question<?>[]::new))
+                .asks(OUTAGE_QUESTIONS.stream().map(OutageQuestion::question).toArray(Question<?>[]::new))
                 .experiment(
                         trial -> new OutageScript(trial).run(),
                         holds(trial -> trial.note(DOWN, Replication.brokersDown(trial.bench())), ALL_RUN),
-                        holds(Topics.record("$safe"), SHAPE),
-                        answered(CASES.stream().map(Case::question).toArray(Question<?>[]::new))));
+                        holds(Topics.record("$safe"), TOPIC_HAS_THREE_REPLICAS),
+                        answered(OUTAGE_QUESTIONS.stream()
+                                .map(OutageQuestion::question)
+                                .toArray(Question<?>[]::new))));
     }
 
     @Override
@@ -105,15 +108,15 @@ public final class CrashRecovery extends Exercise {
                 .harmless(1, ALL_RUN.id())
                 .withoutShare(ANSWERED.id())
                 .revised()
-                .onlyWith(ALL_RUN.id(), SHAPE.id())
+                .onlyWith(ALL_RUN.id(), TOPIC_HAS_THREE_REPLICAS.id())
                 .lastStep(LastStep::startBrokers);
-        CASES.forEach(each -> credit.predicts("losses-were-predicted", each.question(), each.loses()));
+        OUTAGE_QUESTIONS.forEach(each -> credit.predicts("losses-were-predicted", each.question(), each.loses()));
         return Optional.of(credit);
     }
 
-    private static Case question(
+    private static OutageQuestion question(
             String id, String text, Outage outage, Topic topic, boolean loses, String explanation) {
-        return new Case(new Question<>(id, text, AnswerType.yesOrNo()), outage, topic, loses, explanation);
+        return new OutageQuestion(new Question<>(id, text, AnswerType.yesOrNo()), outage, topic, loses, explanation);
     }
 
     @Override
@@ -129,7 +132,7 @@ public final class CrashRecovery extends Exercise {
     public List<Check> checks() {
         return List.of(
                 ALL_RUN,
-                SHAPE,
+                TOPIC_HAS_THREE_REPLICAS,
                 ANSWERED,
                 check("losses-were-predicted", "you predicted what each outage loses", CrashRecovery::predictions),
                 check(
@@ -147,12 +150,12 @@ public final class CrashRecovery extends Exercise {
     }
 
     private static Verdict areAnswered(Evidence evidence) {
-        CASES.forEach(each -> each.question().answer(evidence));
+        OUTAGE_QUESTIONS.forEach(each -> each.question().answer(evidence));
         return pass("four answers");
     }
 
     private static Verdict predictions(Evidence evidence) {
-        return firstFailureOf(CASES, each -> {
+        return firstFailureOf(OUTAGE_QUESTIONS, each -> {
             long lost = evidence.phase(each.outage().phase()).get(OutageScript.LOST.of(each.topic()));
 
             return each.question()

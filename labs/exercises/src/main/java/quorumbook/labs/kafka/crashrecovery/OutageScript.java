@@ -75,9 +75,9 @@ final class OutageScript {
         trial.bench()
                 .admin()
                 .createTopics(List.of(
-                        labTopic("single" + suffix, List.of(1), NEVER),
-                        labTopic("replicated" + suffix, List.of(1, 2, 3), NEVER),
-                        labTopic("flushed" + suffix, List.of(1, 2, 3), "1")))
+                        trialTopic("single" + suffix, List.of(1), NEVER),
+                        trialTopic("replicated" + suffix, List.of(1, 2, 3), NEVER),
+                        trialTopic("flushed" + suffix, List.of(1, 2, 3), "1")))
                 .all()
                 .get();
         List<String> names = List.copyOf(topics.values());
@@ -116,7 +116,7 @@ final class OutageScript {
      * Defines a topic with explicit flush settings, because the learner may have changed the brokers' defaults. min.insync.replicas covers
      * all replicas, so an acknowledgement proves that each replica has the record, even on busy brokers.
      */
-    private static NewTopic labTopic(String name, List<Integer> brokers, String flushMessages) {
+    private static NewTopic trialTopic(String name, List<Integer> brokers, String flushMessages) {
         return new NewTopic(name, Map.of(0, brokers))
                 .configs(Map.of(
                         "min.insync.replicas",
@@ -131,15 +131,16 @@ final class OutageScript {
      * Waits until each broker has written two recovery point checkpoints, each detected through a marker record. The first checkpoint may
      * have started before the last flush, but the second cannot have.
      */
-    private void awaitCheckpoints(KafkaProducer<String, String> producer, String flushed) throws Exception {
+    private void awaitCheckpoints(KafkaProducer<String, String> producer, String flushedTopic) throws Exception {
         for (int marker = 0; marker < 2; marker++) {
-            long offset =
-                    producer.send(new ProducerRecord<>(flushed, "marker")).get().offset();
+            long offset = producer.send(new ProducerRecord<>(flushedTopic, "marker"))
+                    .get()
+                    .offset();
             for (int broker = 1; broker <= 3; broker++) {
                 NodeId node = NodeId.kafka(broker);
                 await(
                         Message.of("{0} did not write a checkpoint within {1} s.", node, TIMEOUT.toSeconds()),
-                        () -> RecoveryPoints.on(trial.cluster(), node).of(flushed) > offset);
+                        () -> RecoveryPoints.on(trial.cluster(), node).of(flushedTopic) > offset);
             }
         }
     }
@@ -165,9 +166,9 @@ final class OutageScript {
                 .collect(Collectors.toSet());
     }
 
-    private static void await(String otherwise, Callable<Boolean> condition) throws InterruptedException {
+    private static void await(String timeoutMessage, Callable<Boolean> condition) throws InterruptedException {
         if (!Eventually.holds(TIMEOUT, condition)) {
-            throw new ClusterException(otherwise);
+            throw new ClusterException(timeoutMessage);
         }
     }
 }
