@@ -34,10 +34,10 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     private final WorkerGroup group;
     private final Worker first;
     private final ClientLink link;
-    private final List<Worker> alive = new CopyOnWriteArrayList<>();
-    private int consumers;
-    private volatile boolean interrupted;
-    private volatile boolean resumed;
+    private final List<Worker> liveConsumers = new CopyOnWriteArrayList<>();
+    private int consumerCount;
+    private volatile boolean faultInjected;
+    private volatile boolean zombieResumed;
 
     AddPaymentsScenarios(Case run) throws Exception {
         this.run = run;
@@ -70,7 +70,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     void pauseAnywhere() throws Exception {
         run.disturb(first, pauseBeforeAStatement());
         addTwoBatches();
-        if (interrupted) {
+        if (faultInjected) {
             replaceAndResume(nextConsumer());
             finishWithoutZombie();
         }
@@ -81,7 +81,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         addTwoBatches();
         run.disturbAlways(first, pauseBeforeAStatement());
         payments.append(0, 1);
-        awaitTotals(() -> interrupted);
+        awaitTotals(() -> faultInjected);
         run.stopDisturbing();
         Worker second = nextConsumer();
         run.disturb(
@@ -95,7 +95,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
 
     /** Kills the zombie first, because otherwise it could fetch and add the records that its successor has dropped. */
     private void finishWithoutZombie() throws Exception {
-        alive.remove(first);
+        liveConsumers.remove(first);
         group.crash(first, member -> false);
         awaitTotals(this::anyHasEnded);
         restart();
@@ -112,7 +112,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
 
     /** Kills the successor, because otherwise its rebalance listener could repair what the zombie's listener has written. */
     AddPaymentsScenarios killSuccessor() throws Exception {
-        group.crash(alive.remove(1), member -> true);
+        group.crash(liveConsumers.remove(1), member -> true);
         return this;
     }
 
@@ -141,17 +141,17 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
                                 || group.state().members().stream()
                                                 .filter(counted)
                                                 .count()
-                                        == alive.size());
+                                        == liveConsumers.size());
     }
 
     /** Uses two batches, since a program may insert a row for the first and update it for the second. Two payments are equal. */
     private void addTwoBatches() throws Exception {
         payments.append(0, 0, 1);
         start(first);
-        awaitTotals(() -> interrupted);
-        if (!interrupted) {
+        awaitTotals(() -> faultInjected);
+        if (!faultInjected) {
             payments.append(0);
-            awaitTotals(() -> interrupted);
+            awaitTotals(() -> faultInjected);
         }
         run.stopDisturbing();
     }
@@ -159,12 +159,12 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     private Disturbance pauseBeforeAStatement() {
         return Disturbance.change("consumer 1 is paused, and loses its partitions", this::pause)
                 .beforeRequest()
-                .where(request -> Database.isStatement(request) && !interrupted);
+                .where(request -> Database.isStatement(request) && !faultInjected);
     }
 
     /** Simulates a pause by holding back all requests of the first consumer, because a worker in a shared JVM cannot be paused. */
     private void pause() throws Exception {
-        interrupted = true;
+        faultInjected = true;
         database.pause(first);
         link.delay(Duration.ofHours(1));
         group.evict(first, member -> true);
@@ -179,11 +179,11 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
                 .quiet(
                         Worker.REACTION_TIMEOUT,
                         () -> totals().equals(payments.expectedTotals())
-                                || resumed
+                                || zombieResumed
                                 || database.isBlocked(second)
                                 || second.end().isPresent());
         run.stopDisturbing();
-        if (!resumed) {
+        if (!zombieResumed) {
             run.step("consumer 1 continues", this::resume);
         }
         run.settle();
@@ -191,7 +191,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     }
 
     private void resume() throws InterruptedException {
-        resumed = true;
+        zombieResumed = true;
         database.resume(first);
         run.pauseForProgram(REST_OF_A_BATCH, "the zombie writes what it has polled");
     }
@@ -204,11 +204,11 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     }
 
     private void killAll() throws Exception {
-        interrupted = true;
-        for (Worker consumer : List.copyOf(alive)) {
-            alive.remove(consumer);
+        faultInjected = true;
+        for (Worker consumer : List.copyOf(liveConsumers)) {
+            liveConsumers.remove(consumer);
             // Remove the members from the group only after the last kill, because a running consumer would join again.
-            group.crash(consumer, member -> alive.isEmpty());
+            group.crash(consumer, member -> liveConsumers.isEmpty());
         }
     }
 
@@ -219,8 +219,8 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     }
 
     private Worker nextConsumer() {
-        Worker consumer = group.member("consumer " + ++consumers);
-        alive.add(consumer);
+        Worker consumer = group.member("consumer " + ++consumerCount);
+        liveConsumers.add(consumer);
         return consumer;
     }
 
@@ -228,8 +228,8 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         consumer.start(call(consumer, consumer.name()));
     }
 
-    /** Waits for the expected totals. Once {@code excused} is true, totals that are too low are accepted, but never too high. */
-    private void awaitTotals(BooleanSupplier excused) throws Exception {
+    /** Waits for the expected totals. Once {@code mayBeIncomplete} is true, totals that are too low are accepted, but never too high. */
+    private void awaitTotals(BooleanSupplier mayBeIncomplete) throws Exception {
         String expected = payments.expectedTotals();
         String actual = run.await(
                 Worker.CALL_TIMEOUT,
@@ -237,12 +237,12 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
                 totals -> totals.equals(expected)
                         || payments.isExceededBy(totals)
                         || anyHasEnded()
-                        || excused.getAsBoolean(),
+                        || mayBeIncomplete.getAsBoolean(),
                 EXPECTED,
                 ACTUAL,
                 expected);
-        for (Worker consumer : alive) {
-            if (consumer.end().isPresent() && !excused.getAsBoolean()) {
+        for (Worker consumer : liveConsumers) {
+            if (consumer.end().isPresent() && !mayBeIncomplete.getAsBoolean()) {
                 consumer.awaitReturn();
                 run.expect(false, "addPayments keeps running", "it has returned");
             }
@@ -271,10 +271,10 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     }
 
     @Override
-    public void awaitDone(BooleanSupplier excused) throws Exception {
+    public void awaitDone(BooleanSupplier mayBeIncomplete) throws Exception {
         // In the extended scenarios of KafkaFaults, the first consumer may end with an exception.
-        alive.remove(first);
-        awaitTotals(excused);
+        liveConsumers.remove(first);
+        awaitTotals(mayBeIncomplete);
     }
 
     /** Spares ROLLBACK from the fault, because a real database discards the transaction even if the rollback throws. */
@@ -286,7 +286,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     }
 
     private boolean anyHasEnded() {
-        return alive.stream().anyMatch(consumer -> consumer.end().isPresent());
+        return liveConsumers.stream().anyMatch(consumer -> consumer.end().isPresent());
     }
 
     private String totals() throws Exception {
