@@ -34,9 +34,9 @@ final class ConsumeScenarios implements KafkaFaults.Service {
             .toList();
 
     /** Two of these records are at the same offset in the middle of their partitions, and the third is at the end of its partition. */
-    private static final List<String> INVALID = List.of("pay-p0-2", "pay-p1-2", "pay-p1-3");
+    private static final List<String> INVALID_VALUES = List.of("pay-p0-2", "pay-p1-2", "pay-p1-3");
 
-    private static final String RETRIED = "pay-p0-1";
+    private static final String RETRIED_VALUE = "pay-p0-1";
 
     /** The lesson allows one second between retries. The rest is time for a fetch and for the delay before another record's retry. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
@@ -45,15 +45,15 @@ final class ConsumeScenarios implements KafkaFaults.Service {
     private static final Duration SLOW_REQUEST = Duration.ofMillis(1200);
 
     /** Longer than the default of auto.commit.interval.ms. */
-    private static final Duration AUTO_COMMIT = Duration.ofSeconds(6);
+    private static final Duration AUTO_COMMIT_WAIT = Duration.ofSeconds(6);
 
     private final Case run;
     private final String topic;
     private final String deadLetters;
     private final WorkerGroup group;
-    private final Worker first;
+    private final Worker firstConsumer;
     private final Call consume;
-    private int written;
+    private int writtenCount;
     private volatile boolean crashed;
 
     /** @param failures how often one valid record fails with a transient error. If above 0, an invalid record also does so once. */
@@ -62,13 +62,14 @@ final class ConsumeScenarios implements KafkaFaults.Service {
         this.topic = Topics.fresh(run, "case", PARTITIONS);
         this.deadLetters = Topics.fresh(run, "dead", PARTITIONS);
         this.group = new WorkerGroup(run, topic).excusingOffByOneAfter(DeadLetters.PARKED);
-        this.first = group.member("consumer 1");
+        this.firstConsumer = group.member("consumer 1");
         this.consume = Call.of(
                 "consume",
                 topic,
                 deadLetters,
                 group.id(),
-                RecordHandler.failing(INVALID, Map.of(RETRIED, failures, "pay-p1-3", Math.min(1, failures))));
+                RecordHandler.failing(
+                        INVALID_VALUES, Map.of(RETRIED_VALUE, failures, "pay-p1-3", Math.min(1, failures))));
     }
 
     static void refuseADeadLetter(Case run) throws Exception {
@@ -107,7 +108,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                 Optional::isPresent,
                 "the handler gets the invalid record",
                 "it was not called for that record");
-        run.bench().patience().quiet(AUTO_COMMIT, () -> consumer.failure().isPresent());
+        run.bench().patience().quiet(AUTO_COMMIT_WAIT, () -> consumer.failure().isPresent());
         long committed = group.committed(topic, PARTITIONS).get(0);
         run.expect(
                 committed == 0,
@@ -119,7 +120,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
 
     ConsumeScenarios consumeAll() throws Exception {
         append(RECORDS);
-        first.start(consume);
+        firstConsumer.start(consume);
         awaitCommitted(() -> crashed);
         return this;
     }
@@ -132,25 +133,25 @@ final class ConsumeScenarios implements KafkaFaults.Service {
 
     ConsumeScenarios awaitEachRetry() throws Exception {
         append(RECORDS);
-        first.start(consume);
-        BooleanSupplier over =
-                () -> group.hasProcessed(List.of(RETRIED)) || first.failure().isPresent();
+        firstConsumer.start(consume);
+        BooleanSupplier isFinished = () -> group.hasProcessed(List.of(RETRIED_VALUE))
+                || firstConsumer.failure().isPresent();
         run.await(
                 Worker.CALL_TIMEOUT,
                 this::failedAttempts,
-                now -> now > 0 || over.getAsBoolean(),
+                attempts -> attempts > 0 || isFinished.getAsBoolean(),
                 "the handler gets {1}",
                 "it was not called for that record",
-                RETRIED);
-        while (!over.getAsBoolean()) {
+                RETRIED_VALUE);
+        while (!isFinished.getAsBoolean()) {
             long before = failedAttempts();
             run.await(
                     RETRY_TIMEOUT,
                     this::failedAttempts,
-                    now -> now > before || over.getAsBoolean(),
+                    attempts -> attempts > before || isFinished.getAsBoolean(),
                     "{1} is tried again within a second, until it is processed",
                     "the handler has had it {0} times, and the next attempt did not come",
-                    RETRIED);
+                    RETRIED_VALUE);
         }
         awaitCommitted(() -> false);
         return this;
@@ -158,7 +159,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
 
     private long failedAttempts() {
         return run.evidence().reports(RecordHandler.TRANSIENT_ERROR).stream()
-                .filter(report -> report.value().startsWith(RETRIED))
+                .filter(report -> report.value().startsWith(RETRIED_VALUE))
                 .count();
     }
 
@@ -170,7 +171,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                 })
                 .where(report -> !crashed);
         run.disturb(
-                first,
+                firstConsumer,
                 inHandler.duringReport(WorkerGroup.PROCESSED),
                 inHandler.duringReport(RecordHandler.TRANSIENT_ERROR),
                 Disturbance.change(
@@ -184,7 +185,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                         .beforeRequest()
                         .where(request -> !crashed
                                 && !request.is(RequestKind.PRODUCE)
-                                && group.lastReport(first, WorkerGroup.PROCESSED)
+                                && group.lastReport(firstConsumer, WorkerGroup.PROCESSED)
                                         .isPresent()));
         consumeAll();
         run.stopDisturbing();
@@ -204,14 +205,14 @@ final class ConsumeScenarios implements KafkaFaults.Service {
     private void crashAfter(Duration delay) throws Exception {
         crashed = true;
         run.pauseForProgram(delay, "the program goes on before it crashes");
-        group.crash(first, member -> true);
+        group.crash(firstConsumer, member -> true);
     }
 
     /** Waits for the records to be handled, so that a program that commits too early fails only if a crash really loses a record. */
     ConsumeScenarios expectProcessedOrParked() throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
-                this::lost,
+                this::lostValues,
                 List::isEmpty,
                 "each record is processed or parked",
                 "these were neither, although their offsets are committed: {0}");
@@ -220,7 +221,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
             // A record at which the handler threw another type of exception may be parked too: the task does not say if
             // that error is permanent.
             run.expect(
-                    INVALID.contains(value) || group.hasThrownAt(value),
+                    INVALID_VALUES.contains(value) || group.hasThrownAt(value),
                     "only invalid records are parked",
                     "{0} is parked too",
                     value);
@@ -238,11 +239,11 @@ final class ConsumeScenarios implements KafkaFaults.Service {
         return this;
     }
 
-    private List<String> lost() throws Exception {
+    private List<String> lostValues() throws Exception {
         List<String> parked = TopicProbe.committed(run.bench(), deadLetters).stream()
                 .flatMap(deadLetter -> deadLetter.value().stream())
                 .toList();
-        return VALUES.subList(0, written).stream()
+        return VALUES.subList(0, writtenCount).stream()
                 .filter(value -> !parked.contains(value) && !group.hasProcessed(List.of(value)))
                 .toList();
     }
@@ -279,7 +280,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
 
     @Override
     public Worker first() {
-        return first;
+        return firstConsumer;
     }
 
     @Override
@@ -289,7 +290,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
 
     @Override
     public void append() throws Exception {
-        append(written == 0 ? RECORDS : PARTITIONS);
+        append(writtenCount == 0 ? RECORDS : PARTITIONS);
     }
 
     @Override
@@ -302,12 +303,17 @@ final class ConsumeScenarios implements KafkaFaults.Service {
 
     private void awaitCommitted(BooleanSupplier excused) throws InterruptedException {
         group.awaitCommitted(
-                topic, Collections.nCopies(PARTITIONS, (long) written / PARTITIONS), Worker.CALL_TIMEOUT, excused);
+                topic, Collections.nCopies(PARTITIONS, (long) writtenCount / PARTITIONS), Worker.CALL_TIMEOUT, excused);
     }
 
     private void append(int count) throws Exception {
-        Topics.append(run.bench(), topic, PARTITIONS, VALUES.subList(written, written + count), ConsumeScenarios::key);
-        written += count;
+        Topics.append(
+                run.bench(),
+                topic,
+                PARTITIONS,
+                VALUES.subList(writtenCount, writtenCount + count),
+                ConsumeScenarios::key);
+        writtenCount += count;
     }
 
     private static String key(String value) {

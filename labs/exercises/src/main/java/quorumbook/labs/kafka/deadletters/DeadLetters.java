@@ -15,7 +15,7 @@ import quorumbook.labs.kit.WorkerGroup;
  */
 public final class DeadLetters extends Exercise {
     /** More than the usual limits of three, five or ten retries. */
-    private static final int LONG_OUTAGE = 12;
+    private static final int FAILURES_IN_LONG_OUTAGE = 12;
 
     static final Claim PARKED = Claim.of(
                     "invalid-records-are-parked",
@@ -48,7 +48,7 @@ public final class DeadLetters extends Exercise {
                                         .expectProcessedOrParked()),
                         RETRIED.holdsWhen(
                                 "a transient error lasts",
-                                run -> new ConsumeScenarios(run, LONG_OUTAGE)
+                                run -> new ConsumeScenarios(run, FAILURES_IN_LONG_OUTAGE)
                                         .awaitEachRetry()
                                         .expectProcessedOrParked()
                                         .expectOrder()),
