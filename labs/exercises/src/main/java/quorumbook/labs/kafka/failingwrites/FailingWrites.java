@@ -70,14 +70,14 @@ public final class FailingWrites extends Drill {
         KafkaConfigs.set(bench, topic(bench), RETENTION_MS, RETENTION.toMillis());
         TopicService.launch(bench, new Gateway(bench));
         CAUSES.stage(bench);
-        if (!Eventually.holds(TIMEOUT, () -> waitingAfterRound(bench) > 1)) {
+        if (!Eventually.holds(TIMEOUT, () -> waitingReadingsAfterRound(bench) > 1)) {
             throw new Trouble("The incident could not be set up. /reset tries again.");
         }
     }
 
-    private static long waitingAfterRound(Bench bench) throws InterruptedException {
+    private static long waitingReadingsAfterRound(Bench bench) throws InterruptedException {
         Application.of(bench).awaitRound();
-        return Application.of(bench).read(Gateway.class, Gateway::waiting);
+        return Application.of(bench).read(Gateway.class, Gateway::waitingReadings);
     }
 
     private static ConfigResource topic(Bench bench) {
@@ -87,16 +87,19 @@ public final class FailingWrites extends Drill {
     private static List<Event> inspect(Bench bench) throws Exception {
         // A broker applies a setting a moment after the controller has confirmed it.
         Eventually.look(
-                Duration.ofSeconds(1), Duration.ofMillis(500), () -> waitingAfterRound(bench), waiting -> waiting == 0);
+                Duration.ofSeconds(1),
+                Duration.ofMillis(500),
+                () -> waitingReadingsAfterRound(bench),
+                waiting -> waiting == 0);
         Config config = Objects.requireNonNull(
                 bench.admin().describeConfigs(List.of(topic(bench))).all().get().get(topic(bench)));
         Instant now = bench.clock().instant();
-        List<Event> seen = new ArrayList<>(List.of(WAITING.event(now, waitingAfterRound(bench))));
-        seen.add(RESTAMPED.event(now, Application.of(bench).read(Gateway.class, Gateway::restamped)));
+        List<Event> events = new ArrayList<>(List.of(WAITING.event(now, waitingReadingsAfterRound(bench))));
+        events.add(RESTAMPED.event(now, Application.of(bench).read(Gateway.class, Gateway::restampedReadings)));
         for (String key : List.of(RETENTION_MS, RETENTION_BYTES, TIMESTAMP_TYPE)) {
-            seen.add(SETTING.of(key).event(now, config.get(key).value()));
+            events.add(SETTING.of(key).event(now, config.get(key).value()));
         }
-        return seen;
+        return events;
     }
 
     @Override

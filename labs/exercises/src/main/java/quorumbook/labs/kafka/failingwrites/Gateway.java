@@ -20,42 +20,43 @@ final class Gateway implements Application.Client {
     private static final Duration AGE = Duration.ofHours(6).minusMinutes(5);
 
     private final Bench bench;
-    private long received = 5;
-    private long written;
-    private long restamped;
+    private long receivedReadings = 5;
+    private long writtenReadings;
+    private long restampedReadings;
 
     Gateway(Bench bench) {
         this.bench = bench;
     }
 
-    long waiting() {
-        return received - written;
+    long waitingReadings() {
+        return receivedReadings - writtenReadings;
     }
 
     /** How many readings the topic stores with a different timestamp than they were sent with. */
-    long restamped() {
-        return restamped;
+    long restampedReadings() {
+        return restampedReadings;
     }
 
     @Override
     public void round(ApplicationLog log) throws ExecutionException, InterruptedException {
-        received++;
+        receivedReadings++;
         try (KafkaProducer<String, String> producer = TopicService.producer(bench)) {
-            while (written < received) {
-                ProducerRecord<String, String> reading = reading(written + 1);
+            while (writtenReadings < receivedReadings) {
+                ProducerRecord<String, String> reading = reading(writtenReadings + 1);
                 RecordMetadata stored = producer.send(reading).get();
-                written++;
+                writtenReadings++;
                 // The acknowledgement has the timestamp that the broker wrote to its log.
                 if (stored.timestamp() != reading.timestamp()) {
-                    restamped++;
+                    restampedReadings++;
                 }
-                log.info("Wrote reading " + written + " to " + stored);
+                log.info("Wrote reading " + writtenReadings + " to " + stored);
             }
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RetriableException) {
                 throw e;
             }
-            log.error("Cannot write reading " + (written + 1) + " (" + waiting() + " waiting): " + e.getCause());
+            log.error("Cannot write reading " + (writtenReadings + 1) + " (" + waitingReadings() + " waiting): "
+                    + e.getCause());
         }
     }
 
