@@ -29,8 +29,8 @@ public final class FirstClient extends Exercise {
                 .setUp(bench -> Topics.create(bench, bench.given().value("topic"), 1))
                 .program(1, SENT, WAITS, ALL_READ)
                 .independentSearches(
-                        SENT.holdsWhen("records are sent", SendAllScenarios::twice),
-                        WAITS.holdsWhen("the network is slow", SendAllScenarios::slowly)
+                        SENT.holdsWhen("records are sent", SendAllScenarios::sendTwice),
+                        WAITS.holdsWhen("the network is slow", SendAllScenarios::sendOnSlowNetwork)
                                 .budget(6),
                         WAITS.holdsWhen("the topic has two partitions", TwoPartitionsScenario::run)
                                 .startedEarly()

@@ -20,10 +20,10 @@ final class ReadAllScenarios {
     static final String KEEPS_POLLING = "readAll polls until it has all {0} values";
 
     /** More than the default of max.poll.records, so one poll cannot return them all. */
-    private static final int MANY = 600;
+    private static final int MANY_RECORDS = 600;
 
-    private static final int FEW = 7;
-    private static final Duration LATE_AFTER = Duration.ofSeconds(4);
+    private static final int FEW_RECORDS = 7;
+    private static final Duration WAIT_BEFORE_LATE_VALUES = Duration.ofSeconds(4);
     private static final Duration SLOW_REPLY = Duration.ofMillis(5500);
 
     private final Case run;
@@ -33,7 +33,7 @@ final class ReadAllScenarios {
     private final String group;
 
     /** The values that the trial wrote to the topic during the call. */
-    private List<String> late = List.of();
+    private List<String> lateValues = List.of();
 
     private ReadAllScenarios(Case run, String topic, List<String> expected, Worker consumer, String group) {
         this.run = run;
@@ -43,11 +43,12 @@ final class ReadAllScenarios {
         this.group = group;
     }
 
-    private static ReadAllScenarios filled(Case run, int count) throws Exception {
-        return filled(run, "filled", values("order" + run.random().nextInt(1000), count), run.worker("consumer"));
+    private static ReadAllScenarios onFilledTopic(Case run, int count) throws Exception {
+        return onFilledTopic(
+                run, "filled", values("order" + run.random().nextInt(1000), count), run.worker("consumer"));
     }
 
-    private static ReadAllScenarios filled(Case run, String purpose, List<String> values, Worker consumer)
+    private static ReadAllScenarios onFilledTopic(Case run, String purpose, List<String> values, Worker consumer)
             throws Exception {
         String topic = Topics.fresh(run, purpose, 1);
         Topics.append(run.bench(), topic, 1, values, value -> "customer");
@@ -56,18 +57,19 @@ final class ReadAllScenarios {
 
     private ReadAllScenarios withAnotherGroup() {
         List<String> all =
-                Stream.concat(expected.stream(), late.stream()).sorted().toList();
+                Stream.concat(expected.stream(), lateValues.stream()).sorted().toList();
         return new ReadAllScenarios(run, topic, all, consumer, topic + "-auditors");
     }
 
     static void manyRecords(Case run) throws Exception {
-        ReadAllScenarios reading = filled(run, MANY);
+        ReadAllScenarios reading = onFilledTopic(run, MANY_RECORDS);
         reading.start();
         reading.expectAllValues();
     }
 
     static void equalValues(Case run) throws Exception {
-        ReadAllScenarios reading = filled(run, "filled", List.of("coffee", "tea", "tea"), run.worker("consumer"));
+        ReadAllScenarios reading =
+                onFilledTopic(run, "filled", List.of("coffee", "tea", "tea"), run.worker("consumer"));
         reading.start();
         int returned = reading.sortedWithoutLate(reading.awaitValues()).size();
         // Report only counts. If the message named the values, the failure report would wrongly mark the offset commit
@@ -82,10 +84,10 @@ final class ReadAllScenarios {
 
     /** Detects a program that keeps values, a count, a consumer or a group from one call to the next. */
     static void severalCalls(Case run) throws Exception {
-        ReadAllScenarios first = filled(run, 2);
+        ReadAllScenarios first = onFilledTopic(run, 2);
         first.start();
         first.expectAllValues();
-        ReadAllScenarios second = filled(run, "other", values("invoice", 3), first.consumer);
+        ReadAllScenarios second = onFilledTopic(run, "other", values("invoice", 3), first.consumer);
         run.step("readAll is called again, for another topic", second::start);
         second.expectAllValuesAgain();
         ReadAllScenarios third = second.withAnotherGroup();
@@ -94,18 +96,19 @@ final class ReadAllScenarios {
     }
 
     static void afterASlowJoin(Case run) throws Exception {
-        ReadAllScenarios reading = filled(run, FEW);
-        run.step("the broker does not answer for 5.5 s, so the first polls are empty", reading::startWhileHeld);
+        ReadAllScenarios reading = onFilledTopic(run, FEW_RECORDS);
+        run.step(
+                "the broker does not answer for 5.5 s, so the first polls are empty", reading::startWhileTrafficIsHeld);
         reading.expectAllValuesOrException();
     }
 
     /** Puts the records into two log segments. A fetch reads one segment, whatever the consumer's settings, so two fetches are needed. */
     static void withASlowFetch(Case run) throws Exception {
         String topic = Topics.fresh(run, "segments", 1, Map.of("segment.ms", "1"));
-        List<String> values = values("order" + run.random().nextInt(1000), FEW);
-        Topics.append(run.bench(), topic, 1, values.subList(0, FEW / 2));
+        List<String> values = values("order" + run.random().nextInt(1000), FEW_RECORDS);
+        Topics.append(run.bench(), topic, 1, values.subList(0, FEW_RECORDS / 2));
         Eventually.pause(Duration.ofMillis(5), "a record begins a new segment only if it is later by segment.ms");
-        Topics.append(run.bench(), topic, 1, values.subList(FEW / 2, FEW));
+        Topics.append(run.bench(), topic, 1, values.subList(FEW_RECORDS / 2, FEW_RECORDS));
         ReadAllScenarios reading =
                 new ReadAllScenarios(run, topic, values, run.worker("consumer").prepare(), topic + "-readers");
         run.step("after the first records, the broker does not answer for 5.5 s", reading::startAndHoldSecondFetch);
@@ -124,7 +127,7 @@ final class ReadAllScenarios {
         consumer.start(Call.of("readAll", topic, group, expected.size()).as("String.join(\" \", {0})"));
     }
 
-    private void startWhileHeld() throws Exception {
+    private void startWhileTrafficIsHeld() throws Exception {
         ClientLink link = consumer.link(NodeId.kafka(1));
         run.during(new Fault.ClientsHeld(link), () -> {
             start();
@@ -148,14 +151,14 @@ final class ReadAllScenarios {
     }
 
     private List<String> awaitValues() throws Exception {
-        run.bench().patience().staysQuiet(LATE_AFTER, this::hasEnded);
+        run.bench().patience().staysQuiet(WAIT_BEFORE_LATE_VALUES, this::hasEnded);
         if (!hasEnded()) {
             // A consumer that began at the end of the topic would wait forever. More records make it return, and its
             // result shows where it began.
-            late = values("late" + expected.size(), expected.size());
+            lateValues = values("late" + expected.size(), expected.size());
             run.step(
                     "readAll is still running, so the lab writes more records",
-                    () -> Topics.append(run.bench(), topic, 1, late));
+                    () -> Topics.append(run.bench(), topic, 1, lateValues));
         }
         return Stream.of(consumer.awaitReturn().split(" "))
                 .filter(value -> !value.isEmpty())
@@ -163,19 +166,22 @@ final class ReadAllScenarios {
     }
 
     private List<String> sortedWithoutLate(List<String> values) {
-        return values.stream().filter(value -> !late.contains(value)).sorted().toList();
+        return values.stream()
+                .filter(value -> !lateValues.contains(value))
+                .sorted()
+                .toList();
     }
 
     private void expectAllValuesAgain() throws Exception {
         List<String> values = sortedWithoutLate(awaitValues());
-        long right = expected.stream().filter(values::contains).count();
+        long correctCount = expected.stream().filter(values::contains).count();
         run.expect(
                 values.equals(expected),
                 "a later call of readAll returns the {0} values of its topic, each once",
-                right == values.size() ? "it returned {1} of them" : "it returned {1} of them, and {2} more",
+                correctCount == values.size() ? "it returned {1} of them" : "it returned {1} of them, and {2} more",
                 expected.size(),
-                right,
-                values.size() - right);
+                correctCount,
+                values.size() - correctCount);
     }
 
     /** Accepts an exception, because a program may have a timeout of its own. The program must not return too few values. */
@@ -197,18 +203,18 @@ final class ReadAllScenarios {
                 "it returned {1} values",
                 expected.size(),
                 values.size());
-        List<String> old = sortedWithoutLate(values);
+        List<String> earlierValues = sortedWithoutLate(values);
         run.expect(
-                old.equals(expected),
+                earlierValues.equals(expected),
                 "readAll returns the {0} values from {1} to {2}, each once",
-                old.size() < values.size()
+                earlierValues.size() < values.size()
                         ? "it returned {3} of them, and {4} that were written while it waited"
                         : "it returned {3} values; the first ones: {5}",
                 expected.size(),
                 expected.get(0),
                 expected.get(expected.size() - 1),
-                old.size(),
-                values.size() - old.size(),
+                earlierValues.size(),
+                values.size() - earlierValues.size(),
                 values.stream().limit(3).toList());
     }
 }

@@ -44,7 +44,7 @@ final class SendAllScenarios {
         this.call = Call.of("sendAll", topic, records);
     }
 
-    static void twice(Case run) throws Exception {
+    static void sendTwice(Case run) throws Exception {
         Worker producer = run.worker("producer");
         for (String purpose : List.of("first", "second")) {
             SendAllScenarios sending = new SendAllScenarios(run, purpose, "");
@@ -53,12 +53,12 @@ final class SendAllScenarios {
         }
     }
 
-    static void slowly(Case run) throws Exception {
+    static void sendOnSlowNetwork(Case run) throws Exception {
         Worker producer = run.worker("producer").prepare();
         SendAllScenarios timed = new SendAllScenarios(run, "timed", "");
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         producer.call(timed.call);
-        Duration delay = EXTRA_DELAY.plusNanos(System.nanoTime() - begun);
+        Duration delay = EXTRA_DELAY.plusNanos(System.nanoTime() - startNanos);
         timed.awaitRecords();
         new SendAllScenarios(run, "slow", PADDING).delayARequest(producer, delay);
     }
@@ -96,17 +96,17 @@ final class SendAllScenarios {
         return records();
     }
 
-    private void expectRecords(List<String> found) {
+    private void expectRecords(List<String> actualRecords) {
         List<String> values = expected.stream().map(SendAllScenarios::value).toList();
         // If the claim SENT has already failed, compare only the count, so that wrong keys are not penalized twice.
         boolean hasEnough = run.hasFailed(FirstClient.SENT)
-                && found.size() >= values.stream().distinct().count();
+                && actualRecords.size() >= values.stream().distinct().count();
         run.expect(
-                found.equals(expected) || hasEnough,
+                actualRecords.equals(expected) || hasEnough,
                 "after sendAll the topic has {0}",
-                found.isEmpty() ? "the topic is empty" : "it has {1}",
+                actualRecords.isEmpty() ? "the topic is empty" : "it has {1}",
                 expected,
-                found.stream()
+                actualRecords.stream()
                         .sorted(Comparator.comparing(each -> values.indexOf(value(each))))
                         .limit(10)
                         .toList());

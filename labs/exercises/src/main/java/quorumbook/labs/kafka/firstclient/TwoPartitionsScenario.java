@@ -26,7 +26,7 @@ import quorumbook.labs.probe.TopicProbe;
 final class TwoPartitionsScenario {
     static final String ALL_STORED = "after sendAll the topic has all {0} records";
 
-    private static final int IN_FIRST_PARTITION = 16;
+    private static final int RECORDS_IN_FIRST_PARTITION = 16;
 
     /**
      * The number of the produce reply that the proxy holds back. Five requests may be in flight, so the last record is in the sixth
@@ -37,7 +37,7 @@ final class TwoPartitionsScenario {
     /** The first reply waits this long, so that all records are in the buffer when the sixth request is sent. */
     private static final Duration TIME_TO_BUFFER = Duration.ofMillis(500);
 
-    private static final Duration HOLD = Duration.ofSeconds(3);
+    private static final Duration HOLD_DURATION = Duration.ofSeconds(3);
 
     private final AtomicInteger replies = new AtomicInteger();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -47,7 +47,8 @@ final class TwoPartitionsScenario {
     static void run(Case run) throws Exception {
         String topic = Topics.fresh(run, "two", 2);
         List<String> keys = Stream.concat(
-                        keysOf(0, "a").limit(IN_FIRST_PARTITION), keysOf(1, "z").limit(1))
+                        keysOf(0, "a").limit(RECORDS_IN_FIRST_PARTITION),
+                        keysOf(1, "z").limit(1))
                 .toList();
         Worker producer = run.worker("producer").prepare();
         TwoPartitionsScenario scenario = new TwoPartitionsScenario();
@@ -89,7 +90,7 @@ final class TwoPartitionsScenario {
     private void delayReply() {
         Duration delay = switch (replies.incrementAndGet()) {
             case 1 -> TIME_TO_BUFFER;
-            case HELD_REPLY -> HOLD;
+            case HELD_REPLY -> HOLD_DURATION;
             default -> Duration.ZERO;
         };
         ended.copy()
