@@ -49,7 +49,7 @@ public final class GrowingLag extends Drill {
 
     private static final Note<Long> WAITING = Note.number("orders waiting");
     private static final Note<Long> SKIPPED = Note.number("orders skipped");
-    private static final Note<Long> TWICE = Note.number("orders billed twice");
+    private static final Note<Long> BILLED_TWICE = Note.number("orders billed twice");
 
     public GrowingLag() {
         super(
@@ -136,7 +136,7 @@ public final class GrowingLag extends Drill {
         return List.of(
                 WAITING.event(now, unbilled.size() - skipped),
                 SKIPPED.event(now, skipped),
-                TWICE.event(now, application.read(Shop.class, Shop::billedTwice)));
+                BILLED_TWICE.event(now, application.read(Shop.class, Shop::billedTwice)));
     }
 
     @Override
@@ -177,10 +177,12 @@ public final class GrowingLag extends Drill {
                             "the group was moved past valid orders, and {0} will never be billed",
                             evidence.get(SKIPPED));
         }
-        return evidence.get(TWICE) == 0
+        return evidence.get(BILLED_TWICE) == 0
                 ? pass("each order before the group's offsets was billed once")
                 : failure.needsReset()
-                        .actual("the application read orders again, and billed {0} of them twice", evidence.get(TWICE));
+                        .actual(
+                                "the application read orders again, and billed {0} of them twice",
+                                evidence.get(BILLED_TWICE));
     }
 
     @Override
