@@ -53,7 +53,7 @@ public final class HighWatermark extends Exercise {
                 .independent("reading-was-predicted", "truncation-was-predicted")
                 .revised()
                 .predictsFrom("reading-was-predicted", READABLE, e -> e.get(UnevenLogs.CONSUMED))
-                .predicts("truncation-was-predicted", TRUNCATES_TO, (long) UnevenLogs.ON_KAFKA2)
+                .predicts("truncation-was-predicted", TRUNCATES_TO, (long) UnevenLogs.RECORDS_ON_KAFKA2)
                 .part(
                         "kafka2-took-over",
                         e -> e.actions().nodes().stream()
@@ -85,32 +85,38 @@ public final class HighWatermark extends Exercise {
     public List<Check> checks() {
         String failover = "kafka2-took-over";
         return List.of(
-                check(failover, "kafka2 took over from kafka1, and all brokers run again", HighWatermark::failover)
+                check(failover, "kafka2 took over from kafka1, and all brokers run again", HighWatermark::judgeFailover)
                         .onFailure("The failover from kafka1 to kafka2 has not happened as the task describes.")
                         .onFailure("all brokers run again after the failover", "Not all brokers are running."),
-                check("reading-was-predicted", "you predicted what a consumer can read", HighWatermark::reading)
+                check(
+                                "reading-was-predicted",
+                                "you predicted what a consumer can read",
+                                HighWatermark::judgeReadablePrediction)
                         .after(failover),
-                check("truncation-was-predicted", "you predicted where kafka1 truncates", HighWatermark::truncation)
+                check(
+                                "truncation-was-predicted",
+                                "you predicted where kafka1 truncates",
+                                HighWatermark::judgeTruncationPrediction)
                         .after(failover));
     }
 
-    private static Verdict failover(Evidence evidence) {
-        List<String> down = evidence.get(UnevenLogs.DOWN);
+    private static Verdict judgeFailover(Evidence evidence) {
+        List<String> down = evidence.get(UnevenLogs.NODES_DOWN);
         if (!down.isEmpty()) {
             return evidence.expected("all brokers run again after the failover")
                     .see("/cluster")
                     .actual("not running: {0}", down);
         }
-        int kept =
+        int survivingRecords =
                 Replication.survivingOffsets(evidence, evidence.given("trades")).size();
-        return kept == UnevenLogs.ON_KAFKA2
+        return survivingRecords == UnevenLogs.RECORDS_ON_KAFKA2
                 ? pass("the log continues from what kafka2 had")
                 : evidence.expected("kafka1 dies before a follower catches up, and kafka2 becomes the leader")
                         .at(Event.LogSeen.class)
                         .needsReset()
                         .actual(
                                 "the topic has {0} of the lab's {1} records, which is not what kafka2 had",
-                                kept, UnevenLogs.ON_KAFKA1);
+                                survivingRecords, UnevenLogs.RECORDS_ON_KAFKA1);
     }
 
     private static Deadline deadline(Evidence evidence) {
@@ -118,7 +124,7 @@ public final class HighWatermark extends Exercise {
                 evidence.actions().first().map(evidence::before).orElse(evidence), "you changed a server");
     }
 
-    private static Verdict reading(Evidence evidence) {
+    private static Verdict judgeReadablePrediction(Evidence evidence) {
         long read = evidence.get(UnevenLogs.CONSUMED);
         return firstFailure(
                 () -> deadline(evidence).metBy(evidence, READABLE),
@@ -127,10 +133,10 @@ public final class HighWatermark extends Exercise {
                                 read,
                                 "the lab's consumer got {0} of the leader's {1} records: those below the high watermark",
                                 read,
-                                UnevenLogs.ON_KAFKA1));
+                                UnevenLogs.RECORDS_ON_KAFKA1));
     }
 
-    private static Verdict truncation(Evidence evidence) {
+    private static Verdict judgeTruncationPrediction(Evidence evidence) {
         long start = evidence.get(UnevenLogs.EPOCH_START);
         return firstFailure(
                 () -> deadline(evidence).metBy(evidence, TRUNCATES_TO),

@@ -27,11 +27,11 @@ import quorumbook.labs.workload.KafkaSender;
 
 /** Gives the three replicas logs of different lengths, and reads them after the learner's failover. */
 final class UnevenLogs {
-    static final int ON_KAFKA1 = 12;
-    static final int ON_KAFKA2 = 9;
+    static final int RECORDS_ON_KAFKA1 = 12;
+    static final int RECORDS_ON_KAFKA2 = 9;
     private static final int COMMITTED = 5;
 
-    static final Note<List<String>> DOWN = Note.words("nodes down", " ");
+    static final Note<List<String>> NODES_DOWN = Note.words("nodes down", " ");
     static final Note<Long> CONSUMED = Note.number("records that a consumer got");
     static final Note<Long> EPOCH_START = Note.number("start offset of kafka2's leader epoch");
 
@@ -52,17 +52,17 @@ final class UnevenLogs {
             Replication.write(acksAll, topic, COMMITTED);
             Replication.inflict(bench, new Fault.Crash(NodeId.kafka(3)));
             partition.awaitLogEnd(COMMITTED);
-            Replication.write(acksOne, topic, ON_KAFKA2 - COMMITTED);
-            bench.note(partition.awaitLogEnd(ON_KAFKA2));
+            Replication.write(acksOne, topic, RECORDS_ON_KAFKA2 - COMMITTED);
+            bench.note(partition.awaitLogEnd(RECORDS_ON_KAFKA2));
             Replication.inflict(bench, new Fault.Pause(NodeId.kafka(2)));
             // By the time kafka2 has left the ISR, its last fetch has been answered, so the next records cannot reach
             // it.
             partition.awaitIsr();
-            Replication.write(acksOne, topic, ON_KAFKA1 - ON_KAFKA2);
+            Replication.write(acksOne, topic, RECORDS_ON_KAFKA1 - RECORDS_ON_KAFKA2);
         }
         bench.note(partition.await(
                 "keep its high watermark",
-                seen -> PartitionProbe.highWatermark(seen).equals(OptionalLong.of(COMMITTED))));
+                observed -> PartitionProbe.highWatermark(observed).equals(OptionalLong.of(COMMITTED))));
         long consumed = consume(bench, new TopicPartition(topic, 0));
         bench.journal().note(at -> CONSUMED.event(at, consumed));
     }
@@ -87,20 +87,21 @@ final class UnevenLogs {
 
     static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException {
         List<String> down = Replication.nodesDown(bench);
-        List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
+        List<Event> observed =
+                new ArrayList<>(List.of(NODES_DOWN.event(bench.clock().instant(), down)));
         if (!down.isEmpty()) {
-            return seen;
+            return observed;
         }
         PartitionProbe partition = new PartitionProbe(bench, bench.given().value("trades"));
         if (partition.current().isEmpty()) {
-            seen.add(new Event.LogSeen(bench.clock().instant(), partition.topic(), List.of()));
-            return seen;
+            observed.add(new Event.LogSeen(bench.clock().instant(), partition.topic(), List.of()));
+            return observed;
         }
-        seen.add(partition.awaitFullyReplicated());
-        seen.add(TopicProbe.log(bench, partition.topic()));
+        observed.add(partition.awaitFullyReplicated());
+        observed.add(TopicProbe.log(bench, partition.topic()));
         secondEpochStart(bench, partition.topic())
-                .ifPresent(start -> seen.add(EPOCH_START.event(bench.clock().instant(), start)));
-        return seen;
+                .ifPresent(start -> observed.add(EPOCH_START.event(bench.clock().instant(), start)));
+        return observed;
     }
 
     /** Reads kafka2's leader-epoch-checkpoint file, which has two header lines and then "epoch start-offset" for each leader epoch. */
