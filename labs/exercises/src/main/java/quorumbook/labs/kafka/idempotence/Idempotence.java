@@ -17,7 +17,7 @@ public final class Idempotence extends Exercise {
                     "waits-for-a-late-reply",
                     Message.of(
                             "publish waits {0} s for a late reply, and writes no duplicate",
-                            PublishScenarios.LATENESS.toSeconds()))
+                            PublishScenarios.REPLY_DELAY.toSeconds()))
             .after(WRITTEN);
     private static final Claim NO_DUPLICATE = Claim.of(
                     "no-duplicate-after-a-lost-reply", "a lost reply causes no duplicate")
@@ -44,11 +44,12 @@ public final class Idempotence extends Exercise {
                                 .holdsWhen(
                                         "replies are lost",
                                         run -> new PublishScenarios(run)
-                                                .lose(Disturbance.lostReply().repeated(5)))
+                                                .publishDespiteLoss(
+                                                        Disturbance.lostReply().repeated(5)))
                                 .budget(8),
                         NO_GAP.holdsWhen(
                                         "a request is lost",
-                                        run -> new PublishScenarios(run).lose(Disturbance.lostRequest()))
+                                        run -> new PublishScenarios(run).publishDespiteLoss(Disturbance.lostRequest()))
                                 .budget(6),
                         NO_GAP.holdsWhen(
                                         Message.of("requests are lost for over {0} s", Outage.LENGTH.toSeconds()),

@@ -13,12 +13,12 @@ final class Outage {
     private static final Duration MAX_LENGTH = Duration.ofSeconds(20);
 
     private int attempts;
-    private long begun;
+    private long startNanos;
 
     synchronized boolean losesNextRequest() {
         if (attempts++ == 0) {
-            begun = System.nanoTime();
+            startNanos = System.nanoTime();
         }
-        return System.nanoTime() - begun < (attempts <= MIN_ATTEMPTS ? MAX_LENGTH : LENGTH).toNanos();
+        return System.nanoTime() - startNanos < (attempts <= MIN_ATTEMPTS ? MAX_LENGTH : LENGTH).toNanos();
     }
 }

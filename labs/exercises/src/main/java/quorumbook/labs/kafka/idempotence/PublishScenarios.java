@@ -21,9 +21,9 @@ import quorumbook.labs.probe.TopicProbe;
 /** The test scenarios for the learner's {@code publish}. Each compares the topic's records with the values that all calls were given. */
 final class PublishScenarios {
     /** How long a reply is held back. It is longer than the exercise's starter code waits before it sends a record again. */
-    static final Duration LATENESS = Duration.ofSeconds(4);
+    static final Duration REPLY_DELAY = Duration.ofSeconds(4);
 
-    private static final Duration KEEPS_TRYING = Duration.ofMinutes(2);
+    private static final Duration REQUIRED_RETRY_PERIOD = Duration.ofMinutes(2);
 
     private final Case run;
     private final Worker producer;
@@ -54,12 +54,12 @@ final class PublishScenarios {
                                 "this reply is held back for {0} s",
                                 () -> {
                                     long before = acknowledgements();
-                                    run.bench().patience().staysQuiet(LATENESS, returned::get);
+                                    run.bench().patience().staysQuiet(REPLY_DELAY, returned::get);
                                     // After request.timeout.ms, the producer gets its acknowledgement on a new
                                     // connection.
                                     expectAcknowledged(!returned.get() || acknowledgements() > before);
                                 },
-                                LATENESS.toSeconds())
+                                REPLY_DELAY.toSeconds())
                         .on(RequestKind.PRODUCE));
         publish(3);
         returned.set(true);
@@ -72,7 +72,7 @@ final class PublishScenarios {
         expectAcknowledged(acknowledgements() > 0);
     }
 
-    void lose(Disturbance loss) throws Exception {
+    void publishDespiteLoss(Disturbance loss) throws Exception {
         run.disturb(producer, loss.on(RequestKind.PRODUCE));
         publish(3).excuseEarlyReturn().publish(2).excuseEarlyReturn().expectEachOnceInOrder();
     }
@@ -96,13 +96,17 @@ final class PublishScenarios {
     private void expectToKeepTrying(ClientSettings settings) {
         String expected = "the producer would keep trying for two minutes";
         long timeout = settings.number("delivery.timeout.ms").orElseThrow();
-        run.expect(timeout >= KEEPS_TRYING.toMillis(), expected, "it gives up after delivery.timeout.ms={0}", timeout);
+        run.expect(
+                timeout >= REQUIRED_RETRY_PERIOD.toMillis(),
+                expected,
+                "it gives up after delivery.timeout.ms={0}",
+                timeout);
         long retries = settings.number("retries").orElseThrow();
         long longestPause = Math.max(
                 settings.number("retry.backoff.max.ms").orElseThrow(),
                 settings.number("reconnect.backoff.max.ms").orElseThrow());
         run.expect(
-                (double) retries * longestPause >= KEEPS_TRYING.toMillis(),
+                (double) retries * longestPause >= REQUIRED_RETRY_PERIOD.toMillis(),
                 expected,
                 "it gives up after retries={0}, with about {1} ms between two attempts",
                 retries,
