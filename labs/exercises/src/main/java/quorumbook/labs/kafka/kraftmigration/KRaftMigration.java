@@ -67,7 +67,7 @@ public final class KRaftMigration extends Exercise {
                 .parts(
                         "migration-is-complete",
                         BROKERS,
-                        (e, broker) -> copied(e) instanceof Verdict.Pass
+                        (e, broker) -> judgeMetadataCopied(e) instanceof Verdict.Pass
                                 && !e.get(MigrationProbe.IN_ZOOKEEPER_MODE).contains(broker.toString())));
     }
 
@@ -78,11 +78,11 @@ public final class KRaftMigration extends Exercise {
 
     /** Also requires in-sync replicas, because the task relies on {@code /await} to report a replica that has not caught up. */
     @Override
-    public boolean hasSettled(Bench bench, Members members, Observation seen) {
-        boolean bothRun = seen.servers().stream()
+    public boolean hasSettled(Bench bench, Members members, Observation observation) {
+        boolean bothRun = observation.servers().stream()
                 .filter(server -> BROKERS.contains(server.node()))
                 .allMatch(server -> server.condition() == Condition.RUNNING);
-        return super.hasSettled(bench, members, seen) && (!bothRun || ReplicaWatch.wasInSync(bench));
+        return super.hasSettled(bench, members, observation) && (!bothRun || ReplicaWatch.wasInSync(bench));
     }
 
     @Override
@@ -102,47 +102,47 @@ public final class KRaftMigration extends Exercise {
 
     @Override
     public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
-        return outage(Evidence.of(history))
+        return actionsCausingOutage(Evidence.of(history))
                 .map(any -> "The topic was offline, because both brokers were out of service at once.");
     }
 
     @Override
     public List<Check> checks() {
-        Check copied = check(
+        Check metadataCopiedCheck = check(
                         "metadata-was-copied",
                         "the controller has copied the metadata from ZooKeeper",
-                        KRaftMigration::copied)
+                        KRaftMigration::judgeMetadataCopied)
                 .onFailure("The controller has not copied the metadata from ZooKeeper.");
         return List.of(
-                copied,
+                metadataCopiedCheck,
                 check(
                                 "migration-is-complete",
                                 "the cluster runs in KRaft mode, without ZooKeeper",
-                                KRaftMigration::complete)
+                                KRaftMigration::judgeMigrationComplete)
                         .onFailure("The migration to KRaft is not complete.")
                         .onFailure(
                                 "every broker is in KRaft mode before the migration is finalized",
                                 "You finalized the migration too early.")
                         .onFailure("both brokers and the controller run", "A broker or the controller is not running.")
-                        .after(copied),
+                        .after(metadataCopiedCheck),
                 check(
                         "rollback-limit-was-found",
                         "you found the last step that can be undone",
-                        KRaftMigration::rollbackLimit),
+                        KRaftMigration::judgeRollbackLimit),
                 safety(
                                 "nothing-was-lost",
                                 "the topic, its setting, the offset and all records are there",
-                                KRaftMigration::kept)
+                                KRaftMigration::judgeNothingLost)
                         .onFailure(
                                 "The topic, its setting, its offset or its records are not as before the migration."),
                 safety(
                                 "topic-stayed-online",
                                 "one broker served the topic while the other was down",
-                                KRaftMigration::online)
+                                KRaftMigration::judgeTopicStayedOnline)
                         .onFailure("The topic was offline during the migration."));
     }
 
-    private static Verdict copied(Evidence evidence) {
+    private static Verdict judgeMetadataCopied(Evidence evidence) {
         Failure failure =
                 evidence.expected("controller1 has copied the metadata").see("/logs controller1");
         return switch (evidence.get(MigrationProbe.STATE)) {
@@ -159,22 +159,24 @@ public final class KRaftMigration extends Exercise {
         };
     }
 
-    private static Verdict complete(Evidence evidence) {
+    private static Verdict judgeMigrationComplete(Evidence evidence) {
         boolean finalized = evidence.get(MigrationProbe.STATE) == State.POST_MIGRATION;
-        List<String> late = evidence.get(MigrationProbe.REGISTERED);
-        if (finalized && !late.isEmpty()) {
+        List<String> registeredInZooKeeperMode = evidence.get(MigrationProbe.REGISTERED);
+        if (finalized && !registeredInZooKeeperMode.isEmpty()) {
             return evidence.expected("every broker is in KRaft mode before the migration is finalized")
                     .see("/timeline")
                     .needsReset()
                     .actual(
                             "you finalized it with {0} in ZooKeeper mode, and the controller sends such a broker no more updates",
-                            late);
+                            registeredInZooKeeperMode);
         }
-        List<String> unmoved = evidence.get(MigrationProbe.IN_ZOOKEEPER_MODE);
-        if (!unmoved.isEmpty()) {
+        List<String> runningInZooKeeperMode = evidence.get(MigrationProbe.IN_ZOOKEEPER_MODE);
+        if (!runningInZooKeeperMode.isEmpty()) {
             return evidence.expected("both brokers run in KRaft mode")
-                    .see("/config {0}", unmoved.get(0))
-                    .actual("still in ZooKeeper mode: {0}. A broker reads its settings when it starts", unmoved);
+                    .see("/config {0}", runningInZooKeeperMode.get(0))
+                    .actual(
+                            "still in ZooKeeper mode: {0}. A broker reads its settings when it starts",
+                            runningInZooKeeperMode);
         }
         List<String> running = evidence.get(MigrationProbe.RUNNING);
         List<String> down = new ArrayList<>(KAFKA_NODES);
@@ -194,7 +196,7 @@ public final class KRaftMigration extends Exercise {
                 : pass("the migration is finalized, and zk1 does not run");
     }
 
-    private static Verdict rollbackLimit(Evidence evidence) {
+    private static Verdict judgeRollbackLimit(Evidence evidence) {
         return LAST_REVERSIBLE
                 .answer(evidence)
                 .compare(
@@ -202,10 +204,11 @@ public final class KRaftMigration extends Exercise {
                         "you can go back exactly as long as the controller writes each change to ZooKeeper too, whichever mode the brokers are in");
     }
 
-    private static Verdict kept(Evidence evidence) {
+    private static Verdict judgeNothingLost(Evidence evidence) {
         // Skip this check if an unfinished migration has made the topic unreadable. With any other cause, the verdict
         // below is unknown.
-        if (!evidence.has(Orders.TOPIC_EXISTS) && complete(evidence).outcome() == Verdict.Outcome.FAIL) {
+        if (!evidence.has(Orders.TOPIC_EXISTS)
+                && judgeMigrationComplete(evidence).outcome() == Verdict.Outcome.FAIL) {
             return skipped("the topic cannot be read now");
         }
         String topic = evidence.given("orders");
@@ -226,9 +229,9 @@ public final class KRaftMigration extends Exercise {
                         .actual(state, actual.toArray());
     }
 
-    private static Verdict online(Evidence evidence) {
+    private static Verdict judgeTopicStayedOnline(Evidence evidence) {
         require(evidence.has(ReplicaWatch.STATUS), "the lab has not watched the topic");
-        return outage(evidence)
+        return actionsCausingOutage(evidence)
                 .map(actions -> evidence.expected("a broker goes down only while the other is in sync")
                         .see("/timeline")
                         .at(actions.last().orElseThrow())
@@ -241,7 +244,7 @@ public final class KRaftMigration extends Exercise {
      * Returns the learner's actions that took the topic offline, if any. An overloaded machine can cause an outage too, so an outage counts
      * only if the learner has taken both brokers down since the replicas were last in sync.
      */
-    private static Optional<Actions> outage(Evidence evidence) {
+    private static Optional<Actions> actionsCausingOutage(Evidence evidence) {
         List<Event.Done> takenDown = new ArrayList<>();
         boolean offline = false;
         for (Event event : evidence.history().events()) {

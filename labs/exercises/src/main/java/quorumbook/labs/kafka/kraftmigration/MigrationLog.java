@@ -18,7 +18,7 @@ final class MigrationLog {
 
     private static final int REGISTER_BROKER_RECORD = 0;
     private static final int ZK_MIGRATION_STATE_RECORD = 21;
-    private static final List<State> BY_CODE =
+    private static final List<State> STATES_BY_CODE =
             List.of(State.NONE, State.MIGRATION, State.PRE_MIGRATION, State.POST_MIGRATION);
 
     /** The values of Kafka's {@code ZkMigrationState}, and {@code EMPTY} for an empty log. */
@@ -32,14 +32,14 @@ final class MigrationLog {
 
     private final Set<String> zooKeeperBrokers = new TreeSet<>();
     private State state = State.EMPTY;
-    private boolean activated;
+    private boolean hasWrittenSinceElection;
 
     MigrationLog(Cluster cluster) {
         byte[] segment = cluster.dataFile(KRaftMigration.CONTROLLER, SEGMENT).orElse(new byte[0]);
         for (RecordBatch batch :
                 MemoryRecords.readableRecords(ByteBuffer.wrap(segment)).batches()) {
-            activated = !batch.isControlBatch();
-            if (activated && state != State.POST_MIGRATION) {
+            hasWrittenSinceElection = !batch.isControlBatch();
+            if (hasWrittenSinceElection && state != State.POST_MIGRATION) {
                 batch.forEach(entry -> replay(entry.value().slice()));
             }
         }
@@ -50,7 +50,7 @@ final class MigrationLog {
         int type = value.get(1);
         value.position(3);
         if (type == ZK_MIGRATION_STATE_RECORD) {
-            state = BY_CODE.get(value.get());
+            state = STATES_BY_CODE.get(value.get());
         } else if (type == REGISTER_BROKER_RECORD) {
             String broker = "kafka" + value.getInt();
             boolean isMigratingZkBroker = value.get() != 0;
@@ -73,6 +73,7 @@ final class MigrationLog {
 
     /** Whether the state may change by itself: the controller has not written since its election, or is about to copy the metadata. */
     boolean isChanging() {
-        return !activated || (state == State.PRE_MIGRATION && zooKeeperBrokers.size() == KRaftMigration.BROKERS.size());
+        return !hasWrittenSinceElection
+                || (state == State.PRE_MIGRATION && zooKeeperBrokers.size() == KRaftMigration.BROKERS.size());
     }
 }

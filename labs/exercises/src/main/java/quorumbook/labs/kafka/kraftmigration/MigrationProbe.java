@@ -34,65 +34,66 @@ record MigrationProbe(Bench bench) {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(15);
 
     boolean isAtRest() {
-        return (!BROKERS.stream().allMatch(this::runs) || ReplicaWatch.isInSync(bench)) && haveStarted();
+        return (!BROKERS.stream().allMatch(this::isRunning) || ReplicaWatch.isInSync(bench))
+                && haveNodesFinishedStarting();
     }
 
-    private boolean haveStarted() {
+    private boolean haveNodesFinishedStarting() {
         MigrationSight observation = new MigrationSight(bench.cluster());
         return BROKERS.stream()
-                        .filter(this::runs)
+                        .filter(this::isRunning)
                         .allMatch(broker -> observation.isInKRaftMode(broker).isPresent())
-                && (!runs(CONTROLLER)
+                && (!isRunning(CONTROLLER)
                         || (observation.controllerLeads() && !new MigrationLog(bench.cluster()).isChanging()));
     }
 
-    private boolean runs(NodeId node) {
+    private boolean isRunning(NodeId node) {
         return bench.cluster().condition(node) == Condition.RUNNING;
     }
 
     /** Waits until the cluster is stable. Throws if the cluster cannot be judged, which makes every check unknown. */
-    private void awaitRest() throws InterruptedException {
-        if (!Eventually.holds(START_TIMEOUT, this::haveStarted)) {
+    private void awaitStableCluster() throws InterruptedException {
+        if (!Eventually.holds(START_TIMEOUT, this::haveNodesFinishedStarting)) {
             throw notStarted();
         }
         Eventually.holds(CATCH_UP_TIMEOUT, this::isAtRest);
         if (!ReplicaWatch.awaitSample(bench, CATCH_UP_TIMEOUT)) {
             throw new ClusterException(Message.of("the lab has not watched the topic"));
         }
-        List<NodeId> touched = Evidence.of(bench.history()).actions().nodes();
+        List<NodeId> nodesActedOn = Evidence.of(bench.history()).actions().nodes();
         bench.cluster().conditions().forEach((node, condition) -> {
-            if (condition == Condition.DIED && !touched.contains(node)) {
+            if (condition == Condition.DIED && !nodesActedOn.contains(node)) {
                 throw new ClusterException(Message.of("{0} ended although nobody asked it to", node));
             }
         });
     }
 
     List<Event> inspect() throws InterruptedException {
-        awaitRest();
+        awaitStableCluster();
         MigrationSight observation = new MigrationSight(bench.cluster());
         List<String> inZooKeeperMode = BROKERS.stream()
                 .filter(broker ->
-                        runs(broker) && !observation.isInKRaftMode(broker).orElseThrow(MigrationProbe::notStarted))
+                        isRunning(broker) && !observation.isInKRaftMode(broker).orElseThrow(MigrationProbe::notStarted))
                 .map(NodeId::toString)
                 .toList();
         List<String> running = bench.cluster().spec().nodes().stream()
                 .map(NodeSpec::id)
-                .filter(this::runs)
+                .filter(this::isRunning)
                 .map(NodeId::toString)
                 .toList();
         MigrationLog log = new MigrationLog(bench.cluster());
         Instant now = bench.clock().instant();
-        List<Event> seen = new ArrayList<>(Load.of(bench).totals(now));
-        seen.add(STATE.event(now, log.state()));
-        seen.add(REGISTERED.event(now, log.zooKeeperBrokers()));
-        seen.add(IN_ZOOKEEPER_MODE.event(now, inZooKeeperMode));
-        seen.add(RUNNING.event(now, running));
+        List<Event> events = new ArrayList<>(Load.of(bench).totals(now));
+        events.add(STATE.event(now, log.state()));
+        events.add(REGISTERED.event(now, log.zooKeeperBrokers()));
+        events.add(IN_ZOOKEEPER_MODE.event(now, inZooKeeperMode));
+        events.add(RUNNING.event(now, running));
         try {
-            seen.addAll(Orders.inspect(bench));
+            events.addAll(Orders.inspect(bench));
         } catch (ExecutionException | ClusterException unreadable) {
             // The checks that do not need the topic's data can still report what is wrong with the cluster.
         }
-        return seen;
+        return events;
     }
 
     private static ClusterException notStarted() {

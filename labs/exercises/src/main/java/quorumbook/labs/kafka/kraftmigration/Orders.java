@@ -83,11 +83,12 @@ final class Orders {
                 RETENTION.event(
                         topic.at(), Long.valueOf(TopicProbe.setting(bench.admin(), topic.topic(), "retention.ms"))),
                 COMMITTED.event(topic.at(), committed == null ? -1 : committed.offset()),
-                MISSING.event(topic.at(), missing(bench, topic)));
+                MISSING.event(topic.at(), countMissingRecords(bench, topic)));
     }
 
     /** Counts the acknowledged records that the topic lacks. They are not listed, because the producer writes 36,000 records an hour. */
-    private static long missing(Bench bench, Event.TopicSeen topic) throws ExecutionException, InterruptedException {
+    private static long countMissingRecords(Bench bench, Event.TopicSeen topic)
+            throws ExecutionException, InterruptedException {
         long acknowledged = OFFSET + Load.of(bench).acknowledged();
         Set<String> stored = TopicProbe.logFrom(
                         TopicProbe.starts(bench.admin(), topic),

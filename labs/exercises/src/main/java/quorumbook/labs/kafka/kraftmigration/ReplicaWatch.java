@@ -27,15 +27,15 @@ final class ReplicaWatch {
     private ReplicaWatch() {}
 
     static void start(Bench bench) {
-        record(bench);
+        recordStatusIfChanged(bench);
         bench.runInBackground(Background.repeat("replicas", step -> {
             Eventually.pause(INTERVAL, "between two samples");
-            record(bench);
+            recordStatusIfChanged(bench);
         }));
     }
 
-    private static void record(Bench bench) {
-        Status now = current(bench);
+    private static void recordStatusIfChanged(Bench bench) {
+        Status now = currentStatus(bench);
         if (STATUS.in(bench.history()).filter(now::equals).isEmpty()) {
             bench.journal().note(at -> STATUS.event(at, now));
         }
@@ -48,7 +48,7 @@ final class ReplicaWatch {
 
     /** Whether both replicas are in sync now, and were also in sync in the last recorded sample. */
     static boolean isInSync(Bench bench) {
-        return wasInSync(bench) && current(bench) == Status.IN_SYNC;
+        return wasInSync(bench) && currentStatus(bench) == Status.IN_SYNC;
     }
 
     /** Whether both replicas were in sync in the last sample. */
@@ -56,22 +56,22 @@ final class ReplicaWatch {
         return STATUS.in(bench.history()).filter(Status.IN_SYNC::equals).isPresent();
     }
 
-    private static Status current(Bench bench) {
-        List<BrokerMetadata.Partition> led = KRaftMigration.BROKERS.stream()
+    private static Status currentStatus(Bench bench) {
+        List<BrokerMetadata.Partition> viewsWithLeader = KRaftMigration.BROKERS.stream()
                 .filter(broker -> bench.cluster().conditions().get(broker) == Condition.RUNNING)
-                .flatMap(broker -> asKnownTo(broker, bench))
+                .flatMap(broker -> partitionAsKnownTo(broker, bench))
                 .filter(partition -> partition.leader().isPresent())
                 .toList();
-        if (led.isEmpty()) {
+        if (viewsWithLeader.isEmpty()) {
             return Status.OFFLINE;
         }
-        long inSync = led.stream()
+        long inSync = viewsWithLeader.stream()
                 .filter(each -> each.isr().containsAll(each.replicas()))
                 .count();
         return inSync == KRaftMigration.BROKERS.size() ? Status.IN_SYNC : Status.UNDER_REPLICATED;
     }
 
-    private static Stream<BrokerMetadata.Partition> asKnownTo(NodeId broker, Bench bench) {
+    private static Stream<BrokerMetadata.Partition> partitionAsKnownTo(NodeId broker, Bench bench) {
         try {
             return BrokerMetadata.of(bench.cluster().client(broker), TIMEOUT)
                     .only(Orders.partition(bench))
