@@ -49,7 +49,7 @@ public final class KRaftQuorum extends Exercise {
             "With only one of the three controllers running, a partition's leader is killed. Does its follower take over?");
 
     private static final Check VOTERS_WERE_FOUND = check(
-                    "voters-were-found", "you found the voters", KRaftQuorum::voters)
+                    "voters-were-found", "you found the voters", KRaftQuorum::judgeVoters)
             .onFailure("Your answer does not list exactly the voters.");
 
     public KRaftQuorum() {
@@ -87,11 +87,17 @@ public final class KRaftQuorum extends Exercise {
     public List<Check> checks() {
         return List.of(
                 VOTERS_WERE_FOUND,
-                check("failover-was-predicted", "you predicted what works with two controllers", KRaftQuorum::failover),
-                check("outage-was-predicted", "you predicted what works with one controller", KRaftQuorum::outage));
+                check(
+                        "failover-was-predicted",
+                        "you predicted what works with two controllers",
+                        KRaftQuorum::judgeFailoverPrediction),
+                check(
+                        "outage-was-predicted",
+                        "you predicted what works with one controller",
+                        KRaftQuorum::judgeOutagePredictions));
     }
 
-    private static Verdict voters(Evidence evidence) {
+    private static Verdict judgeVoters(Evidence evidence) {
         List<String> voters = evidence.lastTrial().get(QuorumScript.VOTERS);
         Prediction<List<String>> answer = VOTERS.answer(evidence);
         return answer.value().equals(voters)
@@ -102,7 +108,7 @@ public final class KRaftQuorum extends Exercise {
                         .actual("you answered {0}", answer.event().answer());
     }
 
-    private static Verdict failover(Evidence evidence) {
+    private static Verdict judgeFailoverPrediction(Evidence evidence) {
         return compare(
                 CREATE_WITH_TWO.answer(evidence),
                 evidence.phase(QuorumScript.TWO_LEFT),
@@ -111,7 +117,7 @@ public final class KRaftQuorum extends Exercise {
                 "the topic was created: two of three voters are a majority, and they elected a new active controller");
     }
 
-    private static Verdict outage(Evidence evidence) {
+    private static Verdict judgeOutagePredictions(Evidence evidence) {
         Prediction<Boolean> create = CREATE_WITH_ONE.answer(evidence);
         Prediction<Boolean> writeAndRead = WRITE_AND_READ.answer(evidence);
         Prediction<Boolean> newLeader = NEW_LEADER.answer(evidence);
@@ -138,7 +144,11 @@ public final class KRaftQuorum extends Exercise {
     }
 
     private static Verdict compare(
-            Prediction<Boolean> prediction, Evidence phase, Note<Boolean> outcome, boolean usual, String explanation) {
-        return prediction.compareIfUsual(phase.get(outcome), usual, explanation);
+            Prediction<Boolean> prediction,
+            Evidence phase,
+            Note<Boolean> outcome,
+            boolean usualOutcome,
+            String explanation) {
+        return prediction.compareIfUsual(phase.get(outcome), usualOutcome, explanation);
     }
 }

@@ -71,8 +71,8 @@ final class QuorumScript {
     void run() throws Exception {
         QuorumInfo first = awaitQuorum(any -> true);
         trial.phase(TWO_LEFT);
-        trial.during(new Fault.Crash(recordActive(first)), () -> {
-            recordActive(awaitQuorum(quorum -> quorum.leaderEpoch() > first.leaderEpoch()));
+        trial.during(new Fault.Crash(recordActiveController(first)), () -> {
+            recordActiveController(awaitQuorum(quorum -> quorum.leaderEpoch() > first.leaderEpoch()));
             trial.note(CREATED, Eventually.holds(TIMEOUT, () -> create(partition.topic())));
             Event.PartitionSeen before = partition.awaitFullyReplicated();
             epochWithoutQuorum = before.leaderEpoch();
@@ -80,21 +80,22 @@ final class QuorumScript {
             NodeId active = controller(awaitQuorum(any -> true));
             trial.phase(ONE_LEFT);
             trial.during(
-                    new Fault.Crash(active), () -> withoutQuorum(before.leader().orElseThrow()));
+                    new Fault.Crash(active),
+                    () -> runWithoutQuorum(before.leader().orElseThrow()));
         });
         trial.phase("all nodes come back");
         CleanUp.afterVerdict(bench, this::awaitRecovery);
     }
 
     private void awaitRecovery() throws InterruptedException {
-        recordActive(awaitQuorum(any -> true));
+        recordActiveController(awaitQuorum(any -> true));
         // The ISR from before the crash still lists every replica, so first wait for the election that the broker's
         // restart causes.
         partition.await("get a new leader", seen -> seen.leaderEpoch() > epochWithoutQuorum);
         bench.note(partition.awaitFullyReplicated());
     }
 
-    private void withoutQuorum(int leader) throws Exception {
+    private void runWithoutQuorum(int leader) throws Exception {
         NodeId broker = NodeId.kafka(leader);
         try (KafkaSender producer = Replication.producer(bench, broker, "all")) {
             trial.note(CREATED, create("check-" + trial.number() + "-with-one"));
@@ -146,7 +147,7 @@ final class QuorumScript {
         return result.value();
     }
 
-    private NodeId recordActive(QuorumInfo quorum) {
+    private NodeId recordActiveController(QuorumInfo quorum) {
         NodeId active = controller(quorum);
         trial.record(at -> new Event.Led(at, "controller", active, quorum.leaderEpoch()));
         return active;
