@@ -39,8 +39,8 @@ import quorumbook.labs.observe.wire.BrokerConnection;
 /** The exercise in which one of two brokers advertises the other's address: metadata requests succeed, but half of the writes fail. */
 public final class Listeners extends Exercise {
     private static final List<NodeId> BROKERS = List.of(NodeId.kafka(1), NodeId.kafka(2));
-    private static final Note<List<String>> DOWN = Note.words("not running", ", ");
-    private static final Note<List<String>> FAILED = Note.words("partitions without a write", ", ");
+    private static final Note<List<String>> NODES_DOWN = Note.words("not running", ", ");
+    private static final Note<List<String>> FAILED_PARTITIONS = Note.words("partitions without a write", ", ");
     private static final Note<String> TOPIC_AT_FIRST = Note.text("the topic at first");
     private static final Note<String> TOPIC_NOW = Note.text("the topic now");
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -67,14 +67,14 @@ public final class Listeners extends Exercise {
         bench.cluster().start(NodeId.kafka(2));
         awaitMetadata(bench, topic, any -> true);
         Topics.createOn(bench, topic, Map.of(0, List.of(1), 1, List.of(2)), Map.of());
-        var created =
-                awaitMetadata(bench, topic, seen -> !seen.partitionMetadata().isEmpty());
+        var created = awaitMetadata(
+                bench, topic, observed -> !observed.partitionMetadata().isEmpty());
         bench.note(TOPIC_AT_FIRST.event(bench.clock().instant(), identity(created)));
     }
 
     private static void script(Trial trial) throws Exception {
         List<String> down = Replication.nodesDown(trial.bench());
-        trial.note(DOWN, down);
+        trial.note(NODES_DOWN, down);
         if (down.isEmpty()) {
             trial.phase("the brokers start");
             var topic = awaitMetadata(trial.bench(), trial.given("topic"), any -> true);
@@ -113,7 +113,7 @@ public final class Listeners extends Exercise {
         } finally {
             producer.close(Duration.ZERO);
         }
-        trial.note(FAILED, failed, Optional.of(patience.waited()).filter(any -> !failed.isEmpty()));
+        trial.note(FAILED_PARTITIONS, failed, Optional.of(patience.waited()).filter(any -> !failed.isEmpty()));
     }
 
     /**
@@ -123,7 +123,7 @@ public final class Listeners extends Exercise {
     private static MetadataResponse.TopicMetadata awaitMetadata(
             Bench bench, String topic, Predicate<MetadataResponse.TopicMetadata> condition)
             throws InterruptedException {
-        var seen = Eventually.look(
+        var observed = Eventually.look(
                 START_TIMEOUT,
                 Duration.ofMillis(100),
                 () -> {
@@ -141,10 +141,10 @@ public final class Listeners extends Exercise {
                 replies -> replies.stream()
                         .allMatch(reply -> reply.brokers().size() == BROKERS.size()
                                 && reply.topicMetadata().stream().allMatch(condition)));
-        if (!seen.satisfied()) {
+        if (!observed.satisfied()) {
             throw new ClusterException("The two brokers have not both registered. Look at /cluster and /logs.");
         }
-        return seen.value().get(0).topicMetadata().iterator().next();
+        return observed.value().get(0).topicMetadata().iterator().next();
     }
 
     /** The topic's id, and the preferred leaders of its first two partitions. Additional partitions or replicas are ignored. */
@@ -178,29 +178,35 @@ public final class Listeners extends Exercise {
     @Override
     public List<Check> checks() {
         return List.of(
-                check("both-partitions-take-writes", "a producer can write to both partitions", Listeners::writable)
+                check(
+                                "both-partitions-take-writes",
+                                "a producer can write to both partitions",
+                                Listeners::judgeWritable)
                         .onFailure("A new producer could not write to every partition.")
                         .onFailure("both brokers run", "Not all brokers are running."),
-                safety("topic-is-kept", "the topic is kept, with each partition on its broker", Listeners::kept)
+                safety(
+                                "topic-is-kept",
+                                "the topic is kept, with each partition on its broker",
+                                Listeners::judgeTopicKept)
                         .onFailure("The topic was deleted, or a partition was moved."));
     }
 
-    private static Verdict writable(Evidence evidence) {
-        List<String> down = evidence.get(DOWN);
+    private static Verdict judgeWritable(Evidence evidence) {
+        List<String> down = evidence.get(NODES_DOWN);
         if (!down.isEmpty()) {
             return evidence.expected("both brokers run").see("/cluster").actual("not running: {0}", down);
         }
-        List<String> failed = evidence.get(FAILED);
+        List<String> failed = evidence.get(FAILED_PARTITIONS);
         return failed.isEmpty()
                 ? pass("both writes were acknowledged")
                 : evidence.expected("a new producer's write to each partition is acknowledged")
                         .see("kafka-cluster list-endpoints")
-                        .at(FAILED)
+                        .at(FAILED_PARTITIONS)
                         .actual("it got the metadata, but could not write to these partitions: {0}", failed);
     }
 
-    private static Verdict kept(Evidence evidence) {
-        if (!evidence.get(DOWN).isEmpty()) {
+    private static Verdict judgeTopicKept(Evidence evidence) {
+        if (!evidence.get(NODES_DOWN).isEmpty()) {
             return Verdicts.skipped("a broker is not running");
         }
         return evidence.get(TOPIC_NOW).equals(evidence.get(TOPIC_AT_FIRST))
