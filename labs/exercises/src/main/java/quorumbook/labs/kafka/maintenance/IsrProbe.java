@@ -22,7 +22,7 @@ record IsrProbe(Bench bench) {
     static final List<NodeId> BROKERS = List.of(NodeId.kafka(1), NodeId.kafka(2), NodeId.kafka(3));
     static final Note<Status> STATUS = Note.choice("state of the replicas", Status.class);
     static final Note<Long> REPLICAS = Note.number("fewest replicas in ");
-    static final Note<Long> MINIMUM = Note.number("min.insync.replicas of ");
+    static final Note<Long> MIN_INSYNC_REPLICAS = Note.number("min.insync.replicas of ");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
@@ -40,15 +40,15 @@ record IsrProbe(Bench bench) {
                 .value();
         // Skip the admin requests if no broker runs or a node is paused, because they would keep the prompt waiting.
         boolean isAnyPaused = bench.cluster().conditions().containsValue(Condition.PAUSED);
-        if (!isAnyPaused && BROKERS.stream().anyMatch(this::runs)) {
-            recordMinimums();
+        if (!isAnyPaused && BROKERS.stream().anyMatch(this::isRunning)) {
+            recordMinInsyncReplicas();
         }
         return status == Status.IN_SYNC;
     }
 
     /** Returns the status, and records a change. Queries every broker, because a killed broker stays in the ISR until it is fenced. */
     Status sample() {
-        Status status = allRun() ? askBrokers() : Status.BEHIND;
+        Status status = areAllBrokersRunning() ? queryBrokers() : Status.BEHIND;
         if (!statusSinceLastAction(Evidence.of(bench.history())).equals(Optional.of(status))) {
             bench.journal().note(at -> STATUS.event(at, status));
             // Make the example application write now, so that it writes in every status, even in one that lasts very
@@ -62,15 +62,15 @@ record IsrProbe(Bench bench) {
         return evidence.actions().last().map(evidence::since).orElse(evidence).find(STATUS);
     }
 
-    boolean allRun() {
-        return BROKERS.stream().allMatch(this::runs);
+    boolean areAllBrokersRunning() {
+        return BROKERS.stream().allMatch(this::isRunning);
     }
 
-    private boolean runs(NodeId broker) {
+    private boolean isRunning(NodeId broker) {
         return bench.cluster().condition(broker) == Condition.RUNNING;
     }
 
-    private Status askBrokers() {
+    private Status queryBrokers() {
         List<List<BrokerMetadata.Partition>> inSync = new ArrayList<>();
         for (NodeId broker : BROKERS) {
             try {
@@ -107,10 +107,10 @@ record IsrProbe(Bench bench) {
         }
     }
 
-    private void recordMinimums() throws InterruptedException {
+    private void recordMinInsyncReplicas() throws InterruptedException {
         for (String topic : Shop.topics(bench.given())) {
             try {
-                recordChange(MINIMUM.of(topic), Long.parseLong(TopicProbe.minimum(bench.admin(), topic)));
+                recordChange(MIN_INSYNC_REPLICAS.of(topic), Long.parseLong(TopicProbe.minimum(bench.admin(), topic)));
             } catch (ExecutionException deletedOrNoAnswer) {
                 // The last recorded values remain valid, and they are read again after the learner's next input.
                 return;

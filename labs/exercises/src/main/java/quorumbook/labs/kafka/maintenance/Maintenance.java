@@ -46,8 +46,9 @@ public final class Maintenance extends Exercise {
             Replication.SETTINGS.with("broker.session.timeout.ms", 9_000).with("auto.create.topics.enable", false);
 
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(45);
-    private static final Note<List<String>> DOWN = Note.words("not running", " ");
-    private static final Note<List<String>> DISPLACED = Note.words("not led by the preferred leader", " ");
+    private static final Note<List<String>> NODES_DOWN = Note.words("not running", " ");
+    private static final Note<List<String>> WITHOUT_PREFERRED_LEADER =
+            Note.words("not led by the preferred leader", " ");
 
     private static final String PREPARED = "topics-were-prepared";
     private static final String RESTARTED = "brokers-were-restarted";
@@ -73,9 +74,10 @@ public final class Maintenance extends Exercise {
     }
 
     @Override
-    public boolean hasSettled(Bench bench, Members members, Observation seen) {
+    public boolean hasSettled(Bench bench, Members members, Observation observed) {
         IsrProbe probe = new IsrProbe(bench);
-        return super.hasSettled(bench, members, seen) && (!probe.allRun() || probe.sample() == IsrProbe.Status.IN_SYNC);
+        return super.hasSettled(bench, members, observed)
+                && (!probe.areAllBrokersRunning() || probe.sample() == IsrProbe.Status.IN_SYNC);
     }
 
     @Override
@@ -86,22 +88,23 @@ public final class Maintenance extends Exercise {
     private static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException, IOException {
         IsrProbe probe = new IsrProbe(bench);
         List<String> down = Replication.nodesDown(bench);
-        List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
+        List<Event> observed =
+                new ArrayList<>(List.of(NODES_DOWN.event(bench.clock().instant(), down)));
         if (down.isEmpty() && Eventually.holds(CATCH_UP_TIMEOUT, probe::observe)) {
-            seen.addAll(Shop.countRecords(bench));
-            List<String> displaced = probe.partitionsKnownTo(NodeId.kafka(1)).stream()
+            observed.addAll(Shop.countRecords(bench));
+            List<String> withoutPreferredLeader = probe.partitionsKnownTo(NodeId.kafka(1)).stream()
                     .filter(each ->
                             !each.leader().equals(OptionalInt.of(each.replicas().get(0))))
                     .map(each -> each.id().toString())
                     .toList();
-            seen.add(DISPLACED.event(bench.clock().instant(), displaced));
+            observed.add(WITHOUT_PREFERRED_LEADER.event(bench.clock().instant(), withoutPreferredLeader));
         }
         bench.cluster().conditions().forEach((node, condition) -> {
             if (condition == Condition.DIED) {
                 throw new ClusterException(Message.of("{0} ended although nobody asked it to", node));
             }
         });
-        return seen;
+        return observed;
     }
 
     @Override
@@ -161,8 +164,8 @@ public final class Maintenance extends Exercise {
         if (fails(ProcedureChecks::othersWereInSync, evidence)) {
             return Optional.of("You stopped a broker before the previous one was back in sync.");
         }
-        boolean hasBegun = ProcedureChecks.shutdowns(evidence).first().isPresent();
-        return hasBegun && fails(ProcedureChecks::topicsWerePrepared, evidence)
+        boolean hasStoppedABroker = ProcedureChecks.shutdowns(evidence).first().isPresent();
+        return hasStoppedABroker && fails(ProcedureChecks::topicsWerePrepared, evidence)
                 ? Optional.of("A topic could not safely spare a broker during the maintenance.")
                 : Optional.empty();
     }
@@ -174,10 +177,11 @@ public final class Maintenance extends Exercise {
     /** Skips the judge if a mistake that another check reports has prevented the inspection from reading the topics. */
     private static Judge ifInspected(Judge judge) {
         return evidence -> {
-            if (evidence.has(DISPLACED)) {
+            if (evidence.has(WITHOUT_PREFERRED_LEADER)) {
                 return judge.judge(evidence);
             }
-            boolean isExplained = !evidence.get(DOWN).isEmpty() || fails(ProcedureChecks::othersWereInSync, evidence);
+            boolean isExplained =
+                    !evidence.get(NODES_DOWN).isEmpty() || fails(ProcedureChecks::othersWereInSync, evidence);
             require(isExplained, "some replicas are still not in sync");
             return skipped("all servers must be running and in sync first");
         };
@@ -185,11 +189,11 @@ public final class Maintenance extends Exercise {
 
     private static Verdict preferredLeadersLead(Evidence evidence) {
         String claim = "each partition is led by the first of its replicas";
-        return evidence.get(DISPLACED).isEmpty()
+        return evidence.get(WITHOUT_PREFERRED_LEADER).isEmpty()
                 ? pass(claim)
                 : evidence.expected(claim)
                         .see("kafka-topics --describe")
-                        .actual("another broker leads {0}", evidence.get(DISPLACED));
+                        .actual("another broker leads {0}", evidence.get(WITHOUT_PREFERRED_LEADER));
     }
 
     private static Verdict recordsSurvive(Evidence evidence) {

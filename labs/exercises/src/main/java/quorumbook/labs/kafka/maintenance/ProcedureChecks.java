@@ -31,7 +31,7 @@ final class ProcedureChecks {
     static final String SAFE_MINIMUM = "each topic has a min.insync.replicas of at least 2";
     static final String ONE_DISK = "only kafka2 is wiped";
 
-    private static final NodeId FAILING_DISK = NodeId.kafka(2);
+    private static final NodeId BROKER_WITH_FAILING_DISK = NodeId.kafka(2);
     private static final Set<Verb> FAULTS = Set.of(Verb.KILLED, Verb.PAUSED, Verb.ISOLATED);
 
     /** After this time {@code /await} gives up, and a submission continues. */
@@ -44,28 +44,28 @@ final class ProcedureChecks {
     }
 
     static Verdict topicsWerePrepared(Evidence evidence) {
-        boolean hasBegun = shutdowns(evidence).first().isPresent();
+        boolean hasStoppedABroker = shutdowns(evidence).first().isPresent();
         for (String topic : Shop.topics(evidence.given())) {
-            List<Long> minimums = sinceFirstShutdown(evidence, IsrProbe.MINIMUM.of(topic));
+            List<Long> minimums = valuesSinceFirstShutdown(evidence, IsrProbe.MIN_INSYNC_REPLICAS.of(topic));
             if (Collections.min(minimums) < 2) {
                 return evidence.expected(SAFE_MINIMUM)
                         .see("kafka-topics --describe --topic {0}", topic)
-                        .needsResetIf(hasBegun)
+                        .needsResetIf(hasStoppedABroker)
                         .actual(
-                                hasBegun
+                                hasStoppedABroker
                                         ? "{0} had a minimum of 1, so an acknowledged record could be on a single disk"
                                         : "{0} has a minimum of 1, so an acknowledged record can be on a single disk",
                                 topic);
             }
             long needed = Collections.max(minimums);
-            long replicas = Collections.min(sinceFirstShutdown(evidence, IsrProbe.REPLICAS.of(topic)));
+            long replicas = Collections.min(valuesSinceFirstShutdown(evidence, IsrProbe.REPLICAS.of(topic)));
             if (replicas <= needed) {
-                requireAnswer(beforeFirstShutdown(evidence));
+                requireBrokersAnswered(beforeFirstShutdown(evidence));
                 return evidence.expected("each partition can spare a replica, from the first shutdown on")
                         .see("kafka-topics --describe --at-min-isr-partitions")
-                        .needsResetIf(hasBegun)
+                        .needsResetIf(hasStoppedABroker)
                         .actual(
-                                hasBegun
+                                hasStoppedABroker
                                         ? "a partition of {0} needed {1} in-sync replicas, and had only {2} with all brokers running"
                                         : "a partition of {0} needs {1} in-sync replicas, and has only {2} with all brokers running",
                                 topic,
@@ -81,13 +81,13 @@ final class ProcedureChecks {
     }
 
     /** Returns the note's value at the first broker shutdown and its later values, or only its current value before any shutdown. */
-    private static List<Long> sinceFirstShutdown(Evidence evidence, Note<Long> note) {
+    private static List<Long> valuesSinceFirstShutdown(Evidence evidence, Note<Long> note) {
         int earlier = beforeFirstShutdown(evidence).events(note).size();
         require(earlier > 0, "the lab has not watched the topic");
         return evidence.events(note).stream().skip(earlier - 1L).map(note::read).toList();
     }
 
-    private static void requireAnswer(Evidence before) {
+    private static void requireBrokersAnswered(Evidence before) {
         if (IsrProbe.statusSinceLastAction(before).equals(Optional.of(Status.NO_ANSWER))) {
             throw stopWith(
                     unknownThen("/reset", "the brokers did not tell the lab in time which replicas were in sync"));
@@ -101,18 +101,18 @@ final class ProcedureChecks {
         Actions onController = evidence.actions().on(NodeId.controller(1));
         Actions faults = evidence.actions().where(done -> FAULTS.contains(Actions.verb(done)));
         return firstFailure(
-                () -> noneOf(onController, evidence.expected(LEFT_RUNNING)),
-                () -> noneOf(faults, evidence.expected("a broker goes down only by a controlled shutdown")));
+                () -> failIfAnyTaken(onController, evidence.expected(LEFT_RUNNING)),
+                () -> failIfAnyTaken(faults, evidence.expected("a broker goes down only by a controlled shutdown")));
     }
 
     static Verdict otherDisksWereKept(Evidence evidence) {
         Actions wipes = evidence.actions()
                 .of(Verb.WIPED)
-                .where(done -> !Actions.node(done).equals(FAILING_DISK));
-        return noneOf(wipes, evidence.expected(ONE_DISK));
+                .where(done -> !Actions.node(done).equals(BROKER_WITH_FAILING_DISK));
+        return failIfAnyTaken(wipes, evidence.expected(ONE_DISK));
     }
 
-    private static Verdict noneOf(Actions forbidden, Failure failure) {
+    private static Verdict failIfAnyTaken(Actions forbidden, Failure failure) {
         return forbidden
                 .first()
                 .map(first -> failure.at(first).needsReset().actual("{0}", forbidden.descriptions()))
@@ -143,7 +143,7 @@ final class ProcedureChecks {
     }
 
     static Verdict diskWasReplaced(Evidence evidence) {
-        return evidence.actions().of(Verb.WIPED).nodes().contains(FAILING_DISK)
+        return evidence.actions().of(Verb.WIPED).nodes().contains(BROKER_WITH_FAILING_DISK)
                 ? pass("kafka2 has a new disk")
                 : evidence.expected("kafka2 has a new disk").see("/timeline").actual("it was not wiped");
     }
@@ -165,19 +165,21 @@ final class ProcedureChecks {
         return pass("each broker was back in sync before the next one stopped");
     }
 
-    private static Verdict stoppedTooSoon(Evidence evidence, NodeId absent, Event.Done shutdown) {
+    private static Verdict stoppedTooSoon(Evidence evidence, NodeId previousBroker, Event.Done shutdown) {
         Evidence before = evidence.before(shutdown);
-        Event.Done last = before.actions().on(absent).last().orElseThrow();
+        Event.Done last = before.actions().on(previousBroker).last().orElseThrow();
         Failure failure = evidence.expected("2 replicas stay in sync, so that writes are accepted")
                 .at(shutdown);
         if (!Actions.verb(last).bringsUp()) {
             return failure.needsReset()
-                    .actual("{0} was still down when you stopped {1}", absent, Actions.node(shutdown));
+                    .actual("{0} was still down when you stopped {1}", previousBroker, Actions.node(shutdown));
         }
-        requireAnswer(before);
+        requireBrokersAnswered(before);
         return shutdown.at().isAfter(last.at().plus(LONGEST_WAIT))
-                ? unknownThen("/reset", "{0} did not catch up within {1} s", absent, LONGEST_WAIT.toSeconds())
+                ? unknownThen("/reset", "{0} did not catch up within {1} s", previousBroker, LONGEST_WAIT.toSeconds())
                 : failure.needsReset()
-                        .actual("{0} was not back in sync when you stopped {1}", absent, Actions.node(shutdown));
+                        .actual(
+                                "{0} was not back in sync when you stopped {1}",
+                                previousBroker, Actions.node(shutdown));
     }
 }

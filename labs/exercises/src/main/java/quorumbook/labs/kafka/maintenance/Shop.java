@@ -38,7 +38,7 @@ final class Shop implements Application.Client {
 
     private final Bench bench;
     private final Set<String> acknowledged = new HashSet<>();
-    private long sent;
+    private long sentCount;
 
     Shop(Bench bench) {
         this.bench = bench;
@@ -60,44 +60,48 @@ final class Shop implements Application.Client {
         try (KafkaProducer<String, String> producer = TopicService.producer(bench)) {
             for (String topic : topics(bench.given())) {
                 for (int partition = 0; partition < THREE_REPLICAS.size(); partition++) {
-                    sent++;
-                    write(producer, new ProducerRecord<>(topic, partition, "key-" + sent, "record-" + sent), log);
+                    sentCount++;
+                    write(
+                            producer,
+                            new ProducerRecord<>(topic, partition, "key-" + sentCount, "record-" + sentCount),
+                            log);
                 }
             }
         }
     }
 
-    private void write(KafkaProducer<String, String> producer, ProducerRecord<String, String> next, ApplicationLog log)
+    private void write(
+            KafkaProducer<String, String> producer, ProducerRecord<String, String> record, ApplicationLog log)
             throws ExecutionException, InterruptedException {
         try {
-            RecordMetadata stored = sendWithRetries(producer, next, log);
-            acknowledged.add(next.value());
-            log.info("Wrote " + next.value() + " to " + stored);
+            RecordMetadata stored = sendWithRetries(producer, record, log);
+            acknowledged.add(record.value());
+            log.info("Wrote " + record.value() + " to " + stored);
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof NotEnoughReplicasException)) {
                 throw e;
             }
-            log.error("Cannot write to " + next.topic() + "-" + next.partition() + ": " + e.getCause());
+            log.error("Cannot write to " + record.topic() + "-" + record.partition() + ": " + e.getCause());
         }
     }
 
     /** Retries here, because the producer's retries would also wait for missing replicas, and hide NotEnoughReplicasException. */
     private static RecordMetadata sendWithRetries(
-            KafkaProducer<String, String> producer, ProducerRecord<String, String> next, ApplicationLog log)
+            KafkaProducer<String, String> producer, ProducerRecord<String, String> record, ApplicationLog log)
             throws ExecutionException, InterruptedException {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         while (true) {
             try {
-                return producer.send(next).get();
+                return producer.send(record).get();
             } catch (ExecutionException e) {
                 Throwable cause = e.getCause();
                 boolean isTransient =
                         cause instanceof RetriableException && !(cause instanceof NotEnoughReplicasException);
-                boolean hasTimeLeft = System.nanoTime() - begun < RETRY_TIME.toNanos();
+                boolean hasTimeLeft = System.nanoTime() - startNanos < RETRY_TIME.toNanos();
                 if (!isTransient || !hasTimeLeft) {
                     throw e;
                 }
-                log.info("Retrying " + next.value() + " after " + cause);
+                log.info("Retrying " + record.value() + " after " + cause);
                 Eventually.pause(RETRY_BACKOFF, "the producer looks up the new leader");
             }
         }

@@ -104,7 +104,7 @@ class MaintenanceTest {
         List<Event> events = new ArrayList<>();
         for (String topic : Shop.topics(given)) {
             events.add(IsrProbe.REPLICAS.of(topic).event(at, topic.equals(payments) ? 2L : 3L));
-            events.add(IsrProbe.MINIMUM.of(topic).event(at, 2L));
+            events.add(IsrProbe.MIN_INSYNC_REPLICAS.of(topic).event(at, 2L));
         }
         for (String step : steps.split(" ", -1)) {
             String[] parts = step.split(":", -1);
@@ -113,7 +113,8 @@ class MaintenanceTest {
                 case "app" -> events.add(Shop.STOPPED.event(at, true));
                 case "unread" -> events.add(new Event.Noted(at, "not running", ""));
                 case "replicas" -> events.add(IsrProbe.REPLICAS.of(payments).event(at, Long.valueOf(parts[1])));
-                case "minimum" -> events.add(IsrProbe.MINIMUM.of(payments).event(at, Long.valueOf(parts[1])));
+                case "minimum" ->
+                    events.add(IsrProbe.MIN_INSYNC_REPLICAS.of(payments).event(at, Long.valueOf(parts[1])));
                 case "controller" -> events.add(done(at, NodeId.controller(1), parts[1]));
                 case "1", "2" -> events.add(done(at, NodeId.kafka(Integer.parseInt(parts[0])), parts[1]));
                 default -> events.add(IsrProbe.STATUS.event(at, IsrProbe.Status.valueOf(step)));
