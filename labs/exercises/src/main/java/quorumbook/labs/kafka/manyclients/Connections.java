@@ -31,7 +31,7 @@ final class Connections implements AutoCloseable {
     private final Endpoint broker;
     private final Metrics metrics = new Metrics();
     private final NetworkClient client;
-    private final List<Node> open = new ArrayList<>();
+    private final List<Node> openNodes = new ArrayList<>();
 
     @SuppressWarnings("NullAway") // Kafka's admin client passes the same three nulls to createNetworkClient.
     Connections(Endpoint broker, String clientId) {
@@ -67,7 +67,7 @@ final class Connections implements AutoCloseable {
 
     /** Opens connections until there are {@code count}, or until one is refused. Returns the number of open connections. */
     int growTo(int count) throws InterruptedException {
-        for (int next = open.size(); open.size() == next && next < count; ) {
+        for (int next = openNodes.size(); openNodes.size() == next && next < count; ) {
             List<Node> pending = new ArrayList<>();
             for (int end = Math.min(count, next + CONNECTING_AT_ONCE); next < end; next++) {
                 pending.add(new Node(next, broker.host(), broker.port()));
@@ -76,16 +76,16 @@ final class Connections implements AutoCloseable {
             long deadline = now() + TIMEOUT_MILLIS;
             while (!pending.isEmpty() && now() < deadline) {
                 poll();
-                pending.stream().filter(node -> client.isReady(node, now())).forEach(open::add);
+                pending.stream().filter(node -> client.isReady(node, now())).forEach(openNodes::add);
                 pending.removeIf(node -> client.isReady(node, now()) || client.connectionFailed(node));
             }
         }
-        return open.size();
+        return openNodes.size();
     }
 
     /** Sends unless the connection is closed, busy or throttled, and returns whether it did. */
     boolean send(int connection, AbstractRequest.Builder<?> request, Consumer<ClientResponse> handler) {
-        Node node = open.get(connection);
+        Node node = openNodes.get(connection);
         if (!client.isReady(node, now())) {
             return false;
         }
@@ -102,7 +102,7 @@ final class Connections implements AutoCloseable {
         client.poll(5, now());
     }
 
-    boolean isWaiting() {
+    boolean hasRequestsInFlight() {
         return client.hasInFlightRequests();
     }
 

@@ -40,10 +40,10 @@ import quorumbook.labs.probe.MetricsProbe;
 /** The learner configures one broker for 2,000 concurrent clients: a higher connection limit, and a quota for one noisy client. */
 public final class ManyClients extends Exercise {
     private static final int CLIENTS = 2_000;
-    private static final int FIRST_LIMIT = 500;
+    private static final int INITIAL_CONNECTION_LIMIT = 500;
 
     /** The connections of the prompt and of the trial count towards the broker's connection limit too. */
-    private static final int SUFFICIENT_LIMIT = CLIENTS + 100;
+    private static final int SUFFICIENT_CONNECTION_LIMIT = CLIENTS + 100;
 
     /** Enough to exceed the quota: it is averaged over 11 s, so a quota of 200 KB/s allows 2.25 MB at once. */
     private static final int BURST_BYTES = 3_000_000;
@@ -60,7 +60,7 @@ public final class ManyClients extends Exercise {
     private static final Note<Long> HIGHEST_LIMIT = Note.number("highest connection limit of any address");
     private static final Note<Long> QUOTA = Note.number("write quota of ");
     private static final Note<Long> SERVED = Note.number("clients served");
-    private static final Note<Long> COUNTED = Note.number("connections counted by the broker");
+    private static final Note<Long> CONNECTION_COUNT = Note.number("connections counted by the broker");
     private static final Note<Measurement> RUN = Measurement.note("run with clients: ");
 
     public ManyClients() {
@@ -69,7 +69,7 @@ public final class ManyClients extends Exercise {
                 .on(KRaft.combined(1)
                         .with(ServerSettings.DEFAULT
                                 .atFullSpeed()
-                                .with("max.connections.per.ip", FIRST_LIMIT)
+                                .with("max.connections.per.ip", INITIAL_CONNECTION_LIMIT)
                                 .withMetrics("kafka.server:type=socket-server-metrics,listener=CLIENT,*")))
                 .given(draw -> draw.word("noisy", "importer-").word("events", "events-"))
                 .experiment(ManyClients::script));
@@ -95,9 +95,9 @@ public final class ManyClients extends Exercise {
             trial.phase(BURST_PHASE);
             long delay = burst(traffic, broker, "app-" + trial.number());
             trial.note(DELAY.of("app"), delay);
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             trial.note(DELAY.of("noisy"), burst(traffic, broker, trial.given("noisy")));
-            trial.note(BURST_MILLIS, (System.nanoTime() - begun) / 1_000_000);
+            trial.note(BURST_MILLIS, (System.nanoTime() - startNanos) / 1_000_000);
             long quota = WriteQuotas.of(admin, "app-" + trial.number());
             trial.note(QUOTA.of("app"), quota);
             trial.note(QUOTA.of("noisy"), WriteQuotas.of(admin, trial.given("noisy")));
@@ -124,7 +124,7 @@ public final class ManyClients extends Exercise {
                                     .orElse(0.0),
                             count -> count >= CLIENTS)
                     .last()
-                    .ifPresent(count -> trial.note(COUNTED, Math.round(count)));
+                    .ifPresent(count -> trial.note(CONNECTION_COUNT, Math.round(count)));
         }
     }
 
@@ -173,7 +173,8 @@ public final class ManyClients extends Exercise {
                 .in(trial)
                 .ifPresent(run -> runs.put(Message.of("{0} clients", Measurement.grouped(size)), run)));
         List<String> lines = new ArrayList<>(Measurement.chart("half write, half read", runs, Measurement::p50Micros));
-        COUNTED.in(trial)
+        CONNECTION_COUNT
+                .in(trial)
                 .ifPresent(count -> lines.add(
                         Message.of("The broker's connection-count metric showed {0}.", Measurement.grouped(count))));
         return lines;
@@ -190,28 +191,28 @@ public final class ManyClients extends Exercise {
                 .part("noisy-client-is-throttled", hasQuota)
                 .parts(
                         "all-clients-are-served",
-                        List.of(FIRST_LIMIT + 1, CLIENTS, SUFFICIENT_LIMIT),
+                        List.of(INITIAL_CONNECTION_LIMIT + 1, CLIENTS, SUFFICIENT_CONNECTION_LIMIT),
                         (e, least) -> e.get(HIGHEST_LIMIT) >= least));
     }
 
     @Override
     public List<Check> checks() {
-        String free = "others-are-not-throttled";
+        String othersNotThrottledId = "others-are-not-throttled";
         return List.of(
-                safety(free, "an ordinary client is not throttled", ManyClients::othersHaveNoQuota)
+                safety(othersNotThrottledId, "an ordinary client is not throttled", ManyClients::othersHaveNoQuota)
                         .onFailure("A quota also limits the ordinary clients."),
                 check(
                                 "all-clients-are-served",
                                 "2,000 clients read and write at once",
-                                ManyClients::allAreServedWithRoom)
+                                ManyClients::allAreServedWithSpareConnections)
                         .onFailure("The broker does not accept enough connections.")
-                        .after(free),
+                        .after(othersNotThrottledId),
                 check(
                                 "noisy-client-is-throttled",
                                 "the noisy client is held to 200 KB/s",
                                 ManyClients::noisyHasItsQuota)
                         .onFailure("The noisy client does not have a quota of 200 KB/s.")
-                        .after(free));
+                        .after(othersNotThrottledId));
     }
 
     private static Verdict othersHaveNoQuota(Evidence evidence) {
@@ -226,10 +227,10 @@ public final class ManyClients extends Exercise {
                                 quota);
     }
 
-    private static Verdict allAreServedWithRoom(Evidence evidence) {
+    private static Verdict allAreServedWithSpareConnections(Evidence evidence) {
         Verdict served = allAreServed(evidence);
         long limit = evidence.phase(CONNECT_PHASE).get(HIGHEST_LIMIT);
-        return served instanceof Verdict.Pass && limit < SUFFICIENT_LIMIT
+        return served instanceof Verdict.Pass && limit < SUFFICIENT_CONNECTION_LIMIT
                 ? evidence.expected("the broker takes 2,000 connections, and has room for 100 more")
                         .see("kafka-configs --describe --entity-type brokers --entity-name 1")
                         .actual("its limit is {0}", limit)
@@ -264,7 +265,7 @@ public final class ManyClients extends Exercise {
         long served = phase.get(SERVED);
         if (served < CLIENTS) {
             require(
-                    phase.get(LIMIT) < SUFFICIENT_LIMIT,
+                    phase.get(LIMIT) < SUFFICIENT_CONNECTION_LIMIT,
                     "only {0} clients were served although the broker allows {1}. Is the machine busy, or ulimit -n low?",
                     served,
                     phase.get(LIMIT));
@@ -275,8 +276,11 @@ public final class ManyClients extends Exercise {
                             "the broker took {0}. Its limit is {1}, and that includes the prompt's own connections",
                             served, phase.get(LIMIT));
         }
-        require(phase.get(COUNTED) >= CLIENTS, "the broker's metrics showed only {0} connections", phase.get(COUNTED));
-        return pass("the broker counted {0} connections, and answered each of the 2,000", phase.get(COUNTED));
+        require(
+                phase.get(CONNECTION_COUNT) >= CLIENTS,
+                "the broker's metrics showed only {0} connections",
+                phase.get(CONNECTION_COUNT));
+        return pass("the broker counted {0} connections, and answered each of the 2,000", phase.get(CONNECTION_COUNT));
     }
 
     private static Verdict noisyIsThrottled(Evidence evidence) {

@@ -29,7 +29,7 @@ import quorumbook.labs.kit.Measurement;
 /** Sends the requests of the trial's clients to partition 0 of a topic. */
 record Traffic(String topic, Uuid id) {
     private static final int RECORD_BYTES = 100;
-    private static final Duration RUN = Duration.ofSeconds(2);
+    private static final Duration RUN_DURATION = Duration.ofSeconds(2);
 
     /** @param served how many connections got an answer without an error */
     record Result(int served, Measurement measurement) {}
@@ -39,7 +39,7 @@ record Traffic(String topic, Uuid id) {
         Set<Integer> served = new HashSet<>();
         List<Long> latencies = new ArrayList<>();
         Deque<Integer> idle = IntStream.range(0, count).boxed().collect(Collectors.toCollection(ArrayDeque::new));
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         do {
             for (Integer next = idle.poll(); next != null; next = idle.poll()) {
                 int connection = next;
@@ -48,26 +48,26 @@ record Traffic(String topic, Uuid id) {
                     if (isSuccess(response)) {
                         served.add(connection);
                         latencies.add(System.nanoTime() - sent);
-                        if (System.nanoTime() - begun < RUN.toNanos()) {
+                        if (System.nanoTime() - startNanos < RUN_DURATION.toNanos()) {
                             idle.add(connection);
                         }
                     }
                 });
             }
             connections.poll();
-        } while (connections.isWaiting() || !idle.isEmpty());
+        } while (connections.hasRequestsInFlight() || !idle.isEmpty());
         return new Result(
                 served.size(),
-                Measurement.of(latencies.size(), Duration.ofNanos(System.nanoTime() - begun), latencies));
+                Measurement.of(latencies.size(), Duration.ofNanos(System.nanoTime() - startNanos), latencies));
     }
 
     /** Writes that many bytes on one connection, and returns the first delay that the broker imposes, or 0 if there is none. */
     long burst(Connections connections, int bytes) throws InterruptedException {
-        int each = 100_000;
-        for (int sent = 0; sent < bytes; sent += each) {
+        int bytesPerRequest = 100_000;
+        for (int sent = 0; sent < bytes; sent += bytesPerRequest) {
             List<ClientResponse> answer = new ArrayList<>();
-            connections.send(0, produce(each), answer::add);
-            while (connections.isWaiting()) {
+            connections.send(0, produce(bytesPerRequest), answer::add);
+            while (connections.hasRequestsInFlight()) {
                 connections.poll();
             }
             if (answer.isEmpty() || !isSuccess(answer.get(0))) {

@@ -42,10 +42,10 @@ final class WriteQuotas {
     }
 
     private static Match match(ClientQuotaEntity entity, String type, String name) {
-        String named = entity.entries().get(type);
-        if (named == null) {
+        String entityName = entity.entries().get(type);
+        if (entityName == null) {
             return entity.entries().containsKey(type) ? Match.BY_DEFAULT : Match.UNSPECIFIED;
         }
-        return named.equals(name) ? Match.BY_NAME : Match.OTHER_NAME;
+        return entityName.equals(name) ? Match.BY_NAME : Match.OTHER_NAME;
     }
 }
