@@ -27,7 +27,8 @@ import quorumbook.labs.probe.PartitionProbe;
 
 /** The exercise on min.insync.replicas: the learner chooses how few replicas may be in sync before writes are rejected. */
 public final class MinInSync extends Exercise {
-    private static final String SEE_MINIMUM = "kafka-configs --describe --entity-type topics --entity-name {0}";
+    private static final String DESCRIBE_CONFIG_COMMAND =
+            "kafka-configs --describe --entity-type topics --entity-name {0}";
 
     /** A write that takes this long counts as delayed. With all brokers running, a write is much faster. */
     private static final long DELAYED_MILLIS = 500;
@@ -41,7 +42,7 @@ public final class MinInSync extends Exercise {
             "The minimum is 2, and only the leader is in the ISR. Is a write with acks=1 acknowledged?",
             AnswerType.yesOrNo());
 
-    private static final Check SHAPE = safety(
+    private static final Check HAS_THREE_REPLICAS = safety(
                     "topic-has-three-replicas",
                     "the topic has one partition with three replicas",
                     Replication.hasOnePartition(3))
@@ -56,7 +57,7 @@ public final class MinInSync extends Exercise {
                 .experiment(
                         PauseScript::run,
                         allNodesRun(),
-                        holds(Topics.record("$orders"), SHAPE),
+                        holds(Topics.record("$orders"), HAS_THREE_REPLICAS),
                         answered(SLOW_FOLLOWER, ACKS_1)));
     }
 
@@ -82,18 +83,24 @@ public final class MinInSync extends Exercise {
     @Override
     public List<Check> checks() {
         return List.of(
-                SHAPE,
-                check("writes-were-predicted", "you predicted both writes", MinInSync::predictions),
-                check("one-failure-is-tolerated", "writes continue with two replicas in sync", MinInSync::available)
+                HAS_THREE_REPLICAS,
+                check("writes-were-predicted", "you predicted both writes", MinInSync::judgePredictions),
+                check(
+                                "one-failure-is-tolerated",
+                                "writes continue with two replicas in sync",
+                                MinInSync::judgeAvailability)
                         .onFailure("A write failed although two replicas were in sync."),
-                check("single-copy-is-rejected", "writes are rejected with one replica in sync", MinInSync::durable)
+                check(
+                                "single-copy-is-rejected",
+                                "writes are rejected with one replica in sync",
+                                MinInSync::judgeDurability)
                         .onFailure("A write was not rejected although only one replica was in sync."));
     }
 
-    private static Verdict predictions(Evidence evidence) {
+    private static Verdict judgePredictions(Evidence evidence) {
         Prediction<String> slowFollower = SLOW_FOLLOWER.answer(evidence);
         Prediction<Boolean> acks1 = ACKS_1.answer(evidence);
-        long waited = evidence.phase(PauseScript.ONE_PAUSED).get(PauseScript.WAITED);
+        long waited = evidence.phase(PauseScript.ONE_PAUSED).get(PauseScript.ACK_DELAY_MILLIS);
         require(waited >= DELAYED_MILLIS, "the follower had left the ISR before the lab's write arrived");
         require(
                 evidence.phase(PauseScript.BOTH_PAUSED).get(PauseScript.ACKS_1_ACKNOWLEDGED),
@@ -104,7 +111,7 @@ public final class MinInSync extends Exercise {
                 () -> acks1.compare(true, "it was acknowledged: the leader applies the minimum only to acks=all"));
     }
 
-    private static Verdict available(Evidence evidence) {
+    private static Verdict judgeAvailability(Evidence evidence) {
         Evidence phase = evidence.phase(PauseScript.ONE_PAUSED);
         if (phase.get(PauseScript.ACKNOWLEDGED.of(2))) {
             return pass("a write with acks=all was acknowledged");
@@ -112,16 +119,16 @@ public final class MinInSync extends Exercise {
         long minimum = evidence.lastTrial().get(PauseScript.MINIMUM);
         require(minimum > 2, "the follower that was not paused fell behind too");
         return phase.expected("a write with acks=all is acknowledged when one follower is paused")
-                .see(SEE_MINIMUM, evidence.given("orders"))
+                .see(DESCRIBE_CONFIG_COMMAND, evidence.given("orders"))
                 .at(PauseScript.ACKNOWLEDGED.of(2))
                 .actual("NotEnoughReplicasException: 2 replicas were in sync, and the topic requires {0}", minimum);
     }
 
-    private static Verdict durable(Evidence evidence) {
+    private static Verdict judgeDurability(Evidence evidence) {
         Evidence phase = evidence.phase(PauseScript.BOTH_PAUSED);
         return phase.get(PauseScript.ACKNOWLEDGED.of(1))
                 ? phase.expected("a write with acks=all is rejected when both followers are paused")
-                        .see(SEE_MINIMUM, evidence.given("orders"))
+                        .see(DESCRIBE_CONFIG_COMMAND, evidence.given("orders"))
                         .at(PauseScript.ACKNOWLEDGED.of(1))
                         .actual(
                                 "it was acknowledged, and only the leader had it: the min.insync.replicas that applies to this topic is {0}",

@@ -29,7 +29,7 @@ record PauseScript(
     static final String BOTH_PAUSED = "both followers are paused";
 
     static final Note<Long> MINIMUM = Note.number("min.insync.replicas");
-    static final Note<Long> WAITED = Note.number("milliseconds until the acknowledgement");
+    static final Note<Long> ACK_DELAY_MILLIS = Note.number("milliseconds until the acknowledgement");
     static final Note<Boolean> ACKS_1_ACKNOWLEDGED = Note.flag("acknowledged with acks=1");
 
     /** Whether a write to the learner's topic was acknowledged. {@code of(n)} gives the note for an ISR of n replicas. */
@@ -69,7 +69,9 @@ record PauseScript(
             long begun = System.nanoTime();
             var unused = acksOne.send(orders.topic(), "lab", "lets the follower fall behind");
             Replication.write(acksAll, reference.topic(), 1);
-            trial.note(WAITED, Duration.ofNanos(System.nanoTime() - begun).toMillis());
+            trial.note(
+                    ACK_DELAY_MILLIS,
+                    Duration.ofNanos(System.nanoTime() - begun).toMillis());
             trial.bench().note(orders.awaitIsr());
             trial.note(ACKNOWLEDGED.of(2), isAcknowledged(acksAll, orders));
             trial.phase(BOTH_PAUSED);
