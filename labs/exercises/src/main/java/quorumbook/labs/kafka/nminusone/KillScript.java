@@ -37,7 +37,7 @@ final class KillScript {
     static final Note<String> DEAD = Note.text("dead-brokers");
 
     static final String ALL_RESTARTED = "all";
-    static final int RECORDS = 5;
+    static final int RECORDS_PER_STEP = 5;
 
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
     private static final int NO_ANSWER_MILLIS = 2_000;
@@ -54,14 +54,15 @@ final class KillScript {
     private final Admin admin;
     private final List<String> topics;
     private final KafkaSender sender;
-    private int sent;
+    private int sentCount;
 
     KillScript(Trial trial) {
         this.trial = trial;
         this.bench = trial.bench();
         this.admin = bench.admin();
-        this.topics =
-                Stream.of(Topic.values()).map(topic -> topic.in(bench.given())).toList();
+        this.topics = Stream.of(Topic.values())
+                .map(topic -> topic.nameIn(bench.given()))
+                .toList();
         this.sender = trial.closeAtEnd(
                 KafkaSender.open("writer", trial.cluster().bootstrapServers(), "all", TIMEOUTS, bench.journal()));
     }
@@ -78,26 +79,30 @@ final class KillScript {
         }
     }
 
-    private void testWith(List<Integer> alive) throws Exception {
-        String dead = Integer.toString(NMinusOne.BROKERS - alive.size());
+    private void testWith(List<Integer> aliveBrokers) throws Exception {
+        String dead = Integer.toString(NMinusOne.BROKERS - aliveBrokers.size());
         trial.phase(Message.of("{0} of 3 brokers dead", dead));
-        if (alive.isEmpty()) {
+        if (aliveBrokers.isEmpty()) {
             trial.note(DEAD, dead);
             tryWithoutBrokers();
             return;
         }
-        int leader = awaitInSync(alive, Duration.ofSeconds(20)).get(1).leader().orElseThrow();
+        int leader = awaitInSync(aliveBrokers, Duration.ofSeconds(20))
+                .get(1)
+                .leader()
+                .orElseThrow();
         trial.note(DEAD, dead);
         for (Topic topic : Topic.values()) {
-            write(topic.in(bench.given()), topic.minimum() <= alive.size());
-            read(topic.in(bench.given()));
+            write(topic.nameIn(bench.given()), topic.minimum() <= aliveBrokers.size());
+            read(topic.nameIn(bench.given()));
         }
         // Kill the leader of the topic with a minimum of two first, then its remaining follower, and then the last
         // broker.
-        int victim = alive.size() == 2 ? alive.get(1 - alive.indexOf(leader)) : leader;
+        int victim = aliveBrokers.size() == 2 ? aliveBrokers.get(1 - aliveBrokers.indexOf(leader)) : leader;
         trial.during(
                 new Fault.Crash(NodeId.kafka(victim)),
-                () -> testWith(alive.stream().filter(broker -> broker != victim).toList()));
+                () -> testWith(
+                        aliveBrokers.stream().filter(broker -> broker != victim).toList()));
     }
 
     private List<Event.PartitionSeen> awaitInSync(List<Integer> brokers, Duration timeout) throws InterruptedException {
@@ -124,15 +129,15 @@ final class KillScript {
                 .last()
                 .filter(Outcome.Ok.class::isInstance)
                 .isPresent();
-        for (int more = 1; accepted && more < RECORDS; more++) {
+        for (int more = 1; accepted && more < RECORDS_PER_STEP; more++) {
             Future<Outcome> unused = send(topic);
         }
         sender.flush();
     }
 
     private Future<Outcome> send(String topic) {
-        sent++;
-        return sender.send(topic, "n", "record-" + sent);
+        sentCount++;
+        return sender.send(topic, "n", "record-" + sentCount);
     }
 
     private void read(String topic) throws InterruptedException {

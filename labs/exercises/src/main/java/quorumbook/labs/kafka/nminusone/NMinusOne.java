@@ -35,7 +35,7 @@ import quorumbook.labs.kit.Question;
 public final class NMinusOne extends Exercise {
     static final int BROKERS = 3;
 
-    private static final AnswerType<List<Boolean>> CELLS = AnswerType.of(
+    private static final AnswerType<List<Boolean>> YES_OR_NO_PER_COLUMN = AnswerType.of(
                     "yes or no for 0, 1, 2 and 3 dead brokers",
                     "no yes no yes",
                     answer -> Optional.of(AnswerType.words(answer))
@@ -45,7 +45,7 @@ public final class NMinusOne extends Exercise {
                                     .map(word -> word.matches("yes|y|true"))
                                     .toList()))
             .matching("(yes|no)([ ,]+(yes|no)){3}");
-    private static final AnswerType<List<String>> NUMBERS = AnswerType.of(
+    private static final AnswerType<List<String>> BROKER_NUMBERS = AnswerType.of(
                     "the numbers of brokers",
                     "1 2 3",
                     answer -> Optional.of(AnswerType.words(answer.replaceAll("(kafka|broker)-?", " ")))
@@ -78,12 +78,14 @@ public final class NMinusOne extends Exercise {
             "lost", "All three come back. How many of the acknowledged records are lost?", AnswerType.number());
     static final List<Question<List<String>>> IN_SYNC = List.of(
             new Question<>(
-                    "in-sync-1", "One broker was killed. Which ones are in sync, once it has left the ISR?", NUMBERS),
-            new Question<>("in-sync-2", "A second one was killed. Which ones are in sync now?", NUMBERS));
+                    "in-sync-1",
+                    "One broker was killed. Which ones are in sync, once it has left the ISR?",
+                    BROKER_NUMBERS),
+            new Question<>("in-sync-2", "A second one was killed. Which ones are in sync now?", BROKER_NUMBERS));
 
-    record Row(Question<List<Boolean>> question, boolean writes, Topic topic) {
+    record Row(Question<List<Boolean>> question, boolean isAboutWrites, Topic topic) {
         List<Boolean> usualResult() {
-            int needed = writes ? topic.minimum() : 1;
+            int needed = isAboutWrites ? topic.minimum() : 1;
             return IntStream.rangeClosed(0, BROKERS)
                     .mapToObj(dead -> BROKERS - dead >= needed)
                     .toList();
@@ -99,7 +101,7 @@ public final class NMinusOne extends Exercise {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        String in(Given given) {
+        String nameIn(Given given) {
             return given.value(key());
         }
 
@@ -127,7 +129,7 @@ public final class NMinusOne extends Exercise {
             check(
                             "minimum-is-as-asked",
                             "one topic asks for 1 in-sync replica, the other one for 2",
-                            SetUpChecks::minimums)
+                            SetUpChecks::minInsyncReplicasAreAsAsked)
                     .onFailure("A topic has the wrong min.insync.replicas.")
                     .after(REPLICAS),
             check("table-is-filled-in", "your table has its five rows", SetUpChecks::tableIsFilledIn),
@@ -153,9 +155,9 @@ public final class NMinusOne extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        Predicate<Evidence> triedIt = e -> e.actions().first().isPresent()
+        Predicate<Evidence> hasActedOnCluster = e -> e.actions().first().isPresent()
                 && !e.all(Event.PartitionSeen.class).isEmpty();
-        String notTried = "you have not killed a broker that has the topics of the task";
+        String noActionReason = "you have not killed a broker that has the topics of the task";
         PartialCredit credit = new PartialCredit()
                 .shares(10, "table-is-as-foretold")
                 .shares(4, "two-died-by-your-hand")
@@ -165,8 +167,8 @@ public final class NMinusOne extends Exercise {
                 .independent("minimum-is-as-asked", "two-died-by-your-hand")
                 .revised()
                 .lastStep(LastStep::startBrokers)
-                .onlyAfter(ALL_RUN.id(), triedIt, notTried)
-                .onlyAfter("two-died-by-your-hand", triedIt, notTried)
+                .onlyAfter(ALL_RUN.id(), hasActedOnCluster, noActionReason)
+                .onlyAfter("two-died-by-your-hand", hasActedOnCluster, noActionReason)
                 .parts(
                         "two-died-by-your-hand",
                         List.of(1, 2),
@@ -178,14 +180,14 @@ public final class NMinusOne extends Exercise {
         return Optional.of(credit);
     }
 
-    private static Row row(String id, boolean writes, Topic topic, String text) {
-        return new Row(new Question<>(id, text, CELLS), writes, topic);
+    private static Row row(String id, boolean isAboutWrites, Topic topic, String text) {
+        return new Row(new Question<>(id, text, YES_OR_NO_PER_COLUMN), isAboutWrites, topic);
     }
 
     @Override
     public Map<String, String> situation(Bench bench, String question) throws InterruptedException {
         return IN_SYNC.stream().anyMatch(each -> each.id().equals(question))
-                ? new Replicas(bench).situation()
+                ? new Replicas(bench).stateAtPrediction()
                 : Map.of();
     }
 
@@ -201,7 +203,7 @@ public final class NMinusOne extends Exercise {
 
     @Override
     public List<String> measurements(History history) {
-        return TableChecks.measured(Evidence.of(history));
+        return TableChecks.resultTableLines(Evidence.of(history));
     }
 
     @Override
@@ -212,11 +214,11 @@ public final class NMinusOne extends Exercise {
                                 check(
                                         "table-is-as-foretold",
                                         "writes and reads went as your table says",
-                                        e -> TableChecks.of(e).table()),
+                                        e -> TableChecks.of(e).judgeTable()),
                                 check(
                                         "loss-is-as-foretold",
                                         "you predicted how much is lost",
-                                        e -> TableChecks.of(e).loss())))
+                                        e -> TableChecks.of(e).judgeLossPrediction())))
                 .toList();
     }
 }

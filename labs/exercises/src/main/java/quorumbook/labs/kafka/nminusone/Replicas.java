@@ -27,10 +27,10 @@ record Replicas(Bench bench) {
     /** A topic's ISR at the time of a prediction. {@code of(topic.key())} gives the note for one topic. */
     static final Note<List<String>> IN_SYNC = Note.words("in-sync-", " ");
 
-    private static final Duration PROPAGATION = Duration.ofSeconds(2);
+    private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(10);
 
-    static List<String> alive(List<String> down) {
+    static List<String> aliveBrokerNumbers(List<String> down) {
         return IntStream.rangeClosed(1, NMinusOne.BROKERS)
                 .filter(number -> !down.contains("kafka" + number))
                 .mapToObj(Integer::toString)
@@ -38,16 +38,16 @@ record Replicas(Bench bench) {
     }
 
     private List<Event.PartitionSeen> partitions(Topic topic) throws ExecutionException, InterruptedException {
-        return new ReplicaProbe(bench).partitions(topic.in(bench.given()));
+        return new ReplicaProbe(bench).partitions(topic.nameIn(bench.given()));
     }
 
     void record(Trial trial) throws InterruptedException {
         List<String> down = Replication.brokersDown(bench);
         trial.note(DOWN, down);
         for (Topic topic : down.isEmpty() ? List.of(Topic.values()) : List.<Topic>of()) {
-            String name = topic.in(bench.given());
+            String name = topic.nameIn(bench.given());
             if (Eventually.look(
-                            PROPAGATION,
+                            PROPAGATION_TIMEOUT,
                             () -> partitions(topic),
                             found ->
                                     found.size() == 1 && found.get(0).replicas().size() == NMinusOne.BROKERS)
@@ -64,7 +64,7 @@ record Replicas(Bench bench) {
                     .orElse(List.of())
                     .forEach(bench::note);
             Eventually.look(
-                            PROPAGATION,
+                            PROPAGATION_TIMEOUT,
                             () -> TopicProbe.minimum(bench.admin(), name),
                             Integer.toString(topic.minimum())::equals)
                     .last()
@@ -72,20 +72,20 @@ record Replicas(Bench bench) {
         }
     }
 
-    Map<String, String> situation() throws InterruptedException {
+    Map<String, String> stateAtPrediction() throws InterruptedException {
         Map<String, String> situation = new LinkedHashMap<>();
         List<String> down = Replication.brokersDown(bench);
         DOWN.put(situation, down);
         for (Topic topic : Topic.values()) {
             Eventually.look(
-                            PROPAGATION,
+                            PROPAGATION_TIMEOUT,
                             () -> partitions(topic).stream()
                                     .flatMap(partition -> ReplicaProbe.inSync(partition).stream())
                                     .sorted()
                                     .distinct()
                                     .map(String::valueOf)
                                     .toList(),
-                            alive(down)::equals)
+                            aliveBrokerNumbers(down)::equals)
                     .last()
                     .ifPresent(found -> IN_SYNC.of(topic.key()).put(situation, found));
         }
@@ -94,7 +94,7 @@ record Replicas(Bench bench) {
 
     /** Whether the registered brokers and the ISRs match the running brokers. After a kill or a restart, that takes some seconds. */
     boolean isAtRest() throws ExecutionException, InterruptedException {
-        List<String> alive = alive(Replication.brokersDown(bench));
+        List<String> alive = aliveBrokerNumbers(Replication.brokersDown(bench));
         if (alive.isEmpty()) {
             return true;
         }

@@ -39,10 +39,10 @@ final class SetUpChecks {
 
     static Verdict aReplicaOnEachBroker(Evidence evidence) {
         for (Topic topic : Topic.values()) {
-            String name = topic.in(evidence.given());
-            Set<Integer> numbers = new HashSet<>();
+            String name = topic.nameIn(evidence.given());
+            Set<Integer> seenPartitionNumbers = new HashSet<>();
             List<Event.PartitionSeen> partitions = evidence.since(Replicas.DOWN).all(Event.PartitionSeen.class).stream()
-                    .filter(seen -> seen.topic().equals(name) && numbers.add(seen.partition()))
+                    .filter(seen -> seen.topic().equals(name) && seenPartitionNumbers.add(seen.partition()))
                     .toList();
             Failure failure = evidence.expected("{0} with one partition on brokers 1, 2 and 3", name)
                     .see("kafka-topics --describe --topic {0}", name)
@@ -68,9 +68,9 @@ final class SetUpChecks {
         return pass("both have a replica on each broker, all in sync");
     }
 
-    static Verdict minimums(Evidence evidence) {
+    static Verdict minInsyncReplicasAreAsAsked(Evidence evidence) {
         for (Topic topic : Topic.values()) {
-            String name = topic.in(evidence.given());
+            String name = topic.nameIn(evidence.given());
             Note<String> minimum = Replicas.MINIMUM.of(name);
             if (!evidence.get(minimum).equals(Integer.toString(topic.minimum()))) {
                 return evidence.expected("{0} with min.insync.replicas={1}", name, topic.minimum())
@@ -93,7 +93,7 @@ final class SetUpChecks {
         Prediction<List<String>> first =
                 NMinusOne.IN_SYNC.get(0).readAtStep(evidence, each -> followsKill(evidence, each, 1));
         List<String> down = requireKilled(first, 1);
-        requireInSync(first, Replicas.alive(down));
+        requireInSync(first, Replicas.aliveBrokerNumbers(down));
         Prediction<List<String>> second =
                 NMinusOne.IN_SYNC.get(1).readAtStep(evidence, each -> followsKill(evidence, each, 2));
         down = requireKilled(second, 2);
@@ -107,32 +107,33 @@ final class SetUpChecks {
                     .at(second.event())
                     .actual("between them: {0}", between);
         }
-        requireInSync(second, Replicas.alive(down));
+        requireInSync(second, Replicas.aliveBrokerNumbers(down));
         return pass("you killed two, the second when the first had left the ISR");
     }
 
-    /** Whether the answer that was given after {@code dead} kills lists the brokers that were still running. */
-    static boolean namedTheSurvivors(Evidence evidence, int dead) {
-        Prediction<List<String>> answer =
-                NMinusOne.IN_SYNC.get(dead - 1).readAtStep(evidence, each -> followsKill(evidence, each, dead));
+    /** Whether the answer that was given after {@code deadCount} kills lists the brokers that were still running. */
+    static boolean namedTheSurvivors(Evidence evidence, int deadCount) {
+        Prediction<List<String>> answer = NMinusOne.IN_SYNC
+                .get(deadCount - 1)
+                .readAtStep(evidence, each -> followsKill(evidence, each, deadCount));
         List<String> down = Replicas.DOWN.in(answer.event()).orElse(List.of());
-        return down.size() == dead && answer.value().equals(Replicas.alive(down));
+        return down.size() == deadCount && answer.value().equals(Replicas.aliveBrokerNumbers(down));
     }
 
-    private static boolean followsKill(Evidence evidence, Event.Predicted answer, int dead) {
-        return Replicas.DOWN.in(answer).orElse(List.of()).size() == dead
+    private static boolean followsKill(Evidence evidence, Event.Predicted answer, int deadCount) {
+        return Replicas.DOWN.in(answer).orElse(List.of()).size() == deadCount
                 && evidence.before(answer).actions().last().map(Actions::verb).equals(Optional.of(Verb.KILLED));
     }
 
-    private static List<String> requireKilled(Prediction<List<String>> prediction, int dead) {
+    private static List<String> requireKilled(Prediction<List<String>> prediction, int deadCount) {
         Event.Predicted answer = prediction.event();
         List<String> down = Replicas.DOWN.in(answer).orElse(List.of());
         Failure failure = prediction
                 .evidence()
-                .expected("{0} dead by /kill when {1} is answered", dead, answer.question())
+                .expected("{0} dead by /kill when {1} is answered", deadCount, answer.question())
                 .see("/cluster")
                 .at(answer);
-        if (down.size() != dead) {
+        if (down.size() != deadCount) {
             throw stopWith(failure.actual("down: {0}", down));
         }
         for (String broker : down) {
@@ -153,7 +154,7 @@ final class SetUpChecks {
     private static void requireInSync(Prediction<List<String>> prediction, List<String> alive) {
         Event.Predicted answer = prediction.event();
         for (Topic topic : Topic.values()) {
-            String name = topic.in(prediction.evidence().given());
+            String name = topic.nameIn(prediction.evidence().given());
             List<String> inSync = Replicas.IN_SYNC
                     .of(topic.key())
                     .in(answer)

@@ -41,25 +41,28 @@ record TableChecks(Evidence run) {
         return new TableChecks(run);
     }
 
-    Verdict table() {
+    Verdict judgeTable() {
         for (NMinusOne.Row row : NMinusOne.TABLE) {
-            List<Boolean> found = IntStream.rangeClosed(0, NMinusOne.BROKERS)
-                    .mapToObj(dead -> require(
-                            cell(row, dead),
+            List<Boolean> actualCells = IntStream.rangeClosed(0, NMinusOne.BROKERS)
+                    .mapToObj(deadBrokers -> require(
+                            cell(row, deadBrokers),
                             "the brokers did not answer in time for the row {0}; a machine that is less busy helps",
                             row.question().id()))
                     .toList();
             Prediction<List<Boolean>> prediction = row.question().answer(run);
-            int dead = Arrays.mismatch(found.toArray(), prediction.value().toArray());
-            if (dead >= 0) {
+            int deadBrokers =
+                    Arrays.mismatch(actualCells.toArray(), prediction.value().toArray());
+            if (deadBrokers >= 0) {
                 return prediction
                         .wrong()
-                        .see("kafka-topics --describe --topic {0}", row.topic().in(run.given()))
+                        .see("kafka-topics --describe --topic {0}", row.topic().nameIn(run.given()))
                         .actual(
-                                explanation(row, dead, found.get(dead)),
-                                found.stream().map(cell -> cell ? "yes" : "no").collect(Collectors.joining(" ")),
-                                dead,
-                                NMinusOne.BROKERS - dead,
+                                explanation(row, deadBrokers, actualCells.get(deadBrokers)),
+                                actualCells.stream()
+                                        .map(cell -> cell ? "yes" : "no")
+                                        .collect(Collectors.joining(" ")),
+                                deadBrokers,
+                                NMinusOne.BROKERS - deadBrokers,
                                 row.topic().minimum());
             }
         }
@@ -67,7 +70,7 @@ record TableChecks(Evidence run) {
     }
 
     /** The lines of the table with the experiment's results; empty if the experiment has not run. */
-    static List<String> measured(Evidence evidence) {
+    static List<String> resultTableLines(Evidence evidence) {
         TableChecks checks = new TableChecks(evidence.since(Replicas.DOWN));
         if (!checks.run.has(KillScript.DEAD)) {
             return List.of();
@@ -77,7 +80,7 @@ record TableChecks(Evidence run) {
                         NMinusOne.TABLE.stream()
                                 .map(row -> line(
                                         row.question().id(),
-                                        dead -> checks.cell(row, dead)
+                                        deadBrokers -> checks.cell(row, deadBrokers)
                                                 .map(works -> works ? "yes" : "no")
                                                 .orElse("?"))))
                 .toList();
@@ -86,31 +89,32 @@ record TableChecks(Evidence run) {
     /** Formats one table row. The label remains a separate text, so that it can be translated and then padded again. */
     private static String line(String label, IntFunction<String> cell) {
         String cells = IntStream.rangeClosed(0, NMinusOne.BROKERS)
-                .mapToObj(dead -> "%5s".formatted(cell.apply(dead)))
+                .mapToObj(deadBrokers -> "%5s".formatted(cell.apply(deadBrokers)))
                 .collect(Collectors.joining());
         return Texts.join("", List.of(Texts.of("{0}{1}", label, " ".repeat(LABEL_WIDTH - label.length())), cells));
     }
 
-    private static String explanation(NMinusOne.Row row, int dead, boolean works) {
-        if (dead == NMinusOne.BROKERS) {
+    private static String explanation(NMinusOne.Row row, int deadBrokers, boolean works) {
+        if (deadBrokers == NMinusOne.BROKERS) {
             return "{0}: with {1} dead no broker is there to answer";
         }
         if (!works) {
             return "{0}: with {1} dead the leader refuses, NotEnoughReplicas: {2} in sync, and the topic asks for {3}";
         }
-        return row.writes()
+        return row.isAboutWrites()
                 ? "{0}: with {1} dead it is taken: {2} in sync, and the topic asks for {3}"
                 : "{0}: with {1} dead all is read: each replica in sync has everything that was acknowledged, and one is enough to read from";
     }
 
-    private Optional<Boolean> cell(NMinusOne.Row row, int dead) {
-        String topic = row.topic().in(run.given());
-        int begin = indexOfDeadNote(Integer.toString(dead));
-        int end = indexOfDeadNote(dead == NMinusOne.BROKERS ? KillScript.ALL_RESTARTED : Integer.toString(dead + 1));
-        if (begin < 0 || end < 0 || !isProved(run.part(0, begin), topic, dead)) {
+    private Optional<Boolean> cell(NMinusOne.Row row, int deadBrokers) {
+        String topic = row.topic().nameIn(run.given());
+        int begin = indexOfDeadNote(Integer.toString(deadBrokers));
+        int end = indexOfDeadNote(
+                deadBrokers == NMinusOne.BROKERS ? KillScript.ALL_RESTARTED : Integer.toString(deadBrokers + 1));
+        if (begin < 0 || end < 0 || !wereKilledAndLeftIsr(run.part(0, begin), topic, deadBrokers)) {
             return Optional.empty();
         }
-        Request.What what = row.writes() ? Request.What.SEND : Request.What.READ;
+        Request.What what = row.isAboutWrites() ? Request.What.SEND : Request.What.READ;
         List<Operation> tries = Operations.of(run.history())
                 .where(each -> each.request().what() == what
                         && each.request().target().equals(topic)
@@ -118,44 +122,47 @@ record TableChecks(Evidence run) {
                         && each.invoked() < end);
         if (tries.stream().anyMatch(Operation::isOk)) {
             return Optional.of(true)
-                    .filter(works -> row.writes()
+                    .filter(works -> row.isAboutWrites()
                             || SentRecords.of(run.history().part(0, end), topic)
                                     .filter(records -> records.lost().isEmpty())
                                     .isPresent());
         }
         // With enough brokers alive, a refused write only shows that a broker was briefly out of the ISR, so it does
         // not count.
-        boolean refused = NMinusOne.BROKERS - dead < row.topic().minimum()
+        boolean refused = NMinusOne.BROKERS - deadBrokers < row.topic().minimum()
                 && tries.stream()
                         .anyMatch(each -> each.outcome().equals(new Outcome.Failed("NotEnoughReplicasException")));
-        return refused || (dead == NMinusOne.BROKERS && !tries.isEmpty()) ? Optional.of(false) : Optional.empty();
+        return refused || (deadBrokers == NMinusOne.BROKERS && !tries.isEmpty())
+                ? Optional.of(false)
+                : Optional.empty();
     }
 
-    /** Whether exactly {@code dead} brokers had been killed and had left the topic's ISR. */
-    private static boolean isProved(Evidence before, String topic, int dead) {
-        return before.all(Event.Inflicted.class).size() == dead
-                && (dead == NMinusOne.BROKERS
+    /** Whether exactly {@code deadBrokers} brokers had been killed and had left the topic's ISR. */
+    private static boolean wereKilledAndLeftIsr(Evidence before, String topic, int deadBrokers) {
+        return before.all(Event.Inflicted.class).size() == deadBrokers
+                && (deadBrokers == NMinusOne.BROKERS
                         || before.all(Event.PartitionSeen.class).stream()
                                 .filter(seen -> seen.topic().equals(topic))
                                 .reduce((earlier, later) -> later)
-                                .filter(seen -> ReplicaProbe.inSync(seen).size() == NMinusOne.BROKERS - dead)
+                                .filter(seen -> ReplicaProbe.inSync(seen).size() == NMinusOne.BROKERS - deadBrokers)
                                 .isPresent());
     }
 
-    private int indexOfDeadNote(String dead) {
+    private int indexOfDeadNote(String deadBrokers) {
         return run.events(KillScript.DEAD).stream()
-                .filter(noted -> noted.value().equals(dead))
+                .filter(noted -> noted.value().equals(deadBrokers))
                 .findFirst()
                 .map(run.history().events()::indexOf)
                 .orElse(-1);
     }
 
-    Verdict loss() {
+    Verdict judgeLossPrediction() {
         require(indexOfDeadNote(KillScript.ALL_RESTARTED) >= 0, "not all brokers came back");
         for (Topic topic : Topic.values()) {
-            String name = topic.in(run.given());
+            String name = topic.nameIn(run.given());
             require(
-                    run.satisfies(new NoAcknowledgedRecordLost(name, KillScript.RECORDS)) instanceof Verdict.Pass,
+                    run.satisfies(new NoAcknowledgedRecordLost(name, KillScript.RECORDS_PER_STEP))
+                            instanceof Verdict.Pass,
                     "the history does not show that {0} kept its acknowledged records",
                     name);
         }
