@@ -22,7 +22,7 @@ final class AtMostOnceService implements KafkaFaults.Service {
 
     private final Case run;
     private final WorkerGroup group;
-    private int written;
+    private int writtenCount;
 
     AtMostOnceService(Case run) throws Exception {
         this.run = run;
@@ -46,7 +46,7 @@ final class AtMostOnceService implements KafkaFaults.Service {
 
     @Override
     public void append() throws Exception {
-        written += BATCH;
+        writtenCount += BATCH;
         Topics.append(run.bench(), group.id(), PARTITIONS, lastBatch());
     }
 
@@ -59,7 +59,7 @@ final class AtMostOnceService implements KafkaFaults.Service {
     }
 
     private List<String> lastBatch() {
-        return IntStream.range(written - BATCH, written)
+        return IntStream.range(writtenCount - BATCH, writtenCount)
                 .mapToObj(offset -> "order-" + offset)
                 .toList();
     }

@@ -36,7 +36,7 @@ final class CommitScenarios {
     private final Case run;
     private final String topic;
     private final WorkerGroup group;
-    private final Worker first;
+    private final Worker firstConsumer;
     private final Call consume;
 
     /** The records' values, each ending with its offset. The last record is written after the crash. */
@@ -48,7 +48,7 @@ final class CommitScenarios {
         this.run = run;
         this.topic = Topics.fresh(run, "case", 1);
         this.group = new WorkerGroup(run, topic);
-        this.first = group.member("consumer 1");
+        this.firstConsumer = group.member("consumer 1");
         this.consume = Call.of(method, topic, group.id());
         String prefix = "order" + (10 + run.random().nextInt(90));
         this.values = IntStream.rangeClosed(0, RECORDS)
@@ -66,13 +66,13 @@ final class CommitScenarios {
 
     private void start() throws Exception {
         append(0, FIRST_BATCH);
-        first.start(consume);
+        firstConsumer.start(consume);
         group.awaitProcessed(values.subList(0, FIRST_BATCH), () -> crashed);
     }
 
     CommitScenarios crashAnywhere() throws Exception {
         run.disturb(
-                first,
+                firstConsumer,
                 Disturbance.changeAt(
                                 "consumer 1 is killed during this report",
                                 report -> crashWhileProcessing(report.details()))
@@ -92,25 +92,25 @@ final class CommitScenarios {
     CommitScenarios crashAfterASlowRecord() throws Exception {
         Predicate<Report> isRecord = report -> report.what().equals(PROCESSED);
         start();
-        first.holdAt(isRecord);
+        firstConsumer.holdAt(isRecord);
         append(FIRST_BATCH, RECORDS);
-        awaitHold();
+        awaitHeldAtRecord();
         run.step(
                 "this report takes {0} s",
                 () -> run.pauseForProgram(SLOW_RECORD, "a commit in the background becomes due"),
                 SLOW_RECORD.toSeconds());
-        first.releaseUntil(isRecord);
-        awaitHold();
-        crashWhileProcessing(group.lastReport(first, PROCESSED).orElseThrow());
+        firstConsumer.releaseUntil(isRecord);
+        awaitHeldAtRecord();
+        crashWhileProcessing(group.lastReport(firstConsumer, PROCESSED).orElseThrow());
         return startSuccessor();
     }
 
-    private void awaitHold() throws InterruptedException {
+    private void awaitHeldAtRecord() throws InterruptedException {
         group.await(
                 "the next record",
                 "being processed",
                 Worker.CALL_TIMEOUT,
-                () -> first.isHeld() ? "being processed" : "not reported");
+                () -> firstConsumer.isHeld() ? "being processed" : "not reported");
     }
 
     private void crashWhileProcessing(String value) throws Exception {
@@ -121,7 +121,7 @@ final class CommitScenarios {
 
     private void crashAfter(Duration delay) throws Exception {
         run.pauseForProgram(delay, "the program goes on before it crashes");
-        group.crash(first, member -> true);
+        group.crash(firstConsumer, member -> true);
         crashed = true;
     }
 
@@ -131,21 +131,21 @@ final class CommitScenarios {
             append(RECORDS, RECORDS + 1);
             run.step(
                     "consumer 2 starts; the committed offset is {0}",
-                    () -> group.member("consumer 2").start(consume), committed());
+                    () -> group.member("consumer 2").start(consume), committedOffset());
             group.awaitProcessed(List.of(values.get(RECORDS)));
         }
         return this;
     }
 
     CommitScenarios expectNextOffsetCommitted() throws Exception {
-        group.await("the committed offset", Integer.toString(RECORDS), COMMIT_TIMEOUT, this::committed);
+        group.await("the committed offset", Integer.toString(RECORDS), COMMIT_TIMEOUT, this::committedOffset);
         return this;
     }
 
     void expectAnyCommit() throws Exception {
         run.await(
                 COMMIT_TIMEOUT,
-                this::committed,
+                this::committedOffset,
                 offset -> !offset.equals("none"),
                 "atLeastOnce commits an offset",
                 "it has committed none");
@@ -176,7 +176,7 @@ final class CommitScenarios {
         Topics.append(run.bench(), topic, 1, values.subList(from, to));
     }
 
-    private String committed() throws Exception {
+    private String committedOffset() throws Exception {
         OptionalLong offset = group.state().committed(new TopicPartition(topic, 0));
         return offset.isPresent() ? Long.toString(offset.getAsLong()) : Message.of("none");
     }
