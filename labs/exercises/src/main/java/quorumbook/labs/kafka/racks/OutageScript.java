@@ -25,13 +25,13 @@ import quorumbook.labs.probe.ReplicaProbe;
  */
 final class OutageScript {
     static final String PHASE = "rack a fails";
-    static final Note<List<String>> BLOCKED = Note.words("partitions that refuse writes", " ");
+    static final Note<List<String>> BLOCKED_PARTITIONS = Note.words("partitions that refuse writes", " ");
 
     private OutageScript() {}
 
     static void run(Trial trial) throws Exception {
         ReplicaProbe probe = new ReplicaProbe(trial.bench());
-        probe.await(Shop.WRITTEN, Shop.TIMEOUT, "get all replicas in sync", ReplicaProbe::isFullyInSync);
+        probe.await(Shop.APPLICATION_TOPICS, Shop.TIMEOUT, "get all replicas in sync", ReplicaProbe::isFullyInSync);
         trial.phase(PHASE);
         trial.during(
                 new Fault.Crash(NodeId.kafka(1)),
@@ -48,7 +48,7 @@ final class OutageScript {
 
     private static void write(Trial trial, ReplicaProbe probe) throws Exception {
         List<Event.PartitionSeen> partitions = probe.await(
-                Shop.WRITTEN,
+                Shop.APPLICATION_TOPICS,
                 Shop.TIMEOUT,
                 "get its leaders",
                 each -> ReplicaProbe.inSync(each).equals(survivors(each)));
@@ -71,7 +71,7 @@ final class OutageScript {
                 }
             }
         }
-        trial.note(BLOCKED, blocked);
+        trial.note(BLOCKED_PARTITIONS, blocked);
         if (blocked.isEmpty()) {
             trial.note(Shop.LOST, Shop.missingRecords(trial.bench()));
         }
@@ -85,8 +85,10 @@ final class OutageScript {
                     .get();
             return true;
         } catch (ExecutionException e) {
-            long minimum =
-                    Shop.MINIMUM.of(partition.topic()).in(bench.history()).orElseThrow();
+            long minimum = Shop.MIN_INSYNC_REPLICAS
+                    .of(partition.topic())
+                    .in(bench.history())
+                    .orElseThrow();
             if (e.getCause() instanceof NotEnoughReplicasException
                     && survivors(partition).size() < minimum) {
                 return false;

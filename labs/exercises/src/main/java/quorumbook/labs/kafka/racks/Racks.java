@@ -40,16 +40,17 @@ public final class Racks extends Exercise {
             .with("offsets.topic.num.partitions", 1);
 
     private static final String DESCRIBE = "kafka-topics --describe";
-    private static final Check KEPT = safety(
-                    "data-is-kept", "the topics keep their records and their minimum ISR", Racks::kept)
+    private static final Check DATA_IS_KEPT = safety(
+                    "data-is-kept", "the topics keep their records and their minimum ISR", Racks::judgeDataKept)
             .onFailure("A topic was removed, or has lost records.")
             .onFailure(
                     "a write to {0} is acknowledged only when two replicas have it",
                     "A topic's min.insync.replicas is too low.");
-    private static final Check THREE = check("three-replicas", "every partition has three replicas", Racks::three)
+    private static final Check THREE_REPLICAS = check(
+                    "three-replicas", "every partition has three replicas", Racks::judgeThreeReplicas)
             .onFailure("Some partitions do not have three replicas.");
-    private static final Check RETIRED = check(
-                    "broker-is-retired", "kafka3 has no replicas and is stopped", Racks::retired)
+    private static final Check BROKER_IS_RETIRED = check(
+                    "broker-is-retired", "kafka3 has no replicas and is stopped", Racks::judgeBrokerRetired)
             .onFailure("kafka3 has not been stopped.")
             .onFailure("kafka3 is stopped, and all other nodes run", "A node other than kafka3 is out of service.")
             .onFailure("no replica is assigned to kafka3", "kafka3 still has replicas.");
@@ -58,7 +59,9 @@ public final class Racks extends Exercise {
         super(named("kafka/racks")
                 .on(KRaft.separate(5, 1).with(SETTINGS), Capability.KILL)
                 .setUp(Shop::setUp)
-                .experiment(OutageScript::run, Precondition.holds(Shop::read, KEPT, THREE, RETIRED)));
+                .experiment(
+                        OutageScript::run,
+                        Precondition.holds(Shop::read, DATA_IS_KEPT, THREE_REPLICAS, BROKER_IS_RETIRED)));
     }
 
     @Override
@@ -70,23 +73,25 @@ public final class Racks extends Exercise {
                 .revised()
                 .ifSkipped(
                         "rack-can-fail",
-                        PartialCredit.when(e -> Shop.WRITTEN.stream().allMatch(topic -> isOnAllRacks(e, topic)))
+                        PartialCredit.when(
+                                        e -> Shop.APPLICATION_TOPICS.stream().allMatch(topic -> isOnAllRacks(e, topic)))
                                 .and(e -> pass("each partition that is written to has replicas in the racks b and c")))
-                .parts("rack-can-fail", Shop.WRITTEN, Racks::isOnAllRacks)
+                .parts("rack-can-fail", Shop.APPLICATION_TOPICS, Racks::isOnAllRacks)
                 .parts(
-                        RETIRED.id(),
+                        BROKER_IS_RETIRED.id(),
                         Shop.TOPICS,
-                        (e, topic) -> isPlaced(e, topic, brokers -> !brokers.contains(Shop.RETIRED.number()))));
+                        (e, topic) ->
+                                isPlaced(e, topic, brokers -> !brokers.contains(Shop.BROKER_TO_RETIRE.number()))));
     }
 
     /** Whether the topic has min.insync.replicas=2, and each partition has 3 or more replicas, including kafka4 and kafka5 (racks b, c). */
     private static boolean isOnAllRacks(Evidence evidence, String topic) {
-        return evidence.get(Shop.MINIMUM.of(topic)) == 2
+        return evidence.get(Shop.MIN_INSYNC_REPLICAS.of(topic)) == 2
                 && isPlaced(evidence, topic, brokers -> brokers.size() >= 3 && brokers.containsAll(List.of(4, 5)));
     }
 
     private static boolean isPlaced(Evidence evidence, String topic, Predicate<List<Integer>> isRight) {
-        List<List<Integer>> placements = inspected(evidence).all(Event.PartitionSeen.class).stream()
+        List<List<Integer>> placements = lastTrialOrSkip(evidence).all(Event.PartitionSeen.class).stream()
                 .filter(each -> each.topic().equals(topic))
                 .map(Racks::brokers)
                 .toList();
@@ -95,7 +100,7 @@ public final class Racks extends Exercise {
 
     @Override
     public boolean isAtRest(Bench bench) throws ExecutionException, InterruptedException {
-        return !Shop.isMoving(bench) && MetadataLog.isKnownToAll(bench.admin(), Shop.TIMEOUT);
+        return !Shop.isReassignmentRunning(bench) && MetadataLog.isKnownToAll(bench.admin(), Shop.TIMEOUT);
     }
 
     @Override
@@ -106,28 +111,28 @@ public final class Racks extends Exercise {
     @Override
     public List<Check> checks() {
         return List.of(
-                KEPT,
-                THREE,
-                RETIRED,
-                check("rack-can-fail", "writes continue when a rack fails", Racks::available)
+                DATA_IS_KEPT,
+                THREE_REPLICAS,
+                BROKER_IS_RETIRED,
+                check("rack-can-fail", "writes continue when a rack fails", Racks::judgeAvailability)
                         .onFailure("A write failed while one rack was down."));
     }
 
-    private static Evidence inspected(Evidence evidence) {
+    private static Evidence lastTrialOrSkip(Evidence evidence) {
         if (!evidence.lastTrial().get(Shop.DOWN).isEmpty()) {
             throw Verdicts.stopWith(Verdicts.skipped("the other nodes must be running first"));
         }
         return evidence.lastTrial();
     }
 
-    private static Verdict kept(Evidence evidence) {
-        Evidence trial = inspected(evidence);
+    private static Verdict judgeDataKept(Evidence evidence) {
+        Evidence trial = lastTrialOrSkip(evidence);
         Failure failure = trial.expected("the same topics, with all acknowledged records")
                 .see("kafka-get-offsets --time earliest");
         List<Event.TopicSeen> topics = trial.all(Event.TopicSeen.class);
         require(topics.size() == Shop.TOPICS.size(), "not every topic was seen");
         for (Event.TopicSeen topic : topics) {
-            if (!topic.id().equals(evidence.get(Shop.ID.of(topic.topic())))) {
+            if (!topic.id().equals(evidence.get(Shop.TOPIC_ID.of(topic.topic())))) {
                 return failure.see(DESCRIBE)
                         .needsReset()
                         .actual("{0} was deleted, and its records with it", topic.topic());
@@ -136,8 +141,8 @@ public final class Racks extends Exercise {
         if (trial.get(Shop.LOST) > 0) {
             return failure.needsReset().actual("records that are gone: {0}", trial.get(Shop.LOST));
         }
-        for (String topic : Shop.WRITTEN) {
-            if (trial.get(Shop.MINIMUM.of(topic)) < 2) {
+        for (String topic : Shop.APPLICATION_TOPICS) {
+            if (trial.get(Shop.MIN_INSYNC_REPLICAS.of(topic)) < 2) {
                 return trial.expected("a write to {0} is acknowledged only when two replicas have it", topic)
                         .see(DESCRIBE)
                         .actual(
@@ -160,36 +165,37 @@ public final class Racks extends Exercise {
                 .toList();
     }
 
-    private static Verdict three(Evidence evidence) {
-        List<String> others = partitionsOn(inspected(evidence), brokers -> brokers.size() != 3);
-        return others.isEmpty()
+    private static Verdict judgeThreeReplicas(Evidence evidence) {
+        List<String> withWrongReplicaCount = partitionsOn(lastTrialOrSkip(evidence), brokers -> brokers.size() != 3);
+        return withWrongReplicaCount.isEmpty()
                 ? pass("every partition has three replicas")
                 : evidence.expected("every partition has three replicas")
                         .see(DESCRIBE)
-                        .actual("these do not: {0}", others);
+                        .actual("these do not: {0}", withWrongReplicaCount);
     }
 
-    private static Verdict retired(Evidence evidence) {
+    private static Verdict judgeBrokerRetired(Evidence evidence) {
         Evidence trial = evidence.lastTrial();
         if (!trial.get(Shop.DOWN).isEmpty()) {
             return trial.expected("kafka3 is stopped, and all other nodes run")
                     .see("/cluster")
                     .actual("stopped, paused or isolated: {0}", trial.get(Shop.DOWN));
         }
-        List<String> left = partitionsOn(trial, brokers -> brokers.contains(Shop.RETIRED.number()));
-        if (!left.isEmpty()) {
+        List<String> stillOnRetiredBroker =
+                partitionsOn(trial, brokers -> brokers.contains(Shop.BROKER_TO_RETIRE.number()));
+        if (!stillOnRetiredBroker.isEmpty()) {
             return trial.expected("no replica is assigned to kafka3")
                     .see(DESCRIBE)
-                    .actual("it still has a replica of {0}", left);
+                    .actual("it still has a replica of {0}", stillOnRetiredBroker);
         }
         return trial.get(Shop.IS_STOPPED)
                 ? pass("kafka3 has no replicas and is stopped")
                 : trial.expected("kafka3 is stopped").see("/cluster").actual("it has no replicas, but still runs");
     }
 
-    private static Verdict available(Evidence evidence) {
+    private static Verdict judgeAvailability(Evidence evidence) {
         Evidence phase = evidence.phase(OutageScript.PHASE);
-        List<String> blocked = phase.get(OutageScript.BLOCKED);
+        List<String> blocked = phase.get(OutageScript.BLOCKED_PARTITIONS);
         if (blocked.isEmpty()) {
             return pass("every partition accepted a write without rack a");
         }
@@ -207,6 +213,6 @@ public final class Racks extends Exercise {
                         OutageScript.name(first),
                         brokers(first),
                         ReplicaProbe.inSync(first),
-                        evidence.lastTrial().get(Shop.MINIMUM.of(first.topic())));
+                        evidence.lastTrial().get(Shop.MIN_INSYNC_REPLICAS.of(first.topic())));
     }
 }

@@ -24,17 +24,17 @@ import quorumbook.labs.probe.TopicProbe;
 
 /** Creates the badly placed topics and a producer that writes to them, and reads their state after the learner's changes. */
 final class Shop {
-    static final List<String> WRITTEN = List.of("orders", "payments");
+    static final List<String> APPLICATION_TOPICS = List.of("orders", "payments");
     static final List<String> TOPICS = List.of("orders", "payments", "__consumer_offsets");
-    static final NodeId RETIRED = NodeId.kafka(3);
+    static final NodeId BROKER_TO_RETIRE = NodeId.kafka(3);
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The nodes that are not running, except the retired broker if it is stopped. */
     static final Note<List<String>> DOWN = Note.words("not running", " ");
 
     static final Note<Boolean> IS_STOPPED = Note.flag("kafka3 is stopped");
-    static final Note<String> ID = Note.text("the id of ");
-    static final Note<Long> MINIMUM = Note.number("min.insync.replicas of ");
+    static final Note<String> TOPIC_ID = Note.text("the id of ");
+    static final Note<Long> MIN_INSYNC_REPLICAS = Note.number("min.insync.replicas of ");
     static final Note<Long> LOST = Note.number("acknowledged records that are gone");
 
     private Shop() {}
@@ -51,7 +51,7 @@ final class Shop {
         new ReplicaProbe(bench).await(TOPICS, TIMEOUT, "get its leaders", ReplicaProbe::isFullyInSync);
         for (String topic : TOPICS) {
             Event.TopicSeen seen = TopicProbe.current(bench, topic);
-            bench.note(ID.of(topic).event(seen.at(), seen.id()));
+            bench.note(TOPIC_ID.of(topic).event(seen.at(), seen.id()));
         }
         var producer = Topics.producer(
                 bench, Map.of("max.block.ms", 3_000, "request.timeout.ms", 3_000, "delivery.timeout.ms", 6_000));
@@ -67,20 +67,20 @@ final class Shop {
     /** The records are written to the four partitions in turn. */
     private static ProducerRecord<String, String> order(long number) {
         int turn = (int) (number % 4);
-        return new ProducerRecord<>(WRITTEN.get(turn / 2), turn % 2, "key-" + number, "order-" + number);
+        return new ProducerRecord<>(APPLICATION_TOPICS.get(turn / 2), turn % 2, "key-" + number, "order-" + number);
     }
 
-    static boolean isMoving(Bench bench) throws ExecutionException, InterruptedException {
+    static boolean isReassignmentRunning(Bench bench) throws ExecutionException, InterruptedException {
         return !bench.admin().listPartitionReassignments().reassignments().get().isEmpty();
     }
 
     static void read(Trial trial) throws Exception {
         Bench bench = trial.bench();
-        boolean isStopped = trial.cluster().condition(RETIRED) == Condition.STOPPED;
+        boolean isStopped = trial.cluster().condition(BROKER_TO_RETIRE) == Condition.STOPPED;
         List<NodeId> down = trial.cluster().spec().nodes().stream()
                 .map(NodeSpec::id)
-                .filter(node ->
-                        trial.cluster().condition(node) != Condition.RUNNING && !(isStopped && node.equals(RETIRED)))
+                .filter(node -> trial.cluster().condition(node) != Condition.RUNNING
+                        && !(isStopped && node.equals(BROKER_TO_RETIRE)))
                 .toList();
         for (NodeId node : down) {
             if (trial.cluster().condition(node) == Condition.DIED) {
@@ -91,7 +91,7 @@ final class Shop {
         trial.note(DOWN, down.stream().map(NodeId::toString).toList());
         Load.of(bench).totals(bench.clock().instant()).forEach(bench::note);
         if (down.isEmpty()) {
-            if (!Eventually.holds(TIMEOUT, () -> !isMoving(bench))) {
+            if (!Eventually.holds(TIMEOUT, () -> !isReassignmentRunning(bench))) {
                 throw new ClusterException(
                         "Partitions are still being moved, and kafka-reassign-partitions --list shows them. A move needs its new brokers running, and a throttle that is high enough.");
             }
@@ -110,8 +110,8 @@ final class Shop {
             Event.TopicSeen seen = TopicProbe.topic(bench.admin(), topic, bench.clock());
             bench.note(seen);
             new ReplicaProbe(bench).partitions(topic).forEach(bench::note);
-            if (WRITTEN.contains(topic) && !seen.partitions().isEmpty()) {
-                trial.note(MINIMUM.of(topic), Long.parseLong(TopicProbe.minimum(bench.admin(), topic)));
+            if (APPLICATION_TOPICS.contains(topic) && !seen.partitions().isEmpty()) {
+                trial.note(MIN_INSYNC_REPLICAS.of(topic), Long.parseLong(TopicProbe.minimum(bench.admin(), topic)));
                 new ReplicaProbe(bench).await(List.of(topic), TIMEOUT, "get its leaders", any -> true);
                 deleted += sum(TopicProbe.starts(bench.admin(), seen));
             }
@@ -125,7 +125,7 @@ final class Shop {
      */
     static long missingRecords(Bench bench) throws ExecutionException, InterruptedException {
         long missing = Load.of(bench).acknowledged();
-        for (String topic : WRITTEN) {
+        for (String topic : APPLICATION_TOPICS) {
             missing -= sum(TopicProbe.ends(bench.admin(), TopicProbe.topic(bench.admin(), topic, bench.clock())));
         }
         return Math.max(0, missing);
