@@ -38,7 +38,7 @@ final class ConsumeScenarios {
 
     private final Case run;
     private final Service service;
-    private final Worker first;
+    private final Worker firstMember;
     private final AtomicInteger slowRecords = new AtomicInteger();
     private final Halt joinReply = new Halt();
     private final AtomicBoolean isRebalanceHeld = new AtomicBoolean();
@@ -47,7 +47,7 @@ final class ConsumeScenarios {
         this.run = run;
         this.service = new Service(run);
         service.append(1, 1);
-        this.first = service.start("member 1", "a");
+        this.firstMember = service.start("member 1", "a");
         service.awaitAllProcessed();
     }
 
@@ -75,7 +75,7 @@ final class ConsumeScenarios {
      */
     private Worker startSecondAndHoldTheRebalance() throws Exception {
         run.closeAtEnd(joinReply::goOn);
-        first.link(NodeId.kafka(1)).meanwhile(RequestKind.JOIN_GROUP, "", () -> {
+        firstMember.link(NodeId.kafka(1)).meanwhile(RequestKind.JOIN_GROUP, "", () -> {
             isRebalanceHeld.set(true);
             joinReply.standStill();
         });
@@ -87,21 +87,23 @@ final class ConsumeScenarios {
     void joinSlowly() throws Exception {
         startSecondAndHoldTheRebalance();
         if (isRebalanceHeld.get()) {
-            run.step("the rebalance takes long, and records arrive in each partition", this::expectFirstGoesOn);
+            run.step(
+                    "the rebalance takes long, and records arrive in each partition",
+                    this::expectFirstMemberKeepsReading);
         }
         // Check again, because a program may stop reading only after the commit of those records has failed.
-        expectFirstGoesOn();
+        expectFirstMemberKeepsReading();
         joinReply.goOn();
         awaitTwoOwners(() -> false);
         service.awaitAllProcessed();
     }
 
-    private void expectFirstGoesOn() throws Exception {
+    private void expectFirstMemberKeepsReading() throws Exception {
         List<String> values = service.append(PARTITIONS, PARTITIONS);
         service.await(
                 READ_TIMEOUT,
                 () -> run.evidence().reports(PROCESSED).stream()
-                        .filter(report -> report.worker().equals(first.name()) && values.contains(report.value()))
+                        .filter(report -> report.worker().equals(firstMember.name()) && values.contains(report.value()))
                         .count(),
                 partitions -> partitions >= PARTITIONS / 2,
                 "member 1 goes on reading at least two of its four partitions",
@@ -113,29 +115,29 @@ final class ConsumeScenarios {
         List<List<Integer>> before = awaitTwoOwners(() -> false);
         service.awaitAllProcessed();
         expectSetting("session.timeout.ms", millis -> millis >= RESTART_MILLIS, "{0} is at least 20000");
-        int earlier = processed().size();
+        int earlierReportCount = processed().size();
         holdFirstInABacklog(3 * PARTITIONS, PARTITIONS);
         askFirstToStop();
-        first.release();
-        service.awaitStopped(first);
+        firstMember.release();
+        service.awaitStopped(firstMember);
         expectAssignment(before);
-        List<String> waiting = memberIds();
+        List<String> idsBeforeReplacement = memberIds();
         service.start("replacement", "a");
         service.await(
                 Worker.CALL_TIMEOUT,
                 this::memberIds,
-                ids -> !ids.equals(waiting),
+                ids -> !ids.equals(idsBeforeReplacement),
                 "the replacement joins the group",
                 "it is no member");
         expectAssignment(before);
         service.awaitAllProcessed();
-        expectNoneRepeatedAfter(earlier);
+        expectNoneRepeatedAfter(earlierReportCount);
     }
 
     /** Asks member 1 to stop while it processes a record or commits, or, in the case without a disturbance, while it waits in poll. */
     void stopAnywhere() throws Exception {
-        Trial.Action stop = () -> service.askToStop(first);
-        disturbABacklog(
+        Trial.Action stop = () -> service.askToStop(firstMember);
+        processBacklogWithDisturbances(
                 Disturbance.change("member 1 is asked to stop during this report", stop),
                 Disturbance.change("member 1 is asked to stop while its commit is on the way to the broker", stop));
         run.stopDisturbing();
@@ -149,8 +151,8 @@ final class ConsumeScenarios {
         holdFirstInABacklog(2 * PARTITIONS, PARTITIONS);
         run.faultStep(
                 "{0} is asked to stop, just after its next test of running",
-                () -> service.askToStopAfterItsNextTest(first), first.name());
-        first.release();
+                () -> service.askToStopAfterOneMorePoll(firstMember), firstMember.name());
+        firstMember.release();
         expectReplacementContinues();
     }
 
@@ -162,23 +164,23 @@ final class ConsumeScenarios {
         if (!service.group.state().protocol().equalsIgnoreCase("classic")) {
             return;
         }
-        List<String> ofFirst = memberIds();
+        List<String> firstMemberIds = memberIds();
         Worker second = startSecondAndHoldTheRebalance();
         run.step(
                 "a rebalance begins, and member 2 is killed before it gets a partition",
-                () -> service.crash(second, member -> !ofFirst.contains(member.id())));
-        expectFirstGoesOn();
+                () -> service.crash(second, member -> !firstMemberIds.contains(member.id())));
+        expectFirstMemberKeepsReading();
         askFirstToStop();
         run.step("the rebalance can end now", joinReply::goOn);
         expectReplacementContinues();
     }
 
     private void askFirstToStop() throws Exception {
-        run.faultStep("{0} is asked to stop", () -> service.askToStop(first), first.name());
+        run.faultStep("{0} is asked to stop", () -> service.askToStop(firstMember), firstMember.name());
     }
 
     private void expectReplacementContinues() throws Exception {
-        service.awaitStopped(first);
+        service.awaitStopped(firstMember);
         service.start("replacement", "a");
         service.awaitAllProcessed();
         expectNoneRepeatedAfter(0);
@@ -201,19 +203,19 @@ final class ConsumeScenarios {
     void crashWithABacklog() throws Exception {
         holdFirstInABacklog(slowDownFor(Duration.ofSeconds(6)) + 3, 1);
         run.pauseForProgram(Duration.ofMillis(600), "a commit that the program does not wait for arrives");
-        service.group.lastReport(first, PROCESSED).ifPresent(service.group::forget);
-        run.step("member 1 is killed during this report", () -> service.crash(first, member -> true));
+        service.group.lastReport(firstMember, PROCESSED).ifPresent(service.group::forget);
+        run.step("member 1 is killed during this report", () -> service.crash(firstMember, member -> true));
         service.start("member 2", "b");
         service.awaitAllProcessed();
     }
 
     static void moveWhileBusy(Case run, BusyMember.Slow slow) throws Exception {
-        ReportingGroup group = neverStopped(run);
+        ReportingGroup group = groupThatIsNeverStopped(run);
         BusyMember member = new BusyMember(run, group, BusyMember.Repeats.IN_MOVED_PARTITIONS);
         member.loseAndRegainPartitions(slow, slowRecordDuration(group.first()));
     }
 
-    static ReportingGroup neverStopped(Case run) throws Exception {
+    static ReportingGroup groupThatIsNeverStopped(Case run) throws Exception {
         Call running = new Call("running", "(java.util.function.BooleanSupplier) () -> true");
         return new ReportingGroup(
                 run, PARTITIONS, (topic, instance) -> Call.of("consume", topic, topic, instance, running));
@@ -224,8 +226,8 @@ final class ConsumeScenarios {
      * would make member 1 exceed max.poll.interval.ms.
      */
     void joinAnywhere() throws Exception {
-        disturbABacklog(
-                delay("this record takes {0} ms", slowRecordDuration(first)),
+        processBacklogWithDisturbances(
+                delay("this record takes {0} ms", slowRecordDuration(firstMember)),
                 delay("the next commit takes {0} ms to reach the broker", Service.SHORT_DELAY));
         // Wait briefly for the disturbance, because the last commit comes after the last record.
         if (run.bench().patience().holds(Service.SHORT_DELAY, run::wasDisturbed)) {
@@ -236,10 +238,10 @@ final class ConsumeScenarios {
     }
 
     /** Returns when member 1 has processed some new records, or when one of the disturbances has begun. */
-    private void disturbABacklog(Disturbance atReport, Disturbance atCommit) throws Exception {
+    private void processBacklogWithDisturbances(Disturbance atReport, Disturbance atCommit) throws Exception {
         run.settle();
         run.disturb(
-                first,
+                firstMember,
                 atReport.duringReport(PROCESSED).where(report -> !run.wasDisturbed()),
                 atCommit.beforeRequest().on(RequestKind.OFFSET_COMMIT).where(commit -> !run.wasDisturbed()));
         service.awaitProcessed(service.append(2 * PARTITIONS, PARTITIONS), Worker.CALL_TIMEOUT, run::wasDisturbed);
@@ -259,12 +261,12 @@ final class ConsumeScenarios {
 
     /** Makes the next records slow, and returns how many of them are needed to fill the total time. */
     private int slowDownFor(Duration total) throws InterruptedException {
-        Duration each = slowRecordDuration(first);
+        Duration each = slowRecordDuration(firstMember);
         int records = (int) total.dividedBy(each);
 
         slowRecords.set(records);
         run.disturbAlways(
-                first,
+                firstMember,
                 delay("this record takes {0} ms", each)
                         .duringReport(PROCESSED)
                         .where(report -> slowRecords.getAndDecrement() > 0));
@@ -273,10 +275,14 @@ final class ConsumeScenarios {
 
     /** Writes a backlog, and blocks member 1 when it reports that it has processed its first record that is not slow. */
     private void holdFirstInABacklog(int records, int partitions) throws Exception {
-        first.holdAt(report -> report.what().equals(PROCESSED) && slowRecords.get() <= 0);
+        firstMember.holdAt(report -> report.what().equals(PROCESSED) && slowRecords.get() <= 0);
         service.append(records, partitions);
         service.await(
-                Worker.CALL_TIMEOUT, first::isHeld, held -> held, "each record is processed", "member 1 has stopped");
+                Worker.CALL_TIMEOUT,
+                firstMember::isHeld,
+                held -> held,
+                "each record is processed",
+                "member 1 has stopped");
     }
 
     private List<List<Integer>> awaitTwoOwners(BooleanSupplier excused) throws Exception {
@@ -290,7 +296,7 @@ final class ConsumeScenarios {
     }
 
     private void expectSetting(String name, LongPredicate isAllowed, String expected) throws InterruptedException {
-        List<Long> values = first.kafkaClients().stream()
+        List<Long> values = firstMember.kafkaClients().stream()
                 .flatMap(client -> client.number(name).stream())
                 .toList();
         if (values.isEmpty()) {

@@ -15,16 +15,17 @@ public final class Rebalances extends Exercise {
     /** How many cases run at once. It is low because all consumers share one JVM, whose thread count the sandbox limits. */
     private static final int PARALLELISM = 3;
 
-    private static final Claim SLOW = Claim.of("slow-member-stays", "a member with slow records stays in its group")
+    private static final Claim SLOW_MEMBER_STAYS = Claim.of(
+                    "slow-member-stays", "a member with slow records stays in its group")
             .calling("void consume(String topic, String group, String instance, BooleanSupplier running)");
-    private static final Claim JOIN = Claim.of(
+    private static final Claim OTHER_PARTITIONS_CONTINUE = Claim.of(
                     "other-partitions-go-on", "a new member stops only the partitions that move")
-            .after(SLOW);
-    private static final Claim RESTART = Claim.of(
+            .after(SLOW_MEMBER_STAYS);
+    private static final Claim RESTART_MOVES_NOTHING = Claim.of(
                     "restart-moves-nothing", "a restarted instance continues with its own partitions")
-            .after(SLOW);
+            .after(SLOW_MEMBER_STAYS);
     private static final Claim NONE_LOST = Claim.of("no-record-is-lost", "a rebalance or a crash loses no record")
-            .after(SLOW);
+            .after(SLOW_MEMBER_STAYS);
 
     public Rebalances() {
         super(withHeadlines(named("kafka/rebalances"))
@@ -36,14 +37,17 @@ public final class Rebalances extends Exercise {
                     Topics.create(bench, topic, Service.PARTITIONS);
                     Topics.append(bench, topic, 1, List.of("video-0", "video-1", "video-2"));
                 })
-                .program(2, SLOW, JOIN, RESTART, NONE_LOST)
+                .program(2, SLOW_MEMBER_STAYS, OTHER_PARTITIONS_CONTINUE, RESTART_MOVES_NOTHING, NONE_LOST)
                 .independentSearches(
-                        SLOW.holdsWhen("one member runs", run -> new ConsumeScenarios(run).readAlone()),
-                        SLOW.holdsWhen("records are slow", run -> new ConsumeScenarios(run).readSlowly())
+                        SLOW_MEMBER_STAYS.holdsWhen("one member runs", run -> new ConsumeScenarios(run).readAlone()),
+                        SLOW_MEMBER_STAYS
+                                .holdsWhen("records are slow", run -> new ConsumeScenarios(run).readSlowly())
                                 .startedEarly(),
-                        JOIN.holdsWhen("a second member joins", run -> new ConsumeScenarios(run).joinSlowly())
+                        OTHER_PARTITIONS_CONTINUE
+                                .holdsWhen("a second member joins", run -> new ConsumeScenarios(run).joinSlowly())
                                 .startedEarly(),
-                        RESTART.holdsWhen(
+                        RESTART_MOVES_NOTHING
+                                .holdsWhen(
                                         "an instance restarts",
                                         run -> new ConsumeScenarios(run).restart(),
                                         run -> new ConsumeScenarios(run).stopAnywhere(),
@@ -71,13 +75,15 @@ public final class Rebalances extends Exercise {
                                         run -> ConsumeScenarios.moveWhileBusy(run, BusyMember.Slow.COMMITS))
                                 .startedEarly()
                                 .addedLater())
-                .extended(KafkaFaults.searches(ConsumeScenarios::neverStopped)));
+                .extended(KafkaFaults.searches(ConsumeScenarios::groupThatIsNeverStopped)));
     }
 
     /** The starter code already loses no record, so the claim NONE_LOST alone earns no points. */
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(new PartialCredit().shares(3, SLOW, JOIN, RESTART).onlyWith(NONE_LOST, SLOW, JOIN, RESTART));
+        return Optional.of(new PartialCredit()
+                .shares(3, SLOW_MEMBER_STAYS, OTHER_PARTITIONS_CONTINUE, RESTART_MOVES_NOTHING)
+                .onlyWith(NONE_LOST, SLOW_MEMBER_STAYS, OTHER_PARTITIONS_CONTINUE, RESTART_MOVES_NOTHING));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -32,7 +32,7 @@ final class Service {
     private final String topic;
     private final CommonJvm jvm;
     private final List<String> values = new ArrayList<>();
-    private final List<Worker> running = new CopyOnWriteArrayList<>();
+    private final List<Worker> runningWorkers = new CopyOnWriteArrayList<>();
 
     Service(Case run) throws Exception {
         this.run = run;
@@ -53,20 +53,20 @@ final class Service {
                 () -> worker.start(Call.of("consume", topic, group.id(), instance, isRunning)),
                 worker.name(),
                 instance);
-        running.add(worker);
+        runningWorkers.add(worker);
         return worker;
     }
 
     /** Makes the program's {@code running} supplier false, and pauses so that another thread of the program can call {@code wakeup()}. */
     void askToStop(Worker worker) throws Exception {
-        running.remove(worker);
+        runningWorkers.remove(worker);
         jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "stop"));
         Eventually.pause(SHORT_DELAY, "another thread of the program notices the stop");
     }
 
     /** Lets the program's {@code running} supplier return true only once more, so that the program begins another poll. */
-    void askToStopAfterItsNextTest(Worker worker) throws Exception {
-        running.remove(worker);
+    void askToStopAfterOneMorePoll(Worker worker) throws Exception {
+        runningWorkers.remove(worker);
         jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "soon"));
     }
 
@@ -77,7 +77,7 @@ final class Service {
     }
 
     void crash(Worker worker, Predicate<GroupStatus.Member> isOfThatWorker) throws Exception {
-        running.remove(worker);
+        runningWorkers.remove(worker);
         group.crash(worker, isOfThatWorker);
     }
 
@@ -128,10 +128,11 @@ final class Service {
                 timeout,
                 value,
                 seen -> condition.test(seen)
-                        || running.stream().anyMatch(worker -> worker.end().isPresent()),
+                        || runningWorkers.stream()
+                                .anyMatch(worker -> worker.end().isPresent()),
                 expected,
                 actual);
-        for (Worker worker : running) {
+        for (Worker worker : runningWorkers) {
             if (worker.end().isPresent()) {
                 worker.awaitReturn();
                 run.expect(false, "consume runs until it is asked to stop", "it has returned");
