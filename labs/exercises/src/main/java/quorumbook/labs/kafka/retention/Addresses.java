@@ -25,17 +25,17 @@ final class Addresses {
     static final Note<Long> TOMBSTONE_RETENTION = Note.number("retention of tombstones in ms");
     static final Note<Long> DIRTY_PERCENT = Note.number("percentage of new data that the cleaner waits for");
     static final Note<Long> DELAY = Note.number("delay of the cleaner in ms");
-    static final Note<List<String>> CLEANER = Note.words("settings of the cleaner", ", ");
+    static final Note<List<String>> CLEANER_SETTINGS = Note.words("settings of the cleaner", ", ");
     static final Note<List<String>> OUTDATED = Note.words("keys with outdated values", ", ");
-    static final Note<List<String>> OF_CUSTOMER = Note.words("values of the deleted customer", ", ");
+    static final Note<List<String>> DELETED_CUSTOMER_VALUES = Note.words("values of the deleted customer", ", ");
     static final Note<List<String>> LOST = Note.words("customers without their address", ", ");
     static final Note<Boolean> EXPIRING = Note.flag("the current addresses expire within minutes");
 
     /** With a retention this short or shorter, the speed of the machine decides whether the grader still finds the records. */
     private static final Duration SHORT_RETENTION = Duration.ofMinutes(10);
 
-    private static final List<String> OTHERS = List.of("ana", "ben", "cleo");
-    private static final int MOVES = 3;
+    private static final List<String> OTHER_CUSTOMERS = List.of("ana", "ben", "cleo");
+    private static final int ADDRESSES_PER_CUSTOMER = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private Addresses() {}
@@ -44,19 +44,20 @@ final class Addresses {
         String topic = bench.given().value("addresses");
         Topics.create(bench, topic, 1);
         try (var producer = Topics.producer(bench, Map.of())) {
-            for (int move = 1; move <= MOVES; move++) {
+            for (int addressNumber = 1; addressNumber <= ADDRESSES_PER_CUSTOMER; addressNumber++) {
                 for (String key : Stream.concat(
-                                OTHERS.stream(), Stream.of(bench.given().value("customer")))
+                                OTHER_CUSTOMERS.stream(),
+                                Stream.of(bench.given().value("customer")))
                         .toList()) {
-                    producer.send(new ProducerRecord<>(topic, key, address(key, move)))
+                    producer.send(new ProducerRecord<>(topic, key, address(key, addressNumber)))
                             .get();
                 }
             }
         }
     }
 
-    private static String address(String key, int move) {
-        return (10 * move + OTHERS.indexOf(key)) + " Mill Road";
+    private static String address(String key, int addressNumber) {
+        return (10 * addressNumber + OTHER_CUSTOMERS.indexOf(key)) + " Mill Road";
     }
 
     static void inspect(Trial trial) throws Exception {
@@ -75,22 +76,22 @@ final class Addresses {
                 TOMBSTONE_RETENTION, Long.parseLong(TopicProbe.setting(bench.admin(), topic, "delete.retention.ms")));
         trial.note(DIRTY_PERCENT, dirtyPercent(bench, topic));
         trial.note(DELAY, delayMillis(bench, topic));
-        trial.note(CLEANER, cleanerSettings(bench, topic));
+        trial.note(CLEANER_SETTINGS, cleanerSettings(bench, topic));
         boolean compacts =
                 TopicProbe.setting(bench.admin(), topic, "cleanup.policy").contains("compact");
         writeUntilCleaned(trial, topic, compacts ? TIMEOUT : Duration.ZERO);
         List<TopicRecord> records = TopicProbe.committed(bench, topic);
         trial.note(
-                OF_CUSTOMER,
+                DELETED_CUSTOMER_VALUES,
                 values(records, trial.given("customer"))
                         .map(value -> value.map(text -> "\"" + text + "\"").orElse(TOMBSTONE))
                         .toList());
         trial.note(
                 LOST,
-                OTHERS.stream()
+                OTHER_CUSTOMERS.stream()
                         .filter(key -> !values(records, key)
                                 .reduce(Optional.empty(), (earlier, later) -> later)
-                                .equals(Optional.of(address(key, MOVES))))
+                                .equals(Optional.of(address(key, ADDRESSES_PER_CUSTOMER))))
                         .toList());
     }
 
@@ -112,18 +113,18 @@ final class Addresses {
      * small that any new records are half of it.
      */
     private static long dirtyPercent(Bench bench, String topic) throws Exception {
-        long lag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
+        long maxLag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
         double ratio = Double.parseDouble(TopicProbe.setting(bench.admin(), topic, "min.cleanable.dirty.ratio"));
-        return lag <= TIMEOUT.toMillis() ? 0 : Math.round(100 * ratio);
+        return maxLag <= TIMEOUT.toMillis() ? 0 : Math.round(100 * ratio);
     }
 
     /** How long the settings let the cleaner wait if a tenth of the topic is new. Measuring it would depend on the machine. */
     private static long delayMillis(Bench bench, String topic) throws Exception {
-        long lag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
-        long roll = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "segment.ms"));
-        long minimum = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "min.compaction.lag.ms"));
+        long maxLag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
+        long segmentMillis = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "segment.ms"));
+        long minLag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "min.compaction.lag.ms"));
         double ratio = Double.parseDouble(TopicProbe.setting(bench.admin(), topic, "min.cleanable.dirty.ratio"));
-        return Math.max(minimum, Math.round(100 * ratio) <= 10 ? Math.min(roll, lag) : lag);
+        return Math.max(minLag, Math.round(100 * ratio) <= 10 ? Math.min(segmentMillis, maxLag) : maxLag);
     }
 
     private static Stream<Optional<String>> values(List<TopicRecord> records, String key) {
@@ -148,7 +149,7 @@ final class Addresses {
                     () -> {
                         patience.goesOn();
                         producer.send(update).get();
-                        return outdated(TopicProbe.committed(trial.bench(), topic), first);
+                        return keysWithOutdatedValues(TopicProbe.committed(trial.bench(), topic), first);
                     },
                     List::isEmpty);
             if (seen.failure().isPresent()) {
@@ -162,7 +163,7 @@ final class Addresses {
     }
 
     /** The keys that have more than one record, of which at least one is at or before the offset {@code upTo}. */
-    private static List<String> outdated(List<TopicRecord> records, long upTo) {
+    private static List<String> keysWithOutdatedValues(List<TopicRecord> records, long upTo) {
         return records.stream()
                 .filter(each -> each.offset() <= upTo)
                 .flatMap(each -> each.key().stream())

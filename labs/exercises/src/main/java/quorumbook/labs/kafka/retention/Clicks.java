@@ -17,11 +17,11 @@ import quorumbook.labs.probe.TopicRecord;
 
 /** Creates and inspects the topic of clicks, whose records are up to ten days old. */
 final class Clicks {
-    static final long THREE_DAYS = Duration.ofDays(3).toMillis();
-    static final long FIRST_KEPT = 5;
+    static final long THREE_DAYS_MILLIS = Duration.ofDays(3).toMillis();
+    static final long FIRST_KEPT_OFFSET = 5;
 
     /**
-     * How long after the setup the record at {@link #FIRST_KEPT} certainly exists. With a retention of three days its segment expires after
+     * How long after the setup the record at {@link #FIRST_KEPT_OFFSET} certainly exists. With a retention of three days its segment expires after
      * 27 hours. The three spare hours allow for a broker clock that is ahead.
      */
     static final Duration KEPT_FOR = Duration.ofDays(1);
@@ -29,7 +29,7 @@ final class Clicks {
     static final Note<Long> RETENTION = Note.number("retention of the clicks in ms");
 
     /** The offset of the topic's first record, or -1 if the topic has no records. */
-    static final Note<Long> FIRST = Note.number("first offset of the clicks");
+    static final Note<Long> FIRST_OFFSET = Note.number("first offset of the clicks");
 
     /** The lesson lists these ages. Segments roll by record timestamp, so the records of one segment span at most two days. */
     private static final List<Integer> AGES_IN_HOURS = List.of(240, 230, 220, 150, 140, 90, 80, 60, 45, 20, 2);
@@ -62,7 +62,7 @@ final class Clicks {
         boolean exists = !TopicProbe.current(bench, topic).partitions().isEmpty();
         long retention = exists ? Retention.retentionMillis(bench.admin(), topic) : -1;
         trial.note(RETENTION, retention);
-        if (retention == THREE_DAYS) {
+        if (retention == THREE_DAYS_MILLIS) {
             // Wait until the old segments are deleted. A topic that the learner has created again has no old records to
             // wait for.
             var seen = Eventually.look(
@@ -70,13 +70,13 @@ final class Clicks {
                     Duration.ofMillis(300),
                     () -> TopicProbe.committed(bench, topic),
                     records -> records.isEmpty()
-                            || records.get(0).offset() >= FIRST_KEPT
+                            || records.get(0).offset() >= FIRST_KEPT_OFFSET
                             || !records.get(0).value().orElse("").endsWith(" hours old"));
             if (!seen.satisfied()) {
                 throw new ClusterException("The broker has not applied the retention yet. Is the machine busy?");
             }
             trial.note(
-                    FIRST,
+                    FIRST_OFFSET,
                     seen.value().stream().map(TopicRecord::offset).findFirst().orElse(-1L));
         }
     }

@@ -33,12 +33,12 @@ public final class Retention extends Exercise {
     private static final Duration MAX_DELAY = Duration.ofSeconds(6);
 
     /** When the setup ran. This is wall-clock time, because records also age while the machine sleeps. */
-    private static final Note<Long> WRITTEN = Note.number("time of the set-up in ms");
+    private static final Note<Long> SET_UP_TIME = Note.number("time of the set-up in ms");
 
     static final Note<Long> AGE = Note.number("time since the set-up in ms");
 
-    private static final String SETTINGS = "kafka-configs --describe --topic {0}";
-    private static final String RECORDS =
+    private static final String SHOW_SETTINGS_COMMAND = "kafka-configs --describe --topic {0}";
+    private static final String SHOW_RECORDS_COMMAND =
             "kafka-console-consumer --topic {0} --from-beginning --formatter-property print.key=true";
 
     public Retention() {
@@ -51,7 +51,7 @@ public final class Retention extends Exercise {
                 .given(draw -> draw.word("clicks", "clicks-")
                         .word("addresses", "addresses-")
                         .word("customer", "dana-"))
-                .setUp(bench -> bench.journal().note(at -> WRITTEN.event(at, System.currentTimeMillis())))
+                .setUp(bench -> bench.journal().note(at -> SET_UP_TIME.event(at, System.currentTimeMillis())))
                 .setUp(Clicks::setUp)
                 .setUp(Addresses::setUp)
                 .asks(FIRST_OFFSET)
@@ -61,7 +61,7 @@ public final class Retention extends Exercise {
                     trial.note(
                             AGE,
                             System.currentTimeMillis()
-                                    - WRITTEN.in(trial.bench().history()).orElseThrow());
+                                    - SET_UP_TIME.in(trial.bench().history()).orElseThrow());
                 }));
     }
 
@@ -72,9 +72,11 @@ public final class Retention extends Exercise {
                 .shares(2, "first-offset-was-predicted", "customer-is-deleted")
                 .independent("customer-is-deleted")
                 .revised()
-                .predicts("first-offset-was-predicted", FIRST_OFFSET, Clicks.FIRST_KEPT)
+                .predicts("first-offset-was-predicted", FIRST_OFFSET, Clicks.FIRST_KEPT_OFFSET)
                 .part("outdated-addresses-disappear", e -> e.get(Addresses.RETENTION) < 0)
-                .part("customer-is-deleted", e -> e.get(Addresses.OF_CUSTOMER).contains(Addresses.TOMBSTONE)));
+                .part(
+                        "customer-is-deleted",
+                        e -> e.get(Addresses.DELETED_CUSTOMER_VALUES).contains(Addresses.TOMBSTONE)));
     }
 
     /** The topic's retention in ms. It is negative if records are kept forever, which includes a policy without {@code delete}. */
@@ -87,22 +89,25 @@ public final class Retention extends Exercise {
     @Override
     public boolean isExperimentDone(Bench bench, String question) throws Exception {
         return Trouble.isSilenceOf(bench.cluster())
-                && retentionMillis(bench.admin(), bench.given().value("clicks")) == Clicks.THREE_DAYS;
+                && retentionMillis(bench.admin(), bench.given().value("clicks")) == Clicks.THREE_DAYS_MILLIS;
     }
 
     @Override
     public List<Check> checks() {
-        String expire = "old-clicks-expire";
-        String compacted = "outdated-addresses-disappear";
+        String expiryCheckId = "old-clicks-expire";
+        String compactionCheckId = "outdated-addresses-disappear";
         return List.of(
-                check(expire, "the broker deletes clicks after three days", Retention::clicksExpire)
+                check(expiryCheckId, "the broker deletes clicks after three days", Retention::clicksExpire)
                         .onFailure("The clicks topic does not have a retention of three days.")
                         .onFailure(
                                 "{0} still has the records that this retention keeps",
                                 "Clicks that the retention would have kept were deleted."),
-                check("first-offset-was-predicted", "you predicted the first offset", Retention::predicted)
-                        .after(expire),
-                check(compacted, "the broker removes outdated addresses, and only those", Retention::compacted)
+                check("first-offset-was-predicted", "you predicted the first offset", Retention::judgeOffsetPrediction)
+                        .after(expiryCheckId),
+                check(
+                                compactionCheckId,
+                                "the broker removes outdated addresses, and only those",
+                                Retention::judgeCompaction)
                         .onFailure("The broker does not remove outdated addresses soon enough.")
                         .onFailure(
                                 "{0} keeps a current address for ever",
@@ -110,16 +115,16 @@ public final class Retention extends Exercise {
                 check(
                                 "customer-is-deleted",
                                 "the customer's addresses are gone, and consumers learn of it",
-                                Retention::deleted)
+                                Retention::judgeCustomerDeleted)
                         .onFailure("The customer's addresses have not been replaced by a tombstone.")
                         .onFailure(
                                 "a consumer that is an hour behind learns of the deletion",
                                 "The topic does not keep tombstones long enough.")
-                        .after(compacted),
+                        .after(compactionCheckId),
                 safety(
                                 "current-addresses-survive",
                                 "the other customers keep their current addresses",
-                                Retention::survive)
+                                Retention::judgeAddressesSurvive)
                         .onFailure("Other customers have lost their current addresses.")
                         .onFailure(
                                 "the other customers keep their current addresses",
@@ -129,17 +134,17 @@ public final class Retention extends Exercise {
     private static Verdict clicksExpire(Evidence evidence) {
         String topic = evidence.given("clicks");
         long retention = evidence.get(Clicks.RETENTION);
-        if (retention != Clicks.THREE_DAYS) {
+        if (retention != Clicks.THREE_DAYS_MILLIS) {
             return evidence.expected("{0} has a retention of three days", topic)
-                    .see(SETTINGS, topic)
+                    .see(SHOW_SETTINGS_COMMAND, topic)
                     .actual(retention < 0 ? "it deletes no records by age" : "it has retention.ms={0}", retention);
         }
-        if (evidence.get(Clicks.FIRST) == Clicks.FIRST_KEPT) {
+        if (evidence.get(Clicks.FIRST_OFFSET) == Clicks.FIRST_KEPT_OFFSET) {
             return pass("the segments that are older than three days are gone");
         }
         requireYoungerThan(Clicks.KEPT_FOR, evidence);
         return evidence.expected("{0} still has the records that this retention keeps", topic)
-                .see(RECORDS, topic)
+                .see(SHOW_RECORDS_COMMAND, topic)
                 .needsReset()
                 .actual("some of them were deleted in another way");
     }
@@ -152,8 +157,8 @@ public final class Retention extends Exercise {
         }
     }
 
-    private static Verdict predicted(Evidence evidence) {
-        long first = evidence.get(Clicks.FIRST);
+    private static Verdict judgeOffsetPrediction(Evidence evidence) {
+        long first = evidence.get(Clicks.FIRST_OFFSET);
         return FIRST_OFFSET
                 .answer(evidence)
                 .compare(
@@ -162,37 +167,38 @@ public final class Retention extends Exercise {
                         first);
     }
 
-    private static Verdict compacted(Evidence evidence) {
+    private static Verdict judgeCompaction(Evidence evidence) {
         String topic = evidence.given("addresses");
         long retention = evidence.get(Addresses.RETENTION);
         if (retention >= 0) {
             return evidence.expected("{0} keeps a current address for ever", topic)
-                    .see(SETTINGS, topic)
+                    .see(SHOW_SETTINGS_COMMAND, topic)
                     .actual("its cleanup.policy includes delete, which removes any record after {0} ms", retention);
         }
         List<String> outdated = evidence.get(Addresses.OUTDATED);
         if (!outdated.isEmpty()) {
             return evidence.expected("an outdated value disappears from {0} within seconds", topic)
-                    .see(SETTINGS, topic)
+                    .see(SHOW_SETTINGS_COMMAND, topic)
                     .at(Addresses.OUTDATED)
                     .actual(
                             "{0}",
                             withSettings(evidence, Message.of("these keys still have outdated values: {0}", outdated)));
         }
-        long dirty = evidence.get(Addresses.DIRTY_PERCENT);
-        if (dirty > 10) {
+        long dirtyPercent = evidence.get(Addresses.DIRTY_PERCENT);
+        if (dirtyPercent > 10) {
             return evidence.expected("{0} is cleaned even if only a tenth of it is new", topic)
-                    .see(SETTINGS, topic)
+                    .see(SHOW_SETTINGS_COMMAND, topic)
                     .actual(
                             "{0}",
-                            withSettings(evidence, Message.of("the cleaner waits until {0}% of it is new", dirty)));
+                            withSettings(
+                                    evidence, Message.of("the cleaner waits until {0}% of it is new", dirtyPercent)));
         }
         // Histories of earlier releases lack this note.
         long delay = evidence.find(Addresses.DELAY).orElse(0L);
         return delay <= MAX_DELAY.toMillis()
                 ? pass("the cleaner has removed the outdated values")
                 : evidence.expected("an outdated value disappears from {0} within about five seconds", topic)
-                        .see(SETTINGS, topic)
+                        .see(SHOW_SETTINGS_COMMAND, topic)
                         .actual(
                                 "{0}",
                                 withSettings(evidence, Message.of("its settings let the cleaner wait {0} ms", delay)));
@@ -200,34 +206,34 @@ public final class Retention extends Exercise {
 
     /** Appends the cleaner's settings to the finding. Histories of earlier releases lack them. */
     private static String withSettings(Evidence evidence, String finding) {
-        return evidence.find(Addresses.CLEANER)
+        return evidence.find(Addresses.CLEANER_SETTINGS)
                 .map(settings -> Message.of("{0}; the topic has {1}", finding, settings))
                 .orElse(finding);
     }
 
-    private static Verdict deleted(Evidence evidence) {
+    private static Verdict judgeCustomerDeleted(Evidence evidence) {
         String topic = evidence.given("addresses");
-        long kept = evidence.get(Addresses.TOMBSTONE_RETENTION);
-        if (kept < Duration.ofHours(1).toMillis()) {
+        long tombstoneRetentionMillis = evidence.get(Addresses.TOMBSTONE_RETENTION);
+        if (tombstoneRetentionMillis < Duration.ofHours(1).toMillis()) {
             return evidence.expected("a consumer that is an hour behind learns of the deletion")
-                    .see(SETTINGS, topic)
-                    .actual("the cleaner removes a tombstone after delete.retention.ms={0}", kept);
+                    .see(SHOW_SETTINGS_COMMAND, topic)
+                    .actual("the cleaner removes a tombstone after delete.retention.ms={0}", tombstoneRetentionMillis);
         }
-        List<String> values = evidence.get(Addresses.OF_CUSTOMER);
+        List<String> values = evidence.get(Addresses.DELETED_CUSTOMER_VALUES);
         if (values.isEmpty()) {
-            requireYoungerThan(Duration.ofMillis(kept), evidence);
+            requireYoungerThan(Duration.ofMillis(tombstoneRetentionMillis), evidence);
         }
         return values.equals(List.of(Addresses.TOMBSTONE))
                 ? pass("only a tombstone is left")
                 : evidence.expected("a tombstone is all that is left of {0}", evidence.given("customer"))
-                        .see(RECORDS, topic)
+                        .see(SHOW_RECORDS_COMMAND, topic)
                         .actual("the values of that key are: {0}", values);
     }
 
-    private static Verdict survive(Evidence evidence) {
+    private static Verdict judgeAddressesSurvive(Evidence evidence) {
         if (evidence.has(Addresses.EXPIRING)) {
             return evidence.expected("the other customers keep their current addresses")
-                    .see(SETTINGS, evidence.given("addresses"))
+                    .see(SHOW_SETTINGS_COMMAND, evidence.given("addresses"))
                     .actual(
                             "they expire after {0} ms; /reset restores any that are gone",
                             evidence.get(Addresses.RETENTION));
@@ -236,7 +242,7 @@ public final class Retention extends Exercise {
         return lost.isEmpty()
                 ? pass("each has their current address")
                 : evidence.expected("the last record of each other customer has their current address")
-                        .see(RECORDS, evidence.given("addresses"))
+                        .see(SHOW_RECORDS_COMMAND, evidence.given("addresses"))
                         .needsReset()
                         .actual("it is deleted or replaced for {0}", lost);
     }

@@ -26,11 +26,11 @@ class RetentionTest {
         History history = new History(
                 lab.given(1),
                 List.of(
-                        Clicks.RETENTION.event(EPOCH, Clicks.THREE_DAYS),
-                        Clicks.FIRST.event(EPOCH, 9L),
+                        Clicks.RETENTION.event(EPOCH, Clicks.THREE_DAYS_MILLIS),
+                        Clicks.FIRST_OFFSET.event(EPOCH, 9L),
                         Addresses.TOMBSTONE_RETENTION.event(
                                 EPOCH, Duration.ofHours(2).toMillis()),
-                        Addresses.OF_CUSTOMER.event(
+                        Addresses.DELETED_CUSTOMER_VALUES.event(
                                 EPOCH, valuesOfCustomer.lines().toList()),
                         Retention.AGE.event(EPOCH, Duration.ofHours(hours).toMillis())));
 
