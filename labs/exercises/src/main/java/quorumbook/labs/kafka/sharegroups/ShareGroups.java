@@ -36,8 +36,8 @@ public final class ShareGroups extends Exercise {
                         SHARED.holdsWhen("one worker is busy", run -> new WorkScenarios(run).keepOneWorkerBusy()),
                         RETRIED.holdsWhen(
                                 "tasks fail",
-                                run -> new WorkScenarios(run).failSome(),
-                                run -> new WorkScenarios(run).failTwoForEver()),
+                                run -> new WorkScenarios(run).failSomeTasks(),
+                                run -> new WorkScenarios(run).failTwoTasksForever()),
                         NONE_LOST
                                 .holdsWhen(
                                         "a worker crashes",

@@ -25,13 +25,13 @@ final class WorkScenarios implements KafkaFaults.Service {
     private static final int BATCH = 5;
     private static final int ATTEMPTS = 5;
 
-    private static final Call WORKING = RecordHandler.failing(List.of(), Map.of());
+    private static final Call NEVER_FAILING_HANDLER = RecordHandler.failing(List.of(), Map.of());
 
     private final Case run;
     private final ShareGroup group;
     private final WorkerGroup workers;
     private final String topic;
-    private final Worker first;
+    private final Worker firstWorker;
     private final List<String> tasks = new ArrayList<>();
     private volatile boolean crashed;
 
@@ -42,12 +42,12 @@ final class WorkScenarios implements KafkaFaults.Service {
         // Create the topic after the group, so that a broker that serves the topic has also applied the group's
         // settings.
         this.topic = Topics.fresh(run, "case", 1);
-        this.first = workers.member("worker 1");
+        this.firstWorker = workers.member("worker 1");
     }
 
     void keepOneWorkerBusy() throws Exception {
         overtakeFirstWorker();
-        run.step("worker 1 continues", first::release);
+        run.step("worker 1 continues", firstWorker::release);
         expectDoneExcept();
     }
 
@@ -61,10 +61,12 @@ final class WorkScenarios implements KafkaFaults.Service {
 
     private void overtakeFirstWorker() throws Exception {
         append(1);
-        start(first.holdAt(report -> report.what().equals(PROCESSED)), WORKING);
+        start(firstWorker.holdAt(report -> report.what().equals(PROCESSED)), NEVER_FAILING_HANDLER);
         workers.awaitProcessed(tasks);
         Worker second = workers.member("worker 2");
-        run.step("worker 1 stays inside the handler; worker 2 starts, and tasks arrive", () -> start(second, WORKING));
+        run.step(
+                "worker 1 stays inside the handler; worker 2 starts, and tasks arrive",
+                () -> start(second, NEVER_FAILING_HANDLER));
         workers.await("worker 2", "doing tasks", Worker.CALL_TIMEOUT, () -> {
             // Append a task on each retry, since a fetch of worker 1 may still be waiting at the broker and take a
             // task.
@@ -77,11 +79,11 @@ final class WorkScenarios implements KafkaFaults.Service {
         });
     }
 
-    void failSome() throws Exception {
+    void failSomeTasks() throws Exception {
         append(BATCH);
         // The second invalid task fails with a transient error first, so its permanent error occurs only in a retry.
         List<String> invalid = List.of(tasks.get(1), tasks.get(2));
-        start(first, RecordHandler.failing(invalid, Map.of(tasks.get(2), 1, tasks.get(3), ATTEMPTS - 1)));
+        start(firstWorker, RecordHandler.failing(invalid, Map.of(tasks.get(2), 1, tasks.get(3), ATTEMPTS - 1)));
         expectDoneExcept(invalid.toArray(String[]::new));
         int calls = run.evidence().reports(RecordHandler.PERMANENT_ERROR).size();
         run.expect(
@@ -94,13 +96,13 @@ final class WorkScenarios implements KafkaFaults.Service {
         run.expect(repeated.isEmpty(), "no task is done twice", "these were repeated: {0}", repeated);
     }
 
-    void failTwoForEver() throws Exception {
+    void failTwoTasksForever() throws Exception {
         append(BATCH);
         String failing = tasks.get(1);
         run.step(
                 "a second task with the value {0} arrives",
                 () -> Topics.append(run.bench(), topic, 1, List.of(failing)), failing);
-        start(first, RecordHandler.failing(List.of(), Map.of(failing, Integer.MAX_VALUE)));
+        start(firstWorker, RecordHandler.failing(List.of(), Map.of(failing, Integer.MAX_VALUE)));
         expectDoneExcept(failing);
         run.await(
                 Worker.REACTION_TIMEOUT,
@@ -120,7 +122,7 @@ final class WorkScenarios implements KafkaFaults.Service {
                 })
                 .where(report -> !crashed);
         run.disturb(
-                first,
+                firstWorker,
                 inHandler.duringReport(PROCESSED),
                 inHandler.duringReport(RecordHandler.TRANSIENT_ERROR),
                 Disturbance.change(
@@ -130,9 +132,9 @@ final class WorkScenarios implements KafkaFaults.Service {
                         .where(request -> !crashed));
         append(BATCH);
         start(
-                first,
+                firstWorker,
                 run.hasFailed(ShareGroups.RETRIED)
-                        ? WORKING
+                        ? NEVER_FAILING_HANDLER
                         : RecordHandler.failing(List.of(), Map.of(tasks.get(2), 2)));
         // Waiting for zero lag is not enough: a program that acknowledges too early has no lag while it is still
         // working.
@@ -141,7 +143,7 @@ final class WorkScenarios implements KafkaFaults.Service {
         run.stopDisturbing();
         if (crashed) {
             append(1);
-            run.step("worker 2 starts", () -> start(workers.member("worker 2"), WORKING));
+            run.step("worker 2 starts", () -> start(workers.member("worker 2"), NEVER_FAILING_HANDLER));
         }
         expectDoneExcept();
     }
@@ -149,7 +151,7 @@ final class WorkScenarios implements KafkaFaults.Service {
     private void crashAfter(Duration delay) throws Exception {
         crashed = true;
         run.pauseForProgram(delay, "the program goes on before it crashes");
-        workers.crash(first, member -> true);
+        workers.crash(firstWorker, member -> true);
     }
 
     private void expectDoneExcept(String... failing) throws Exception {
@@ -171,12 +173,12 @@ final class WorkScenarios implements KafkaFaults.Service {
 
     @Override
     public Worker first() {
-        return first;
+        return firstWorker;
     }
 
     @Override
     public Call call(Worker worker, String instance) {
-        return Call.of("work", topic, workers.id(), WORKING);
+        return Call.of("work", topic, workers.id(), NEVER_FAILING_HANDLER);
     }
 
     @Override
