@@ -67,11 +67,11 @@ final class FailedPollScenarios {
     }
 
     /** Reads several times, because one exception does not excuse stale results of later calls, which may come from other clients. */
-    private void expectNothingStale(Worker instance, String x) throws Exception {
-        expectValueOrException(instance, "x", x);
+    private void expectNothingStale(Worker instance, String valueOfX) throws Exception {
+        expectValueOrException(instance, "x", valueOfX);
         store.call(store.instance(1), store.put("y", "1"));
         expectValueOrException(instance, "y", "1");
-        expectValueOrException(instance, "x", x);
+        expectValueOrException(instance, "x", valueOfX);
     }
 
     private void expectValueOrException(Worker instance, String key, String value) throws Exception {

@@ -10,8 +10,8 @@ import quorumbook.labs.kit.Worker;
 
 /** A fault in which one instance of the learner's store receives no records, while its writes still reach the brokers. */
 final class Lag {
-    /** Together with the wait in {@link #finish}, this adds up to the three seconds that the lessons announce. */
-    static final Duration LONG = Duration.ofMillis(2500);
+    /** Together with the wait in {@link #awaitResult}, this adds up to the three seconds that the lessons announce. */
+    static final Duration LONG_LAG = Duration.ofMillis(2500);
 
     private final Case run;
     private final Worker instance;
@@ -69,24 +69,24 @@ final class Lag {
     }
 
     /** Returns the result of a call on the lagging instance. Ends the lag if the call has not ended within {@link Store#HOLD}. */
-    String finish(ConcurrentCalls<StoreCall>.Started call) throws Exception {
-        return finishAfter(Store.HOLD, call);
+    String awaitResult(ConcurrentCalls<StoreCall>.Started call) throws Exception {
+        return awaitResultAfter(Store.HOLD, call);
     }
 
-    /** Like {@link #finish}, but gives the call {@code time} before it ends the lag. */
-    String finishAfter(Duration time, ConcurrentCalls<StoreCall>.Started call) throws Exception {
+    /** Like {@link #awaitResult}, but gives the call {@code time} before it ends the lag. */
+    String awaitResultAfter(Duration time, ConcurrentCalls<StoreCall>.Started call) throws Exception {
         if (!callEndsWithin(time)) {
             end();
         }
         return call.awaitReturn();
     }
 
-    /** Like {@link #finish}, but the lag lasts as long as the task allows, to detect a call that gives up earlier. */
-    String finishLate(ConcurrentCalls<StoreCall>.Started call) throws Exception {
-        return callEndsWithin(LONG) ? call.awaitReturn() : finish(call);
+    /** Like {@link #awaitResult}, but the lag lasts as long as the task allows, to detect a call that gives up earlier. */
+    String awaitResultAfterLongLag(ConcurrentCalls<StoreCall>.Started call) throws Exception {
+        return callEndsWithin(LONG_LAG) ? call.awaitReturn() : awaitResult(call);
     }
 
-    void advance() throws Exception {
+    void deliverOneFetch() throws Exception {
         run.step("{0} gets the records of one fetch", () -> links.forEach(ConsumerLag::advance), instance.name());
     }
 

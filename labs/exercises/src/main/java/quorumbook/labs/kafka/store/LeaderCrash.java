@@ -17,12 +17,12 @@ import quorumbook.labs.probe.ReplicaProbe;
 /** Kills the leader of a partition with three replicas while only the leader has the newest records. */
 final class LeaderCrash {
     /** Longer than replica.fetch.wait.max.ms. A paused follower would still receive the reply to its last fetch. */
-    private static final Duration LAST_FETCH = Duration.ofMillis(700);
+    private static final Duration LAST_FETCH_WAIT = Duration.ofMillis(700);
 
     private LeaderCrash() {}
 
     /** Runs the writes with both followers paused, kills and restarts the leader, and waits for a new leader and a full ISR. */
-    static void after(Case run, String topic, Trial.Action writes) throws Exception {
+    static void crashAfterWrites(Case run, String topic, Trial.Action writes) throws Exception {
         PartitionProbe partition = new PartitionProbe(run.bench(), topic);
         Event.PartitionSeen before = partition.awaitFullyReplicated();
         NodeId leader = NodeId.kafka(before.leader().orElseThrow());
@@ -38,7 +38,7 @@ final class LeaderCrash {
                     () -> run.during(pauses.get(1), () -> {
                         run.faultStep(
                                 "both followers of the log are paused",
-                                () -> Eventually.pause(LAST_FETCH, "their last fetches end"));
+                                () -> Eventually.pause(LAST_FETCH_WAIT, "their last fetches end"));
                         writes.run();
                         run.faultStep(
                                 "the leader {0} is killed, and the followers continue",

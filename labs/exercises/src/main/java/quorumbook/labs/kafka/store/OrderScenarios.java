@@ -38,17 +38,17 @@ final class OrderScenarios {
 
     static void laggingPut(Case run) throws Exception {
         Store store = Store.of(run, 2);
-        Worker behind = store.instance(2);
-        Lag lag = Lag.begin(run, behind);
+        Worker laggingInstance = store.instance(2);
+        Lag lag = Lag.begin(run, laggingInstance);
         store.call(store.instance(1), store.put("x", "1"));
         store.call(store.instance(1), store.put("y", "1"));
-        lag.finishLate(store.start(behind, store.put("x", "2")));
-        if (lag.finish(store.start(behind, get("x"))).equals("2")) {
+        lag.awaitResultAfterLongLag(store.start(laggingInstance, store.put("x", "2")));
+        if (lag.awaitResult(store.start(laggingInstance, get("x"))).equals("2")) {
             run.expect(
-                    lag.finish(store.start(behind, get("y"))).equals("1"),
+                    lag.awaitResult(store.start(laggingInstance, get("y"))).equals("1"),
                     "an instance that shows a write shows the earlier ones too",
                     "{0} shows x = 2, but not the earlier y = 1",
-                    behind.name());
+                    laggingInstance.name());
         }
         lag.end();
         expectFinalValue(store, 2, "2");
@@ -66,7 +66,7 @@ final class OrderScenarios {
                     store.instance(2),
                     compare,
                     Boolean.toString(matches),
-                    lag.finishLate(store.start(store.instance(2), compare)));
+                    lag.awaitResultAfterLongLag(store.start(store.instance(2), compare)));
             lag.end();
             expectFinalValue(store, 2, matches ? "2" : "1");
         };
@@ -88,7 +88,7 @@ final class OrderScenarios {
         var first = store.start(store.instance(2), lagging);
         lag.callEndsWithin(Store.HOLD);
         var second = store.start(store.instance(1), other);
-        lag.finishAfter(Lag.LONG, first);
+        lag.awaitResultAfter(Lag.LONG_LAG, first);
         lag.end();
         second.awaitReturn();
         awaitAllWrites(store, 2);

@@ -24,10 +24,10 @@ final class ReadScenarios {
         lag.awaitFetch();
         store.call(store.instance(1), store.put("x", "2"));
         var read = store.start(store.instance(2), get("x"));
-        if (!lag.callEndsWithin(Lag.LONG)) {
-            lag.advance();
+        if (!lag.callEndsWithin(Lag.LONG_LAG)) {
+            lag.deliverOneFetch();
         }
-        lag.finish(read);
+        lag.awaitResult(read);
         store.expectLinearizable(store.instance(2));
     }
 
@@ -39,22 +39,22 @@ final class ReadScenarios {
         lag.awaitFetch();
         store.call(store.instance(1), store.put("y", "1"));
         store.call(store.instance(1), store.put("y", "2"));
-        lag.finish(store.start(store.instance(2), get("x")));
+        lag.awaitResult(store.start(store.instance(2), get("x")));
         store.expectLinearizable(store.instance(2));
     }
 
     /** The only write is at offset 0. A wrong program assumes that it has already applied that offset when it starts. */
     static void getOnANewInstance(Case run) throws Exception {
         Store store = Store.of(run, 1);
-        Worker late = store.newInstance();
-        Lag lag = Lag.begin(run, late);
-        store.launch(late);
-        if (!lag.callEndsWithin(Lag.LONG)) {
+        Worker newInstance = store.newInstance();
+        Lag lag = Lag.begin(run, newInstance);
+        store.launch(newInstance);
+        if (!lag.callEndsWithin(Lag.LONG_LAG)) {
             lag.end();
         }
-        late.awaitReturn();
-        lag.finish(store.start(late, get("x")));
-        store.expectLinearizable(late);
+        newInstance.awaitReturn();
+        lag.awaitResult(store.start(newInstance, get("x")));
+        store.expectLinearizable(newInstance);
     }
 
     static void overlappingCompare(Case run) throws Exception {

@@ -66,7 +66,7 @@ final class RetryScenarios {
         Lag lag = Lag.begin(run, store.instance(2));
         StoreCall compare = store.compareAndSet("x", "0", "1");
         var call = store.killDuring(store.instance(1), compare);
-        store.expectResult(store.instance(2), compare, "true", lag.finish(call.repeatOn(store.instance(2))));
+        store.expectResult(store.instance(2), compare, "true", lag.awaitResult(call.repeatOn(store.instance(2))));
         lag.end();
         store.expectLinearizable(store.instance(2), "x");
     }
@@ -86,7 +86,7 @@ final class RetryScenarios {
         // Write once before the pause, because a producer's first write may contact any broker, even a paused one.
         store.call(store.instance(2), store.put("y", "0"));
         List<ConcurrentCalls<StoreCall>.Started> writes = new ArrayList<>();
-        LeaderCrash.after(run, store.log(), () -> {
+        LeaderCrash.crashAfterWrites(run, store.logTopic(), () -> {
             writes.add(store.start(store.instance(1), store.put("x", "1")));
             writes.add(store.start(store.instance(2), store.compareAndSet("y", "0", "1")));
             writes.get(0).awaitEnd(Store.HOLD);

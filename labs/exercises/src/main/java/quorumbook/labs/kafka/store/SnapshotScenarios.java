@@ -53,7 +53,7 @@ final class SnapshotScenarios {
         Store store = Store.of(run, 2);
         Lag lag = Lag.begin(run, store.instance(2));
         store.call(store.instance(1), store.put("y", "1"));
-        lag.finish(store.start(store.instance(2), StoreCall.SNAPSHOT));
+        lag.awaitResult(store.start(store.instance(2), StoreCall.SNAPSHOT));
         lag.end();
         store.expectLinearizable(store.addInstance(), "x", "y");
     }
@@ -80,13 +80,13 @@ final class SnapshotScenarios {
     static void deletedDuringAStart(Case run) throws Exception {
         Store store = Store.of(run, 1);
         writeAndSnapshot(store, store.instance(1), "1");
-        Worker late = store.newInstance();
-        Lag lag = Lag.begin(run, late);
-        store.launch(late);
+        Worker newInstance = store.newInstance();
+        Lag lag = Lag.begin(run, newInstance);
+        store.launch(newInstance);
         lag.awaitFetch();
         deleteAndEndLag(store, lag);
-        late.awaitReturn();
-        store.expectLinearizable(late, "x", "y");
+        newInstance.awaitReturn();
+        store.expectLinearizable(newInstance, "x", "y");
     }
 
     static void repeatAfterRestart(Case run) throws Exception {

@@ -25,16 +25,16 @@ final class Store {
     static final Duration HOLD = Duration.ofMillis(700);
 
     private final Case run;
-    private final String log;
-    private final String snapshots;
+    private final String logTopic;
+    private final String snapshotTopic;
     private final ConcurrentCalls<StoreCall> calls;
     private final List<Worker> instances = new ArrayList<>();
-    private final AtomicInteger ids = new AtomicInteger();
+    private final AtomicInteger lastCallId = new AtomicInteger();
 
     private Store(Case run) {
         this.run = run;
-        this.log = run.unique(run.given("topic"));
-        this.snapshots = run.unique(run.given("snapshots"));
+        this.logTopic = run.unique(run.given("topic"));
+        this.snapshotTopic = run.unique(run.given("snapshots"));
         this.calls = new ConcurrentCalls<>(run, StoreCall.MODEL, StoreCall::toCall);
     }
 
@@ -42,7 +42,7 @@ final class Store {
     static Store of(Case run, int count) throws Exception {
         Replication.requireAllRunning(run.bench());
         Store store = new Store(run);
-        StoreProject.createTopics(run.bench(), store.log, store.snapshots);
+        StoreProject.createTopics(run.bench(), store.logTopic, store.snapshotTopic);
         for (int each = 0; each < count; each++) {
             store.launch(store.newInstance());
         }
@@ -60,8 +60,8 @@ final class Store {
         return store;
     }
 
-    String log() {
-        return log;
+    String logTopic() {
+        return logTopic;
     }
 
     void awaitDeleted(long offset) throws Exception {
@@ -75,12 +75,12 @@ final class Store {
     }
 
     private long logStart() throws Exception {
-        return Collections.max(TopicProbe.starts(run.bench().admin(), TopicProbe.current(run.bench(), log))
+        return Collections.max(TopicProbe.starts(run.bench().admin(), TopicProbe.current(run.bench(), logTopic))
                 .values());
     }
 
     long logEnd() throws Exception {
-        return Collections.max(TopicProbe.ends(run.bench().admin(), TopicProbe.current(run.bench(), log))
+        return Collections.max(TopicProbe.ends(run.bench().admin(), TopicProbe.current(run.bench(), logTopic))
                 .values());
     }
 
@@ -95,7 +95,7 @@ final class Store {
     }
 
     void launch(Worker instance) throws Exception {
-        run.step("{0} starts", () -> instance.start(Call.of("start", log, snapshots)), instance.name());
+        run.step("{0} starts", () -> instance.start(Call.of("start", logTopic, snapshotTopic)), instance.name());
     }
 
     Worker addInstance() throws Exception {
@@ -106,11 +106,11 @@ final class Store {
     }
 
     StoreCall put(String key, String value) {
-        return StoreCall.put("r" + ids.incrementAndGet(), key, value);
+        return StoreCall.put("r" + lastCallId.incrementAndGet(), key, value);
     }
 
     StoreCall compareAndSet(String key, String expected, String value) {
-        return StoreCall.compareAndSet("r" + ids.incrementAndGet(), key, expected, value);
+        return StoreCall.compareAndSet("r" + lastCallId.incrementAndGet(), key, expected, value);
     }
 
     ConcurrentCalls<StoreCall>.Started start(Worker instance, StoreCall call) throws Exception {
@@ -194,11 +194,12 @@ final class Store {
         };
         run.disturb(
                 instance,
-                first(Disturbance.change(
+                onWriteRequestsUntilDisturbed(Disturbance.change(
                                 "a request is delayed, and {0} is killed before it arrives",
                                 delayAndKill, instance.name())
                         .beforeRequest()),
-                first(Disturbance.change("{0} is killed before it gets this reply", instance::kill, instance.name())));
+                onWriteRequestsUntilDisturbed(Disturbance.change(
+                        "{0} is killed before it gets this reply", instance::kill, instance.name())));
         var started = start(instance, call);
         run.await(
                 Worker.CALL_TIMEOUT,
@@ -220,11 +221,11 @@ final class Store {
      * else after that call. Returns the results in the order of the arguments.
      */
     List<String> overlap(StoreCall call, StoreCall... others) throws Exception {
-        List<ConcurrentCalls<StoreCall>.Started> begun = new CopyOnWriteArrayList<>();
-        Trial.Action meanwhile = () -> {
+        List<ConcurrentCalls<StoreCall>.Started> startedCalls = new CopyOnWriteArrayList<>();
+        Trial.Action runOtherCalls = () -> {
             for (StoreCall other : others) {
                 var started = start(instance(2), other);
-                begun.add(started);
+                startedCalls.add(started);
                 // A correct program may block here until the delayed call on instance 1 continues, for example to end
                 // its transaction.
                 run.bench()
@@ -238,20 +239,23 @@ final class Store {
         };
         run.disturb(
                 instance(1),
-                first(Disturbance.change(
+                onWriteRequestsUntilDisturbed(Disturbance.change(
                                 "the next request of {0} is delayed",
-                                meanwhile, instance(1).name())
+                                runOtherCalls, instance(1).name())
                         .beforeRequest()),
-                first(Disturbance.change("this reply is delayed", meanwhile)));
+                onWriteRequestsUntilDisturbed(Disturbance.change("this reply is delayed", runOtherCalls)));
         List<String> results = new ArrayList<>(List.of(call(instance(1), call)));
         run.stopDisturbing();
         for (int index = 0; index < others.length; index++) {
-            results.add(index < begun.size() ? begun.get(index).awaitReturn() : call(instance(2), others[index]));
+            results.add(
+                    index < startedCalls.size()
+                            ? startedCalls.get(index).awaitReturn()
+                            : call(instance(2), others[index]));
         }
         return results;
     }
 
-    private Disturbance first(Disturbance disturbance) {
+    private Disturbance onWriteRequestsUntilDisturbed(Disturbance disturbance) {
         return disturbance
                 .on(RequestKind.PRODUCE, RequestKind.END_TRANSACTION, RequestKind.DELETE_RECORDS)
                 .where(request -> !run.wasDisturbed());

@@ -41,10 +41,10 @@ record StoreCall(Method method, String id, String key, String expected, String v
         COMPARE_AND_SET("compareAndSet"),
         SNAPSHOT("snapshot");
 
-        private final String java;
+        private final String javaName;
 
-        Method(String java) {
-            this.java = java;
+        Method(String javaName) {
+            this.javaName = javaName;
         }
     }
 
@@ -61,7 +61,7 @@ record StoreCall(Method method, String id, String key, String expected, String v
     }
 
     Call toCall() {
-        Call call = Call.of(method.java, arguments().toArray());
+        Call call = Call.of(method.javaName, arguments().toArray());
         // A worker returns null as an empty text, so convert the result to "null" first.
         return method == Method.GET ? call.as("String.valueOf({0})") : call;
     }
@@ -74,6 +74,6 @@ record StoreCall(Method method, String id, String key, String expected, String v
 
     @Override
     public String toString() {
-        return method.java + "(" + String.join(", ", arguments()) + ")";
+        return method.javaName + "(" + String.join(", ", arguments()) + ")";
     }
 }

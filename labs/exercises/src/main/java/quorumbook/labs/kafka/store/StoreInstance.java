@@ -87,15 +87,15 @@ final class StoreInstance {
             logEndBeforePut = store.logEnd();
         }
         var started = store.start(worker, next);
-        called(Optional.of(started));
+        recordCallStart(Optional.of(started));
         return started;
     }
 
     void repeat(ConcurrentCalls<StoreCall>.Started write) throws Exception {
-        called(Optional.of(write.alsoOn(worker)));
+        recordCallStart(Optional.of(write.alsoOn(worker)));
     }
 
-    private void called(Optional<ConcurrentCalls<StoreCall>.Started> started) {
+    private void recordCallStart(Optional<ConcurrentCalls<StoreCall>.Started> started) {
         call = started;
         state = State.CALLED;
         calledAt = System.nanoTime();
@@ -126,7 +126,8 @@ final class StoreInstance {
 
     private void awaitQuickReturn() throws InterruptedException {
         boolean takesSnapshot = lags()
-                && call.filter(own -> own.input().equals(StoreCall.SNAPSHOT)).isPresent();
+                && call.filter(currentCall -> currentCall.input().equals(StoreCall.SNAPSHOT))
+                        .isPresent();
         run.bench()
                 .patience()
                 .quiet(
@@ -141,14 +142,14 @@ final class StoreInstance {
         return keys;
     }
 
-    void lag(Map<String, String> values) throws Exception {
+    void beginLag(Map<String, String> values) throws Exception {
         lag = Optional.of(Lag.begin(run, worker));
         valuesBeforeLag = values;
         delayedAt = System.nanoTime();
     }
 
     void fetchOnce() throws Exception {
-        lag.orElseThrow().advance();
+        lag.orElseThrow().deliverOneFetch();
         state = isBusy() ? State.CALLED : State.IDLE;
     }
 
@@ -179,11 +180,11 @@ final class StoreInstance {
         worker.kill();
         worker = store.newInstance();
         if (lags()) {
-            lag(Map.of());
+            beginLag(Map.of());
         }
         store.launch(worker);
         logEndBeforePut = 0;
-        called(Optional.empty());
+        recordCallStart(Optional.empty());
     }
 
     /** Learners never see this text. It seeds the random choices of the walks, so changing it would change the walks. */

@@ -58,49 +58,57 @@ final class StoreProject {
             .action(
                     "put INSTANCE KEY VALUE",
                     "write a value",
-                    (system, words) -> write(system, words, StoreCall.put(newId(), word(words, 1), word(words, 2))))
+                    (system, arguments) -> write(
+                            system,
+                            arguments,
+                            StoreCall.put(newId(), keyOrValueArgument(arguments, 1), keyOrValueArgument(arguments, 2))))
             .action(
                     "get INSTANCE KEY",
                     "read a value",
-                    (system, words) -> system.call(
-                            words.get(0), StoreCall.get(word(words, 1)).toCall()))
+                    (system, arguments) -> system.call(
+                            arguments.get(0),
+                            StoreCall.get(keyOrValueArgument(arguments, 1)).toCall()))
             .action(
                     "cas INSTANCE KEY OLD NEW",
                     "call compareAndSet",
-                    (system, words) -> write(
+                    (system, arguments) -> write(
                             system,
-                            words,
-                            StoreCall.compareAndSet(newId(), word(words, 1), word(words, 2), word(words, 3))))
+                            arguments,
+                            StoreCall.compareAndSet(
+                                    newId(),
+                                    keyOrValueArgument(arguments, 1),
+                                    keyOrValueArgument(arguments, 2),
+                                    keyOrValueArgument(arguments, 3))))
             .action(
                     "repeat INSTANCE",
                     "repeat the last write with the same id",
-                    (system, words) -> write(
+                    (system, arguments) -> write(
                             system,
-                            words,
+                            arguments,
                             system.resource(Client.class, Client::new).lastWrite()))
             .action(
                     "snapshot INSTANCE",
                     "take a snapshot",
-                    (system, words) -> system.call(words.get(0), StoreCall.SNAPSHOT.toCall()));
+                    (system, arguments) -> system.call(arguments.get(0), StoreCall.SNAPSHOT.toCall()));
 
     private StoreProject() {}
 
     private static final class Client implements AutoCloseable {
-        private Optional<StoreCall> last = Optional.empty();
+        private Optional<StoreCall> lastWrite = Optional.empty();
 
         StoreCall lastWrite() {
-            return last.orElseThrow(() ->
+            return lastWrite.orElseThrow(() ->
                     new IllegalArgumentException(Message.of("There is no write to repeat. Use /system put first.")));
         }
 
         @Override
         public void close() {
-            last = Optional.empty();
+            lastWrite = Optional.empty();
         }
     }
 
-    static Exercise.Builder stage(Exercise.Builder named) {
-        return named.stageOf(PROJECT)
+    static Exercise.Builder stage(Exercise.Builder builder) {
+        return builder.stageOf(PROJECT)
                 .onFailure(
                         "{0} on {1} returns {2}",
                         "Your store returned a result that does not follow from the earlier writes.")
@@ -133,9 +141,9 @@ final class StoreProject {
         }
     }
 
-    private static String write(RunningSystem system, List<String> words, StoreCall call) throws Exception {
-        system.resource(Client.class, Client::new).last = Optional.of(call);
-        return system.call(words.get(0), call.toCall());
+    private static String write(RunningSystem system, List<String> arguments, StoreCall call) throws Exception {
+        system.resource(Client.class, Client::new).lastWrite = Optional.of(call);
+        return system.call(arguments.get(0), call.toCall());
     }
 
     private static String newId() {
@@ -143,11 +151,11 @@ final class StoreProject {
     }
 
     /** Returns the argument if it has only letters and digits. A record that the program cannot parse would stay in its log. */
-    private static String word(List<String> words, int index) {
+    private static String keyOrValueArgument(List<String> arguments, int index) {
         RunningSystem.require(
-                words.get(index).matches("[A-Za-z0-9]+"),
+                arguments.get(index).matches("[A-Za-z0-9]+"),
                 "{0} is not a valid key or value. Use only letters and digits.",
-                words.get(index));
-        return words.get(index);
+                arguments.get(index));
+        return arguments.get(index);
     }
 }

@@ -43,7 +43,7 @@ public final class StoreReplicate extends Exercise {
                         ORDERED.holdsWhen("two instances write at once", OrderScenarios::twoCompares)
                                 .budget(6)
                                 .parallelism(PARALLELISM),
-                        StoreWalk.proving(ORDERED, StoreWalk.Stage.REPLICATE))
+                        StoreWalk.searchFor(ORDERED, StoreWalk.Stage.REPLICATE))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.REPLICATE)));
     }
 

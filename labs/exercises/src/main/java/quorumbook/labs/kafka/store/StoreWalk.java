@@ -42,11 +42,11 @@ final class StoreWalk {
     private final Writes writes;
     private final List<StoreInstance> instances = new ArrayList<>();
     private final Map<StoreInstance, Integer> firstMissedWrite = new HashMap<>();
-    private final Set<String> triedDuringLag = new HashSet<>();
-    private final long began;
-    private int replaced;
+    private final Set<String> triedCallNames = new HashSet<>();
+    private final long startNanos;
+    private int replacedCount;
     private int writesBeforeSnapshot;
-    private int markers;
+    private int markerCount;
 
     private StoreWalk(Case run, Walk walk, Stage stage) throws Exception {
         this.run = run;
@@ -54,28 +54,28 @@ final class StoreWalk {
         this.stage = stage;
         this.store = Store.of(run, INSTANCES);
         this.writes = new Writes(store);
-        this.began = System.nanoTime();
+        this.startNanos = System.nanoTime();
         IntStream.rangeClosed(1, INSTANCES)
                 .forEach(number -> instances.add(new StoreInstance(run, walk, store, number)));
     }
 
-    static Search proving(Claim claim, Stage stage) {
+    static Search searchFor(Claim claim, Stage stage) {
         return claim.holdsInWalks(
                         "faults and changes come in a random order",
-                        (run, walk) -> new StoreWalk(run, walk, stage).play())
+                        (run, walk) -> new StoreWalk(run, walk, stage).runWalk())
                 .budget(StoreProject.PARALLELISM)
                 .parallelism(StoreProject.PARALLELISM);
     }
 
-    private void play() throws Exception {
+    private void runWalk() throws Exception {
         for (StoreInstance instance : instances) {
             declareCalls(instance);
             declareDelays(instance);
         }
-        action("switch-key", 2, writes::switchKey);
-        action("replace", 1, this::replaceOldest).when(() -> replaced < INSTANCES - 1);
+        declareAction("switch-key", 2, writes::switchKey);
+        declareAction("replace", 1, this::replaceOldest).when(() -> replacedCount < INSTANCES - 1);
         // Without this action, each step at which all instances are busy would choose a fault.
-        action("wait", 500, () -> {})
+        declareAction("wait", 500, () -> {})
                 .when(() -> instances.stream().noneMatch(StoreInstance::isReady))
                 .whenIdle();
         walk.spacing(2)
@@ -86,38 +86,39 @@ final class StoreWalk {
 
     private void declareCalls(StoreInstance instance) {
         for (Writes.Value value : List.of(Writes.Value.NEW, Writes.Value.OLD)) {
-            call("put", 10, instance, () -> writes.put(instance, value), value);
+            declareCall("put", 10, instance, () -> writes.put(instance, value), value);
             for (Writes.Value from : List.of(Writes.Value.CURRENT, Writes.Value.OLD)) {
-                call("compareAndSet", 6, instance, () -> writes.compareAndSet(instance, from, value), from, value);
+                declareCall(
+                        "compareAndSet", 6, instance, () -> writes.compareAndSet(instance, from, value), from, value);
             }
         }
-        action("put-during-lag", 40, () -> writes.put(instance, Writes.Value.NEW), instance)
+        declareAction("put-during-lag", 40, () -> writes.put(instance, Writes.Value.NEW), instance)
                 .when(() -> instance.isReady()
                         && instances.stream().anyMatch(other -> other.lags() && !writes.hasOldValue(other)));
         if (stage != Stage.REPLICATE) {
-            call("get", 3, instance, () -> instance.start(StoreCall.get(writes.key())));
+            declareCall("get", 3, instance, () -> instance.start(StoreCall.get(writes.key())));
         }
         if (hasRepeats()) {
             for (int age : List.of(1, 3)) {
-                call("repeat", 4, instance, () -> writes.repeat(instance, writes.count() - age), age);
+                declareCall("repeat", 4, instance, () -> writes.repeat(instance, writes.count() - age), age);
             }
         }
         if (stage == Stage.SNAPSHOTS) {
-            call("snapshot", 4, instance, () -> snapshot(instance));
-            action("snapshot-during-lag", 40, () -> snapshot(instance), instance)
+            declareCall("snapshot", 4, instance, () -> snapshot(instance));
+            declareAction("snapshot-during-lag", 40, () -> snapshot(instance), instance)
                     .when(() -> instance.isReady() && instances.stream().anyMatch(this::wouldLoseUnreadRecords));
         }
     }
 
     private void declareDelays(StoreInstance instance) {
-        action("lag", 25, () -> beginLag(instance), instance).when(() -> mayDelay(instance));
-        action("fetch-once", 1, instance::fetchOnce, instance).when(instance::lags);
-        action("delay-requests", 4, instance::delayRequests, instance)
+        declareAction("lag", 25, () -> beginLag(instance), instance).when(() -> mayDelay(instance));
+        declareAction("fetch-once", 1, instance::fetchOnce, instance).when(instance::lags);
+        declareAction("delay-requests", 4, instance::delayRequests, instance)
                 .when(() -> stage != Stage.REPLICATE && mayDelay(instance));
-        action("end-delay", 2, instance::endDelay, instance).when(instance::isDelayed);
-        action("end-delay-of-call", stage == Stage.SNAPSHOTS ? 25 : 60, instance::endDelay, instance)
+        declareAction("end-delay", 2, instance::endDelay, instance).when(instance::isDelayed);
+        declareAction("end-delay-of-call", stage == Stage.SNAPSHOTS ? 25 : 60, instance::endDelay, instance)
                 .when(() -> instance.isDelayed() && instance.isBusy());
-        action("check-after-lag", hasRepeats() ? 30 : 10, () -> expectCaughtUp(instance), instance)
+        declareAction("check-after-lag", hasRepeats() ? 30 : 10, () -> expectCaughtUp(instance), instance)
                 .when(() -> instance.isReady() && firstMissedWrite.containsKey(instance))
                 .whenIdle();
     }
@@ -126,31 +127,31 @@ final class StoreWalk {
      * Declares the actions that make one kind of call. Most bugs show on an instance with a stale value, and a walk makes few calls in that
      * state, so it prefers the kinds of call that it has not tried.
      */
-    private void call(String kind, int weight, StoreInstance instance, Trial.Action start, Object... details) {
+    private void declareCall(String kind, int weight, StoreInstance instance, Trial.Action start, Object... details) {
         String name = kind + List.of(details);
         Trial.Action startAndCheck = () -> {
-            triedDuringLag.add(name);
+            triedCallNames.add(name);
             start.run();
             expectInvariants();
         };
-        action(kind, weight, start, instance, List.of(details)).when(instance::isReady);
-        action("delayed-call", 20, start, instance, name)
+        declareAction(kind, weight, start, instance, List.of(details)).when(instance::isReady);
+        declareAction("delayed-call", 20, start, instance, name)
                 .when(() ->
                         !instance.isBusy() && (instance.lags() ? writes.hasOldValue(instance) : instance.isDelayed()));
-        action("untried-call", 200, startAndCheck, instance, name)
+        declareAction("untried-call", 200, startAndCheck, instance, name)
                 .when(() -> !instance.isBusy()
                         && instance.lags()
                         && writes.hasOldValue(instance)
-                        && !triedDuringLag.contains(name))
+                        && !triedCallNames.contains(name))
                 .whenIdle();
     }
 
     /** Declares an action. Its kind and details appear only in the log, since the action records its own steps in the history. */
-    private WalkAction action(String kind, int weight, Trial.Action effect, Object... details) {
+    private WalkAction declareAction(String kind, int weight, Trial.Action effect, Object... details) {
         return walk.action(kind + "{0}", effect, List.of(details).toString())
                 .describesItself()
                 .weight(weight)
-                .when(() -> System.nanoTime() - began < TIME_LIMIT.toNanos());
+                .when(() -> System.nanoTime() - startNanos < TIME_LIMIT.toNanos());
     }
 
     private boolean hasRepeats() {
@@ -164,8 +165,8 @@ final class StoreWalk {
 
     /** Whether a snapshot would delete records that the instance has not read. Its first missed write is in the delayed fetch reply. */
     private boolean wouldLoseUnreadRecords(StoreInstance instance) {
-        int unread = firstMissedWrite.getOrDefault(instance, 0) + 1;
-        return instance.lags() && writesBeforeSnapshot <= unread && unread < writes.count();
+        int firstUnreadWrite = firstMissedWrite.getOrDefault(instance, 0) + 1;
+        return instance.lags() && writesBeforeSnapshot <= firstUnreadWrite && firstUnreadWrite < writes.count();
     }
 
     private void snapshot(StoreInstance instance) throws Exception {
@@ -175,12 +176,12 @@ final class StoreWalk {
 
     private void beginLag(StoreInstance instance) throws Exception {
         firstMissedWrite.putIfAbsent(instance, writes.count());
-        instance.lag(writes.values());
+        instance.beginLag(writes.values());
     }
 
     /** Workers get the JVMs in turn, so no JVM has two instances of one case, which could exceed the sandbox's thread limit. */
     private void replaceOldest() throws Exception {
-        instances.get(replaced++ % INSTANCES).replace();
+        instances.get(replacedCount++ % INSTANCES).replace();
     }
 
     /** Finishes the calls, and reads back each written key at once, since the next write would hide a wrong value. */
@@ -218,7 +219,7 @@ final class StoreWalk {
             }
             // This stage allows stale reads, so write a marker first. An instance that shows the marker must show all
             // earlier writes.
-            String marker = Integer.toString(++markers);
+            String marker = Integer.toString(++markerCount);
             instance.start(store.put("last", marker));
             finishCall(instance);
             store.awaitValue(instance.worker(), "last", marker);
@@ -248,7 +249,7 @@ final class StoreWalk {
             instance.endDelay();
         }
         expectInvariants();
-        read(instances.get(replaced % INSTANCES), Writes.KEYS);
+        read(instances.get(replacedCount % INSTANCES), Writes.KEYS);
         replaceOldest();
         expectInvariants();
         expectState(instances, 0);

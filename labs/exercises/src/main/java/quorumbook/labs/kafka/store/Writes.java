@@ -18,31 +18,31 @@ final class Writes {
     }
 
     private final Store store;
-    private final List<ConcurrentCalls<StoreCall>.Started> all = new ArrayList<>();
-    private final Map<String, String> current = new HashMap<>(Map.of("x", "0"));
-    private final Map<String, String> previous = new HashMap<>();
-    private int switches;
+    private final List<ConcurrentCalls<StoreCall>.Started> startedWrites = new ArrayList<>();
+    private final Map<String, String> currentValues = new HashMap<>(Map.of("x", "0"));
+    private final Map<String, String> previousValues = new HashMap<>();
+    private int keySwitchCount;
 
     Writes(Store store) {
         this.store = store;
     }
 
     int count() {
-        return all.size();
+        return startedWrites.size();
     }
 
     /** The expected values if the writes took effect in the order in which they started. That is a guess, so no verdict uses it. */
     Map<String, String> values() {
-        return Map.copyOf(current);
+        return Map.copyOf(currentValues);
     }
 
     /** The key that all clients use until {@link #switchKey} is called. */
     String key() {
-        return KEYS.get(switches % KEYS.size());
+        return KEYS.get(keySwitchCount % KEYS.size());
     }
 
     void switchKey() {
-        switches++;
+        keySwitchCount++;
     }
 
     void put(StoreInstance instance, Value value) throws Exception {
@@ -56,7 +56,7 @@ final class Writes {
     /** Repeats the write with that index on the instance. Does nothing for a negative index. */
     void repeat(StoreInstance instance, int index) throws Exception {
         if (index >= 0) {
-            instance.repeat(all.get(index));
+            instance.repeat(startedWrites.get(index));
         }
     }
 
@@ -66,17 +66,17 @@ final class Writes {
 
     private String choose(StoreInstance instance, Value value) {
         return switch (value) {
-            case NEW -> Integer.toString(all.size() + 1);
-            case CURRENT -> current.getOrDefault(key(), "0");
-            case OLD -> instance.valuesBeforeLag().orElse(previous).getOrDefault(key(), "0");
+            case NEW -> Integer.toString(startedWrites.size() + 1);
+            case CURRENT -> currentValues.getOrDefault(key(), "0");
+            case OLD -> instance.valuesBeforeLag().orElse(previousValues).getOrDefault(key(), "0");
         };
     }
 
     private void start(StoreInstance instance, StoreCall write) throws Exception {
-        previous.put(key(), choose(instance, Value.CURRENT));
-        if (write.method() == StoreCall.Method.PUT || write.expected().equals(current.get(key()))) {
-            current.put(key(), write.value());
+        previousValues.put(key(), choose(instance, Value.CURRENT));
+        if (write.method() == StoreCall.Method.PUT || write.expected().equals(currentValues.get(key()))) {
+            currentValues.put(key(), write.value());
         }
-        all.add(instance.start(write));
+        startedWrites.add(instance.start(write));
     }
 }
