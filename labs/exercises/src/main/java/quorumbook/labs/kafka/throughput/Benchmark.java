@@ -28,7 +28,7 @@ final class Benchmark implements AutoCloseable {
     /** A run ends after this many records, which together with its duration limits the disk space that it needs. */
     private static final int MAX_RECORDS = 400_000;
 
-    private static final Duration RUN = Duration.ofMillis(800);
+    private static final Duration RUN_DURATION = Duration.ofMillis(800);
     private static final int SAMPLE_EVERY = 64;
     private static final int SINGLE_RECORDS = 40;
 
@@ -88,10 +88,10 @@ final class Benchmark implements AutoCloseable {
         Collection<Long> latencies = new ConcurrentLinkedDeque<>();
         KafkaProducer<byte[], byte[]> producer = open(tuning);
         try {
-            long begun = System.nanoTime();
-            long end = begun + RUN.toNanos();
+            long startNanos = System.nanoTime();
+            long end = startNanos + RUN_DURATION.toNanos();
             long sent = 0;
-            for (long now = begun; now - end < 0 && acknowledged.get() < MAX_RECORDS; now = System.nanoTime()) {
+            for (long now = startNanos; now - end < 0 && acknowledged.get() < MAX_RECORDS; now = System.nanoTime()) {
                 // Limits the backlog: a slow producer would fill its buffer with records that this run never counts.
                 if (sent - acknowledged.get() > 50_000) {
                     LockSupport.parkNanos(500_000);
@@ -111,7 +111,7 @@ final class Benchmark implements AutoCloseable {
                         });
             }
             Measurement run =
-                    Measurement.of(acknowledged.get(), Duration.ofNanos(System.nanoTime() - begun), latencies);
+                    Measurement.of(acknowledged.get(), Duration.ofNanos(System.nanoTime() - startNanos), latencies);
             return new FullSpeedResult(
                     run,
                     producer.metrics().entrySet().stream()
@@ -132,9 +132,9 @@ final class Benchmark implements AutoCloseable {
             }
             for (byte[] value : values.subList(0, SINGLE_RECORDS)) {
                 for (Map.Entry<KafkaProducer<byte[], byte[]>, List<Long>> each : latencies.entrySet()) {
-                    long begun = System.nanoTime();
+                    long startNanos = System.nanoTime();
                     each.getKey().send(new ProducerRecord<>(topic, value)).get();
-                    each.getValue().add(System.nanoTime() - begun);
+                    each.getValue().add(System.nanoTime() - startNanos);
                 }
             }
         } finally {

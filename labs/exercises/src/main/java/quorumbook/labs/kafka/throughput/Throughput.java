@@ -32,7 +32,7 @@ import quorumbook.labs.kit.Worker;
  * producer in the same trial, so the verdict does not depend on the speed of the machine.
  */
 public final class Throughput extends Exercise {
-    private static final String SETTINGS = "the settings are read";
+    private static final String SETTINGS_PHASE = "the settings are read";
     private static final String FULL_SPEED = "records are sent as fast as possible";
     private static final String ONE_AT_A_TIME = "records are sent one at a time";
     private static final List<String> METHODS = List.of("forThroughput", "forLatency");
@@ -48,19 +48,23 @@ public final class Throughput extends Exercise {
     }
 
     private static final Claim ALLOWED = Claim.of(
-                    "settings-are-allowed", "both methods return settings that keep acks=all", Throughput::allowed)
+                    "settings-are-allowed",
+                    "both methods return settings that keep acks=all",
+                    Throughput::judgeSettingsAllowed)
             .onFailure("Your code returned settings that this exercise does not allow.")
             .calling("forThroughput() and forLatency()");
     private static final Claim THROUGHPUT = Claim.of(
                     "throughput-is-high",
                     "your throughput is closer to a tuned producer's than to the defaults",
-                    evidence -> firstFailure(() -> allowed(evidence, "forThroughput"), () -> throughput(evidence)))
+                    evidence -> firstFailure(
+                            () -> judgeSettingsAllowed(evidence, "forThroughput"), () -> judgeThroughput(evidence)))
             .onFailure("The throughput with your settings is too low.")
             .after(ALLOWED);
     private static final Claim LATENCY = Claim.of(
                     "latency-is-low",
                     "your latency is closer to a tuned producer's than to the defaults",
-                    evidence -> firstFailure(() -> allowed(evidence, "forLatency"), () -> latency(evidence)))
+                    evidence -> firstFailure(
+                            () -> judgeSettingsAllowed(evidence, "forLatency"), () -> judgeLatency(evidence)))
             .onFailure("The latency with your settings is too high.")
             .after(ALLOWED);
 
@@ -85,30 +89,31 @@ public final class Throughput extends Exercise {
     }
 
     private static void measure(Trial trial, List<String> methods) throws Exception {
-        trial.phase(SETTINGS);
+        trial.phase(SETTINGS_PHASE);
         Worker worker = trial.worker("program");
-        Map<String, Tuning> chosen = new HashMap<>();
+        Map<String, Tuning> learnerTuning = new HashMap<>();
         for (String method : methods) {
-            chosen.put(
+            learnerTuning.put(
                     method,
                     Tuning.parse(worker.call(Call.of(method).as("new java.util.TreeMap<Object, Object>({0})"))));
         }
         trial.closeWorkers();
-        if (chosen.values().stream().anyMatch(tuning -> tuning.rejectionReason().isPresent())) {
+        if (learnerTuning.values().stream()
+                .anyMatch(tuning -> tuning.rejectionReason().isPresent())) {
             return;
         }
 
         try (Benchmark benchmark = new Benchmark(trial, trial.given("events") + "-" + trial.number())) {
-            if (chosen.containsKey("forThroughput")) {
-                measureThroughput(trial, benchmark, chosen.get("forThroughput"));
+            if (learnerTuning.containsKey("forThroughput")) {
+                measureThroughput(trial, benchmark, learnerTuning.get("forThroughput"));
             }
-            if (chosen.containsKey("forLatency")) {
-                measureLatency(trial, benchmark, chosen.get("forLatency"));
+            if (learnerTuning.containsKey("forLatency")) {
+                measureLatency(trial, benchmark, learnerTuning.get("forLatency"));
             }
         }
     }
 
-    private static void measureThroughput(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
+    private static void measureThroughput(Trial trial, Benchmark benchmark, Tuning learnerTuning) throws Exception {
         boolean isFirst = !Evidence.of(trial.bench().history()).has(RUN.of(Producer.DEFAULTS));
         trial.phase(FULL_SPEED);
         // These warm-up runs are not recorded. The JIT compilers need them, above all on new brokers.
@@ -116,7 +121,7 @@ public final class Throughput extends Exercise {
             benchmark.sendAtFullSpeed(Tuning.DEFAULTS);
             benchmark.sendAtFullSpeed(round % 3 == 0 ? Tuning.BATCHING : Tuning.DEFAULTS);
         }
-        List<Tuning> tunings = List.of(Tuning.DEFAULTS, chosen, Tuning.BATCHING);
+        List<Tuning> tunings = List.of(Tuning.DEFAULTS, learnerTuning, Tuning.BATCHING);
         for (int round = 0; round < ROUNDS; round++) {
             for (Producer producer : Producer.values()) {
                 Benchmark.FullSpeedResult result = benchmark.sendAtFullSpeed(tunings.get(producer.ordinal()));
@@ -126,9 +131,9 @@ public final class Throughput extends Exercise {
         }
     }
 
-    private static void measureLatency(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
+    private static void measureLatency(Trial trial, Benchmark benchmark, Tuning learnerTuning) throws Exception {
         trial.phase(ONE_AT_A_TIME);
-        List<Measurement> runs = benchmark.sendOneAtATime(List.of(Tuning.DEFAULTS, chosen, Tuning.IMMEDIATE));
+        List<Measurement> runs = benchmark.sendOneAtATime(List.of(Tuning.DEFAULTS, learnerTuning, Tuning.IMMEDIATE));
         Stream.of(Producer.values()).forEach(producer -> trial.note(RUN.of(producer), runs.get(producer.ordinal())));
     }
 
@@ -185,11 +190,11 @@ public final class Throughput extends Exercise {
         return require(runs.stream().skip(runs.size() / 2).findFirst(), "a run was not recorded");
     }
 
-    private static Verdict allowed(Evidence evidence) {
-        return firstFailureOf(METHODS, method -> allowed(evidence, method));
+    private static Verdict judgeSettingsAllowed(Evidence evidence) {
+        return firstFailureOf(METHODS, method -> judgeSettingsAllowed(evidence, method));
     }
 
-    private static Verdict allowed(Evidence evidence, String method) {
+    private static Verdict judgeSettingsAllowed(Evidence evidence, String method) {
         Event.Called call = callOf(evidence, method);
         Optional<String> rejectionReason = Tuning.parse(call.value()).rejectionReason();
         if (rejectionReason.isPresent()) {
@@ -205,35 +210,35 @@ public final class Throughput extends Exercise {
      * The goal is the geometric mean of the default and the reference producer's throughput. The learner's median run must reach it, but
      * the check fails only if all of the learner's runs are below it.
      */
-    private static Verdict throughput(Evidence evidence) {
+    private static Verdict judgeThroughput(Evidence evidence) {
         Evidence phase = evidence.phase(FULL_SPEED);
         require(
                 Stream.of(Producer.values())
                         .map(each -> runs(phase, each).size())
                         .allMatch(Integer.valueOf(ROUNDS)::equals),
                 "a run was not recorded");
-        long slow = median(phase, Producer.DEFAULTS).perSecond();
-        long fast = median(phase, Producer.REFERENCE).perSecond();
-        long goal = Math.round(Math.sqrt((double) slow * fast));
-        long yours = median(phase, Producer.LEARNERS).perSecond();
+        long defaultsResult = median(phase, Producer.DEFAULTS).perSecond();
+        long referenceResult = median(phase, Producer.REFERENCE).perSecond();
+        long goal = Math.round(Math.sqrt((double) defaultsResult * referenceResult));
+        long learnersResult = median(phase, Producer.LEARNERS).perSecond();
         // On a fast machine the sending thread limits all three producers, and only the size of their requests
         // distinguishes them.
-        if (fast < 2 * slow
-                && 4 * yours >= 3 * fast
+        if (referenceResult < 2 * defaultsResult
+                && 4 * learnersResult >= 3 * referenceResult
                 && phase.get(PER_REQUEST.of(Producer.LEARNERS)) >= 4 * phase.get(PER_REQUEST.of(Producer.DEFAULTS))) {
             return pass(
                     "{0} records/s, about as many as the lab's tuned producer, in large batches",
-                    Measurement.grouped(yours));
+                    Measurement.grouped(learnersResult));
         }
         require(
-                fast >= 2 * slow
+                referenceResult >= 2 * defaultsResult
                         && runs(phase, Producer.DEFAULTS).get(ROUNDS - 1).perSecond() < goal
                         && runs(phase, Producer.REFERENCE).get(0).perSecond() > goal,
                 "the machine is too noisy: the runs of the defaults and of the lab's tuned producer are not clearly apart");
-        if (yours >= goal) {
+        if (learnersResult >= goal) {
             return pass(
                     "{0} records/s; the goal on this machine was {1}",
-                    Measurement.grouped(yours), Measurement.grouped(goal));
+                    Measurement.grouped(learnersResult), Measurement.grouped(goal));
         }
         require(
                 runs(phase, Producer.LEARNERS).get(ROUNDS - 1).perSecond() < goal,
@@ -243,7 +248,7 @@ public final class Throughput extends Exercise {
                 .see("/edit")
                 .actual(
                         "forThroughput() reached {0} records/s with {1}",
-                        Measurement.grouped(yours), settings(evidence, "forThroughput"));
+                        Measurement.grouped(learnersResult), settings(evidence, "forThroughput"));
     }
 
     private static String settings(Evidence evidence, String method) {
@@ -251,32 +256,33 @@ public final class Throughput extends Exercise {
     }
 
     private static Event.Called callOf(Evidence evidence, String method) {
-        return require(evidence.phase(SETTINGS).calls(method).stream().findFirst(), "{0}() was not called", method);
+        return require(
+                evidence.phase(SETTINGS_PHASE).calls(method).stream().findFirst(), "{0}() was not called", method);
     }
 
     /** The goal is half-way between the reference producer and the default producer, whose linger.ms makes it 5 ms slower. */
-    private static Verdict latency(Evidence evidence) {
+    private static Verdict judgeLatency(Evidence evidence) {
         Evidence phase = evidence.phase(ONE_AT_A_TIME);
-        long slow = median(phase, Producer.DEFAULTS).p50Micros();
-        long fast = median(phase, Producer.REFERENCE).p50Micros();
+        long defaultsResult = median(phase, Producer.DEFAULTS).p50Micros();
+        long referenceResult = median(phase, Producer.REFERENCE).p50Micros();
         require(
-                slow - fast >= Math.max(3_000, fast / 2),
+                defaultsResult - referenceResult >= Math.max(3_000, referenceResult / 2),
                 "the machine is too noisy: the defaults and the lab's tuned producer are not clearly apart");
-        long goal = (slow + fast) / 2;
-        long yours = median(phase, Producer.LEARNERS).p50Micros();
+        long goal = (defaultsResult + referenceResult) / 2;
+        long learnersResult = median(phase, Producer.LEARNERS).p50Micros();
         // On a busy machine, two producers with equal settings differ by a fraction of their latency.
         require(
-                yours <= goal || yours > goal + fast / 3,
+                learnersResult <= goal || learnersResult > goal + referenceResult / 3,
                 "the machine is too noisy: your latency is too close to the goal of {0} ms",
                 Measurement.millis(goal));
-        return yours <= goal
+        return learnersResult <= goal
                 ? pass(
                         "a median of {0} ms; the goal on this machine was {1} ms",
-                        Measurement.millis(yours), Measurement.millis(goal))
+                        Measurement.millis(learnersResult), Measurement.millis(goal))
                 : phase.expected("a median of at most {0} ms on this machine", Measurement.millis(goal))
                         .see("/edit")
                         .actual(
                                 "with forLatency() a record took {0} ms; the producer had {1}",
-                                Measurement.millis(yours), settings(evidence, "forLatency"));
+                                Measurement.millis(learnersResult), settings(evidence, "forLatency"));
     }
 }

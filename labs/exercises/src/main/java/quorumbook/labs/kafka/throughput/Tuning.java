@@ -26,15 +26,15 @@ record Tuning(Map<String, String> settings) {
             "max.in.flight.requests.per.connection", new Range(1, 5));
 
     private record Range(long least, long most) {
-        boolean has(String value) {
+        boolean contains(String value) {
             return value.matches("\\d{1,9}") && Long.parseLong(value) >= least && Long.parseLong(value) <= most;
         }
     }
 
-    /** @param shown the settings as {@code Map.toString()} prints them */
-    static Tuning parse(String shown) {
+    /** @param mapText the settings as {@code Map.toString()} prints them */
+    static Tuning parse(String mapText) {
         Map<String, String> settings = new TreeMap<>();
-        for (String entry : shown.replaceAll("^\\{|}$", "").split(", ", -1)) {
+        for (String entry : mapText.replaceAll("^\\{|}$", "").split(", ", -1)) {
             String[] parts = entry.split("=", 2);
             if (!entry.isEmpty()) {
                 settings.put(parts[0], parts.length == 2 ? parts[1] : "");
@@ -62,22 +62,23 @@ record Tuning(Map<String, String> settings) {
 
     private static Optional<String> rejectionReason(String key, String value) {
         Optional<String> rule = switch (key) {
-            case "acks" -> unless(value.matches("all|-1"), "acks must stay all, or an acknowledged record can be lost");
+            case "acks" ->
+                reasonUnless(value.matches("all|-1"), "acks must stay all, or an acknowledged record can be lost");
             case "compression.type" ->
-                unless(value.matches("none|gzip|snappy|lz4|zstd"), "use none, gzip, snappy, lz4 or zstd");
+                reasonUnless(value.matches("none|gzip|snappy|lz4|zstd"), "use none, gzip, snappy, lz4 or zstd");
             default -> {
                 Range range = RANGES.get(key);
                 yield range == null
                         ? Optional.of("this is not one of the settings that the lesson lists")
-                        : unless(
-                                range.has(value),
+                        : reasonUnless(
+                                range.contains(value),
                                 Message.of("use a whole number from {0} to {1}", range.least(), range.most()));
             }
         };
         return rule.map(why -> Message.of("{0}={1}: {2}", key, value, why));
     }
 
-    private static Optional<String> unless(boolean allowed, String why) {
+    private static Optional<String> reasonUnless(boolean allowed, String why) {
         return allowed ? Optional.empty() : Optional.of(why);
     }
 }
