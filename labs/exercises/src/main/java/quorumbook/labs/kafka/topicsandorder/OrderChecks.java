@@ -1,6 +1,6 @@
 package quorumbook.labs.kafka.topicsandorder;
 
-import static quorumbook.labs.kafka.topicsandorder.TopicsAndOrder.MIN_EVENTS;
+import static quorumbook.labs.kafka.topicsandorder.TopicsAndOrder.MIN_RECORDS_PER_KEY;
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.stopWith;
@@ -35,15 +35,15 @@ final class OrderChecks {
                 .map(key -> new KeyRecords(
                         key,
                         log.of(key).stream()
-                                .filter(entry -> topicState.had(topic, entry))
+                                .filter(entry -> topicState.alreadyContained(topic, entry))
                                 .toList(),
                         log.of(key).stream()
-                                .filter(entry -> !topicState.had(topic, entry))
+                                .filter(entry -> !topicState.alreadyContained(topic, entry))
                                 .toList()))
                 .toList();
     }
 
-    static Failure inLog(Evidence evidence, String expected, Object... arguments) {
+    static Failure failureShowingLog(Evidence evidence, String expected, Object... arguments) {
         return evidence.expected(expected, arguments)
                 .at(Event.LogSeen.class)
                 .see(
@@ -51,31 +51,33 @@ final class OrderChecks {
                         evidence.given("topic"));
     }
 
-    private static long partitionsOf(List<Event.LogEntry> entries) {
+    private static long countPartitions(List<Event.LogEntry> entries) {
         return entries.stream().map(Event.LogEntry::partition).distinct().count();
     }
 
     static Verdict eventsCountUp(Evidence evidence) {
         for (KeyRecords records : recordsByKey(evidence)) {
-            if (records.before().size() < MIN_EVENTS) {
-                return inLog(
+            if (records.before().size() < MIN_RECORDS_PER_KEY) {
+                return failureShowingLog(
                                 evidence,
                                 "{0} records or more with key {1} before question moving-keys was answered",
-                                MIN_EVENTS,
+                                MIN_RECORDS_PER_KEY,
                                 records.key())
                         .needsReset()
                         .actual("{0} of them", records.before().size());
             }
-            if (partitionsOf(records.before()) > 1) {
-                return inLog(
+            if (countPartitions(records.before()) > 1) {
+                return failureShowingLog(
                                 evidence,
                                 "the records with key {0} in one partition before partitions were added",
                                 records.key())
                         .needsReset()
-                        .actual("they are in {0} partitions: was one chosen by hand?", partitionsOf(records.before()));
+                        .actual(
+                                "they are in {0} partitions: was one chosen by hand?",
+                                countPartitions(records.before()));
             }
-            Failure failure =
-                    inLog(evidence, "the records with key {0} count 1, 2, 3 and so on, in this order", records.key());
+            Failure failure = failureShowingLog(
+                    evidence, "the records with key {0} count 1, 2, 3 and so on, in this order", records.key());
             requireCounting(records.before(), failure);
             requireCounting(
                     Stream.concat(records.before().stream(), records.after().stream())
@@ -92,7 +94,8 @@ final class OrderChecks {
                 .allMatch(key -> Stream.of("partitions", "more")
                         .map(count ->
                                 TopicsAndOrder.partition(key, evidence.given().number(count)))
-                        .allMatch(chosen -> log.of(key).stream().anyMatch(entry -> entry.partition() == chosen)));
+                        .allMatch(expectedPartition ->
+                                log.of(key).stream().anyMatch(entry -> entry.partition() == expectedPartition)));
     }
 
     /** Whether each key has enough records, whose values count up. Needs no prediction. */
@@ -100,9 +103,9 @@ final class OrderChecks {
         List<List<Event.LogEntry>> byKey = TopicsAndOrder.keys(evidence.given()).stream()
                 .map(evidence.last(Event.LogSeen.class)::of)
                 .toList();
-        byKey.forEach(
-                entries -> requireCounting(entries, inLog(evidence, "each key's records count up in each partition")));
-        return byKey.stream().allMatch(entries -> entries.size() >= MIN_EVENTS);
+        byKey.forEach(entries ->
+                requireCounting(entries, failureShowingLog(evidence, "each key's records count up in each partition")));
+        return byKey.stream().allMatch(entries -> entries.size() >= MIN_RECORDS_PER_KEY);
     }
 
     /** The values must be 1 to n, and rise within each partition. */
@@ -128,35 +131,35 @@ final class OrderChecks {
         Set<String> moved = new TreeSet<>();
         int partitions = evidence.given().number("more");
         for (KeyRecords records : recordsByKey(evidence)) {
-            if (records.before().isEmpty() || records.after().size() < MIN_EVENTS) {
-                return inLog(
+            if (records.before().isEmpty() || records.after().size() < MIN_RECORDS_PER_KEY) {
+                return failureShowingLog(
                                 evidence,
                                 "{0} records or more with key {1} after partitions were added",
-                                MIN_EVENTS,
+                                MIN_RECORDS_PER_KEY,
                                 records.key())
                         .actual("{0} of them", records.after().size());
             }
-            int chosen = TopicsAndOrder.partition(records.key(), partitions);
-            int old = records.before().get(0).partition();
-            Failure failure = inLog(
+            int expectedPartition = TopicsAndOrder.partition(records.key(), partitions);
+            int oldPartition = records.before().get(0).partition();
+            Failure failure = failureShowingLog(
                     evidence,
                     "later records with key {0} are in partition {2}, which that key selects among {1} partitions",
                     records.key(),
                     partitions,
-                    chosen);
+                    expectedPartition);
             // One record in the new partition is enough, since a producer can get outdated metadata from a broker that
             // lags.
-            if (records.after().stream().noneMatch(entry -> entry.partition() == chosen)) {
+            if (records.after().stream().noneMatch(entry -> entry.partition() == expectedPartition)) {
                 return failure.actual(
                         "none of them is there: they were sent before partitions were added, or by a producer with old metadata");
             }
             for (Event.LogEntry entry : records.after()) {
-                if (entry.partition() != chosen && entry.partition() != old) {
+                if (entry.partition() != expectedPartition && entry.partition() != oldPartition) {
                     return failure.needsReset()
                             .actual("one is in partition {0}: was that chosen by hand?", entry.partition());
                 }
             }
-            if (old != chosen) {
+            if (oldPartition != expectedPartition) {
                 moved.add(records.key());
             }
         }
@@ -177,7 +180,7 @@ final class OrderChecks {
     static Verdict movedKeysLostOrder(Evidence evidence) {
         Event.LogSeen log = evidence.last(Event.LogSeen.class);
         Set<String> inOrder = TopicsAndOrder.keys(evidence.given()).stream()
-                .filter(key -> partitionsOf(log.of(key)) == 1)
+                .filter(key -> countPartitions(log.of(key)) == 1)
                 .collect(Collectors.toCollection(TreeSet::new));
         return TopicsAndOrder.STILL_IN_ORDER
                 .answer(evidence)

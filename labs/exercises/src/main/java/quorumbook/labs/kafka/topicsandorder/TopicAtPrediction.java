@@ -19,14 +19,14 @@ import quorumbook.labs.kit.Question;
 record TopicAtPrediction(Event.Predicted answer) {
     private static final Note<String> TOPIC_ID = Note.text("topic-id");
     private static final Note<Long> PARTITIONS = Note.number("partitions");
-    private static final Note<Long> END = Note.number("end-of-");
+    private static final Note<Long> END_OFFSET = Note.number("end-of-");
 
-    static Map<String, String> situation(Event.TopicSeen topic, Map<TopicPartition, Long> ends) {
-        Map<String, String> situation = new LinkedHashMap<>();
-        TOPIC_ID.put(situation, topic.id());
-        PARTITIONS.put(situation, (long) topic.partitions().size());
-        ends.forEach((partition, end) -> END.of(partition.partition()).put(situation, end));
-        return situation;
+    static Map<String, String> toStoredState(Event.TopicSeen topic, Map<TopicPartition, Long> ends) {
+        Map<String, String> state = new LinkedHashMap<>();
+        TOPIC_ID.put(state, topic.id());
+        PARTITIONS.put(state, (long) topic.partitions().size());
+        ends.forEach((partition, end) -> END_OFFSET.of(partition.partition()).put(state, end));
+        return state;
     }
 
     /**
@@ -48,15 +48,18 @@ record TopicAtPrediction(Event.Predicted answer) {
     }
 
     static Optional<TopicAtPrediction> beforeMorePartitions(Evidence evidence) {
-        return of(evidence, TopicsAndOrder.MOVING_KEYS, topicState -> topicState.hasFirstPartitions(evidence.given()));
+        return of(
+                evidence,
+                TopicsAndOrder.MOVING_KEYS,
+                topicState -> topicState.hasInitialPartitionCount(evidence.given()));
     }
 
-    boolean hasFirstPartitions(Given given) {
+    boolean hasInitialPartitionCount(Given given) {
         return partitions() == given.number("partitions");
     }
 
     boolean hasNoEvents() {
-        return IntStream.range(0, (int) partitions()).allMatch(partition -> end(partition) == 0);
+        return IntStream.range(0, (int) partitions()).allMatch(partition -> endOffset(partition) == 0);
     }
 
     /** The number of partitions, or 0 if the topic did not exist. */
@@ -69,11 +72,11 @@ record TopicAtPrediction(Event.Predicted answer) {
         return TOPIC_ID.in(answer).equals(Optional.of(topic.id()));
     }
 
-    boolean had(Event.TopicSeen topic, Event.LogEntry entry) {
-        return isOf(topic) && entry.offset() < end(entry.partition());
+    boolean alreadyContained(Event.TopicSeen topic, Event.LogEntry entry) {
+        return isOf(topic) && entry.offset() < endOffset(entry.partition());
     }
 
-    long end(int partition) {
-        return END.of(partition).in(answer).orElse(0L);
+    long endOffset(int partition) {
+        return END_OFFSET.of(partition).in(answer).orElse(0L);
     }
 }

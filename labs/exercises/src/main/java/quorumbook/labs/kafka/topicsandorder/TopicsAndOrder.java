@@ -34,7 +34,7 @@ public final class TopicsAndOrder extends Exercise {
     static final int REPLICAS = 3;
 
     /** The minimum number of records for each key. Fewer records would not demonstrate an order. */
-    static final int MIN_EVENTS = 3;
+    static final int MIN_RECORDS_PER_KEY = 3;
 
     private static final List<String> KEYS = List.of("ana", "ben", "cleo");
 
@@ -52,7 +52,10 @@ public final class TopicsAndOrder extends Exercise {
     static final Question<Map<String, Integer>> PARTITIONS_BEFORE = new Question<>(
             "partitions-before",
             "Which partition does each key choose?",
-            new AnswerType<>("KEY=PARTITION for each of the three keys", "$ana=0 $ben=0 $cleo=0", TopicsAndOrder::pairs)
+            new AnswerType<>(
+                            "KEY=PARTITION for each of the three keys",
+                            "$ana=0 $ben=0 $cleo=0",
+                            TopicsAndOrder::parseKeyPartitionPairs)
                     .matching("$ana=\\d{1,4}[ ,]+$ben=\\d{1,4}[ ,]+$cleo=\\d{1,4}"));
     static final Question<Set<String>> MOVING_KEYS = new Question<>(
             "moving-keys", "Which keys choose another partition once there are more of them?", SOME_KEYS);
@@ -114,14 +117,14 @@ public final class TopicsAndOrder extends Exercise {
                                 .collect(Collectors.toMap(
                                         key -> key,
                                         key -> partition(key, e.given().number("partitions")))))
-                .predictsFrom("moves-were-foretold", MOVING_KEYS, e -> keysThatMove(e.given(), true))
-                .predictsFrom("moved-keys-lost-their-order", STILL_IN_ORDER, e -> keysThatMove(e.given(), false)));
+                .predictsFrom("moves-were-foretold", MOVING_KEYS, e -> keysByMovement(e.given(), true))
+                .predictsFrom("moved-keys-lost-their-order", STILL_IN_ORDER, e -> keysByMovement(e.given(), false)));
     }
 
-    private static Set<String> keysThatMove(Given given, boolean move) {
+    private static Set<String> keysByMovement(Given given, boolean isMoving) {
         return keys(given).stream()
-                .filter(key ->
-                        move == (partition(key, given.number("partitions")) != partition(key, given.number("more"))))
+                .filter(key -> isMoving
+                        == (partition(key, given.number("partitions")) != partition(key, given.number("more"))))
                 .collect(Collectors.toSet());
     }
 
@@ -133,7 +136,7 @@ public final class TopicsAndOrder extends Exercise {
             KEYS.forEach(key -> draw.word(key, key + "-"));
             Given given = draw.soFar();
             int before = given.number("partitions");
-            long moving = keysThatMove(given, true).size();
+            long moving = keysByMovement(given, true).size();
             if (moving > 0
                     && moving < KEYS.size()
                     && keys(given).stream()
@@ -157,7 +160,7 @@ public final class TopicsAndOrder extends Exercise {
                 % partitions;
     }
 
-    private static Optional<Map<String, Integer>> pairs(Given given, String answer) {
+    private static Optional<Map<String, Integer>> parseKeyPartitionPairs(Given given, String answer) {
         Map<String, Integer> partitions = new LinkedHashMap<>();
         PAIR.matcher(String.join(" ", AnswerType.words(answer)))
                 .results()
@@ -169,23 +172,24 @@ public final class TopicsAndOrder extends Exercise {
     public Map<String, String> situation(Bench bench, String question) throws ExecutionException, InterruptedException {
         Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
         if (question.equals(MOVING_KEYS.id())) {
-            awaitEvents(bench, topic, partition -> 0);
+            awaitRecords(bench, topic, partition -> 0);
         }
-        return TopicAtPrediction.situation(topic, TopicProbe.ends(bench.admin(), topic));
+        return TopicAtPrediction.toStoredState(topic, TopicProbe.ends(bench.admin(), topic));
     }
 
     private static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException {
         Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
-        Optional<TopicAtPrediction> moment = TopicAtPrediction.beforeMorePartitions(Evidence.of(bench.history()))
+        Optional<TopicAtPrediction> topicAtPrediction = TopicAtPrediction.beforeMorePartitions(
+                        Evidence.of(bench.history()))
                 .filter(each -> each.isOf(topic));
-        if (moment.isPresent()) {
-            awaitEvents(bench, topic, moment.get()::end);
+        if (topicAtPrediction.isPresent()) {
+            awaitRecords(bench, topic, topicAtPrediction.get()::endOffset);
         }
         return List.of(topic, log(bench, topic));
     }
 
     /** Waits until each key has enough records. Only a learner who has sent too few records waits for the whole timeout. */
-    private static void awaitEvents(Bench bench, Event.TopicSeen topic, IntToLongFunction before)
+    private static void awaitRecords(Bench bench, Event.TopicSeen topic, IntToLongFunction before)
             throws InterruptedException {
         List<String> keys = keys(bench.given());
         Eventually.holds(
@@ -205,7 +209,7 @@ public final class TopicsAndOrder extends Exercise {
             int number = end.getKey().partition();
             return end.getValue()
                     >= before.applyAsLong(number)
-                            + MIN_EVENTS
+                            + MIN_RECORDS_PER_KEY
                                     * keys.stream()
                                             .filter(key -> partition(key, ends.size()) == number)
                                             .count();
@@ -216,12 +220,12 @@ public final class TopicsAndOrder extends Exercise {
         int partitions = topic.partitions().size();
         return partitions == 0
                 || keys.stream().allMatch(key -> {
-                    int chosen = partition(key, partitions);
+                    int expectedPartition = partition(key, partitions);
                     return log.of(key).stream()
-                                    .filter(entry ->
-                                            entry.partition() == chosen && entry.offset() >= before.applyAsLong(chosen))
+                                    .filter(entry -> entry.partition() == expectedPartition
+                                            && entry.offset() >= before.applyAsLong(expectedPartition))
                                     .count()
-                            >= MIN_EVENTS;
+                            >= MIN_RECORDS_PER_KEY;
                 });
     }
 
@@ -243,19 +247,22 @@ public final class TopicsAndOrder extends Exercise {
     public boolean isInTime(History history, Event.Predicted answer) {
         TopicAtPrediction topicState = new TopicAtPrediction(answer);
         if (answer.question().equals(MOVING_KEYS.id())) {
-            return topicState.hasFirstPartitions(history.given());
+            return topicState.hasInitialPartitionCount(history.given());
         }
         return !answer.question().equals(PARTITIONS_BEFORE.id()) || topicState.hasNoEvents();
     }
 
     @Override
     public List<Check> checks() {
-        String shape = "topic-has-its-shape";
-        String keyed = "every-event-has-a-key";
-        String added = "partitions-were-added-later";
-        String moves = "moves-were-foretold";
+        String shapeCheckId = "topic-has-its-shape";
+        String keysCheckId = "every-event-has-a-key";
+        String addedPartitionsCheckId = "partitions-were-added-later";
+        String movingKeysCheckId = "moves-were-foretold";
         return List.of(
-                check(shape, "the topic has all its partitions, three replicas each", TopicChecks::shape)
+                check(
+                                shapeCheckId,
+                                "the topic has all its partitions, three replicas each",
+                                TopicChecks::judgePartitionAndReplicaCounts)
                         .onFailure("The topic has the wrong number of partitions or replicas.")
                         .onFailure("there is no topic of that name", "The topic does not exist.")
                         .onFailure("partition {0} of {1} has {2}", "The topic's replication factor is {2}.")
@@ -263,7 +270,7 @@ public final class TopicsAndOrder extends Exercise {
                                 TopicChecks.NOT_ADDED_YET,
                                 "Partitions have not been added yet. Add them after you have answered moving-keys.")
                         .onFailure("the topic has {0}", "The topic's number of partitions is {0}."),
-                check(keyed, "every record has a key, and each key has records", TopicChecks::everyEventHasAKey)
+                check(keysCheckId, "every record has a key, and each key has records", TopicChecks::everyEventHasAKey)
                         .onFailure("Some records have no key.")
                         .onFailure("none with {0}", "Some of the keys have no records."),
                 check(
@@ -274,13 +281,13 @@ public final class TopicsAndOrder extends Exercise {
                         .onFailure(
                                 "your answer is locked in before the first record with key {0}",
                                 "You answered after the records had been written.")
-                        .after(keyed),
+                        .after(keysCheckId),
                 check(
-                                added,
+                                addedPartitionsCheckId,
                                 "partitions were added to the topic after it had records",
                                 TopicChecks::partitionsWereAdded)
                         .onFailure("Partitions were not added at the step that the task describes.")
-                        .after(shape),
+                        .after(shapeCheckId),
                 check(
                                 "events-count-up",
                                 "each key's records count up within each partition",
@@ -291,11 +298,14 @@ public final class TopicsAndOrder extends Exercise {
                                 "they are in {0} partitions: was one chosen by hand?",
                                 "The records of one key are in several partitions.")
                         .onFailure("in partition {0}, {1} comes after {2}", "The values of a key are out of order.")
-                        .after(added),
-                check(moves, "you predicted which keys choose another partition", OrderChecks::movesWerePredicted)
+                        .after(addedPartitionsCheckId),
+                check(
+                                movingKeysCheckId,
+                                "you predicted which keys choose another partition",
+                                OrderChecks::movesWerePredicted)
                         .onFailure("A later record is not in the partition that its key now selects.")
                         .onFailure("{0} of them", "Too few records were written after you added partitions.")
-                        .after(added),
+                        .after(addedPartitionsCheckId),
                 check(
                         "order-is-per-partition",
                         "you know where Kafka guarantees order",
@@ -304,6 +314,6 @@ public final class TopicsAndOrder extends Exercise {
                                 "moved-keys-lost-their-order",
                                 "you know whose records are still in order",
                                 OrderChecks::movedKeysLostOrder)
-                        .after(moves));
+                        .after(movingKeysCheckId));
     }
 }
