@@ -45,7 +45,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
     private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(4);
 
     /** The time that a program gets to notice an error and to act on it. */
-    private static final Duration REACTION = Duration.ofSeconds(2);
+    private static final Duration REACTION_TIME = Duration.ofSeconds(2);
 
     /** Twice the five seconds that the lesson allows for a commit. */
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
@@ -57,10 +57,10 @@ final class ConvertScenarios implements KafkaFaults.Service {
     private final String input;
     private final String output;
     private final WorkerGroup group;
-    private final Worker first;
+    private final Worker firstInstance;
     private final Call convert;
     private final List<String> values = new ArrayList<>();
-    private volatile boolean interrupted;
+    private volatile boolean isKilledOrPaused;
 
     ConvertScenarios(Case run, String name) throws Exception {
         this.run = run;
@@ -68,13 +68,13 @@ final class ConvertScenarios implements KafkaFaults.Service {
         this.output = Topics.fresh(
                 run, name + "-out", PARTITIONS, Map.of("max.message.bytes", Integer.toString(MAX_BATCH_BYTES)));
         this.group = new WorkerGroup(run, input).excusingOffByOneAfter(Transactions.CONVERTED);
-        this.first = group.member("instance " + name);
+        this.firstInstance = group.member("instance " + name);
         this.convert = Call.of("convert", input, output, group.id(), input + "-instance");
     }
 
     ConvertScenarios start() throws Exception {
         append();
-        first.start(convert);
+        firstInstance.start(convert);
         return awaitCommitted();
     }
 
@@ -91,7 +91,8 @@ final class ConvertScenarios implements KafkaFaults.Service {
                     append(1, List.of("sale" + values.size()));
                     return Eventually.holds(
                             RECORD_INTERVAL,
-                            () -> first.end().isPresent() || !before.equals(group.committed(input, PARTITIONS)));
+                            () -> firstInstance.end().isPresent()
+                                    || !before.equals(group.committed(input, PARTITIONS)));
                 },
                 committed -> committed,
                 "it commits within five seconds, also while records keep arriving",
@@ -120,10 +121,10 @@ final class ConvertScenarios implements KafkaFaults.Service {
         byte[] large = new byte[2 * MAX_BATCH_BYTES];
         run.random().nextBytes(large);
         append(1, List.of("sale0", HexFormat.of().formatHex(large)));
-        first.start(convert);
+        firstInstance.start(convert);
         run.await(
                 Worker.CALL_TIMEOUT,
-                () -> run.requests(first).stream()
+                () -> run.requests(firstInstance).stream()
                         .anyMatch(request -> request.operation().equals("produce")),
                 sent -> sent,
                 "convert tries to write the result",
@@ -133,7 +134,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
         awaitRetries();
         // A program that has given up on the large record may commit past it only with its next transaction.
         run.step("more records arrive", this::append);
-        run.bench().patience().quiet(REACTION, this::hasEndedOrMovedOn);
+        run.bench().patience().quiet(REACTION_TIME, this::hasEndedOrSkippedRecord);
         long committed = group.committed(input, PARTITIONS).get(0);
         run.expect(
                 committed <= 1,
@@ -148,8 +149,8 @@ final class ConvertScenarios implements KafkaFaults.Service {
                         "max.message.bytes",
                         1_000_000));
         // The program may have thrown, or may be in a long back-off, so a replacement processes the remaining records.
-        Eventually.holds(Worker.REACTION_TIMEOUT, this::hasEndedOrMovedOn);
-        run.step("the instance is killed", () -> group.crash(first, member -> true));
+        Eventually.holds(Worker.REACTION_TIMEOUT, this::hasEndedOrSkippedRecord);
+        run.step("the instance is killed", () -> group.crash(firstInstance, member -> true));
         return replace();
     }
 
@@ -157,86 +158,91 @@ final class ConvertScenarios implements KafkaFaults.Service {
     private void awaitRetries() throws Exception {
         boolean retries = true;
         while (retries) {
-            long before = countOfFirst(ABORT);
-            run.bench().patience().quiet(LONGEST_BACKOFF, () -> countOfFirst(ABORT) > before || hasEndedOrMovedOn());
-            long attempts = countOfFirst(ABORT);
+            long before = successfulRequestsOfFirst(ABORT);
+            run.bench()
+                    .patience()
+                    .quiet(
+                            LONGEST_BACKOFF,
+                            () -> successfulRequestsOfFirst(ABORT) > before || hasEndedOrSkippedRecord());
+            long attempts = successfulRequestsOfFirst(ABORT);
             retries = attempts > before && attempts < REFUSED_ATTEMPTS;
         }
     }
 
     /** Whether the instance has ended, or has committed past the input of the refused result. */
-    private boolean hasEndedOrMovedOn() throws Exception {
-        return Eventually.holds(PROBE_INTERVAL, () -> first.end().isPresent())
+    private boolean hasEndedOrSkippedRecord() throws Exception {
+        return Eventually.holds(PROBE_INTERVAL, () -> firstInstance.end().isPresent())
                 || group.committed(input, PARTITIONS).get(0) > 1;
     }
 
     ConvertScenarios crashAnywhere() throws Exception {
         Trial.Action crash = () -> {
-            interrupted = true;
-            group.crash(first, member -> true);
+            isKilledOrPaused = true;
+            group.crash(firstInstance, member -> true);
         };
         run.disturb(
-                first,
+                firstInstance,
                 Disturbance.change("the instance is killed before its next request arrives", crash)
                         .beforeRequest()
-                        .where(request -> !interrupted),
+                        .where(request -> !isKilledOrPaused),
                 Disturbance.change("the instance is killed before it gets this reply", crash)
-                        .where(request -> !interrupted));
+                        .where(request -> !isKilledOrPaused));
         start().convertMore();
         run.stopDisturbing();
-        return interrupted ? replace() : this;
+        return isKilledOrPaused ? replace() : this;
     }
 
     /** Simulates a pause by delaying all of the worker's traffic, because a worker in a shared JVM cannot be paused. */
     ConvertScenarios pauseAnywhere() throws Exception {
-        Fault pause = new Fault.ClientsDelayed(first.link(NodeId.kafka(1)), Duration.ofHours(1));
+        Fault pause = new Fault.ClientsDelayed(firstInstance.link(NodeId.kafka(1)), Duration.ofHours(1));
         run.disturb(
-                first,
+                firstInstance,
                 Disturbance.change("the instance is paused before its next request", () -> {
-                            interrupted = true;
+                            isKilledOrPaused = true;
                             pause.inflict(run.cluster());
-                            group.evict(first, member -> true);
+                            group.evict(firstInstance, member -> true);
                         })
                         .beforeRequest()
                         .on(RequestKind.PRODUCE, RequestKind.TRANSACTION_OFFSET_COMMIT, RequestKind.END_TRANSACTION));
         start();
         run.stopDisturbing();
-        if (!interrupted) {
+        if (!isKilledOrPaused) {
             return this;
         }
         replace();
         List<String> replacement = group.memberIds();
-        long commits = countOfFirst(COMMIT);
+        long commits = successfulRequestsOfFirst(COMMIT);
         run.step("the paused instance continues", () -> pause.heal(run.cluster()));
         expectZombieEnds(commits);
-        group.crash(first, member -> !replacement.contains(member.id()));
+        group.crash(firstInstance, member -> !replacement.contains(member.id()));
         return convertMore();
     }
 
     private void expectZombieEnds(long commitsBefore) throws Exception {
-        if (first.awaitEnd(run.bench().patience(), REACTION).isEmpty()) {
+        if (firstInstance.awaitEnd(run.bench().patience(), REACTION_TIME).isEmpty()) {
             // A program may notice only at its next transaction that it is fenced.
             run.step("more records arrive", this::append);
         }
         String expected = "the old instance returns or throws";
         run.await(
                 Worker.CALL_TIMEOUT,
-                () -> first.end().isPresent() || countOfFirst(COMMIT) > commitsBefore,
+                () -> firstInstance.end().isPresent() || successfulRequestsOfFirst(COMMIT) > commitsBefore,
                 over -> over,
                 expected,
                 "it is still running");
-        run.expect(countOfFirst(COMMIT) == commitsBefore, expected, "it has committed another transaction");
+        run.expect(
+                successfulRequestsOfFirst(COMMIT) == commitsBefore, expected, "it has committed another transaction");
     }
 
-    private long countOfFirst(String operation) {
-        return run.requests(first).stream()
+    private long successfulRequestsOfFirst(String operation) {
+        return run.requests(firstInstance).stream()
                 .filter(request -> request.ok() && request.operation().equals(operation))
                 .count();
     }
 
     /** When the new records are committed, the replacement has already repeated every record that it is going to repeat. */
     private ConvertScenarios replace() throws Exception {
-        interrupted = false;
+        isKilledOrPaused = false;
         append();
         run.step(
                 "its replacement starts; the committed offsets are {0}",
@@ -267,7 +273,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
         run.expect(repeated.size() <= excused, "each result appears once", "these appear twice: {0}", repeated);
         if (!results.containsAll(expected)) {
             run.await(
-                    REACTION,
+                    REACTION_TIME,
                     () -> without(expected, results()),
                     List::isEmpty,
                     "each result appears once",
@@ -299,7 +305,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
 
     @Override
     public Worker first() {
-        return first;
+        return firstInstance;
     }
 
     @Override
@@ -335,7 +341,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
     }
 
     private ConvertScenarios awaitCommitted() throws Exception {
-        return awaitCommitted(() -> interrupted);
+        return awaitCommitted(() -> isKilledOrPaused);
     }
 
     private ConvertScenarios awaitCommitted(BooleanSupplier excused) throws Exception {
