@@ -37,32 +37,33 @@ final class OfflineTopics {
 
     // kafka2 precedes kafka3 in the replica list and has fewer records, so electing it shows that the controller does
     // not compare logs.
-    static final int ON_KAFKA2 = 4;
-    private static final int ON_KAFKA3 = 8;
+    static final int RECORDS_ON_KAFKA2 = 4;
+    private static final int RECORDS_ON_KAFKA3 = 8;
 
     private final Bench bench;
     private final PartitionProbe clicks;
-    private final List<PartitionProbe> both;
+    private final List<PartitionProbe> bothPartitions;
 
     OfflineTopics(Bench bench) {
         this.bench = bench;
         this.clicks = new PartitionProbe(bench, bench.given().value("clicks"));
-        this.both = List.of(clicks, new PartitionProbe(bench, bench.given().value("payments")));
+        this.bothPartitions =
+                List.of(clicks, new PartitionProbe(bench, bench.given().value("payments")));
     }
 
     void setUp() throws Exception {
-        for (PartitionProbe partition : both) {
+        for (PartitionProbe partition : bothPartitions) {
             Replication.createTopic(bench, partition.topic(), BROKERS, 1);
         }
         try (KafkaSender producer = Replication.producer(bench, LEADER, "all")) {
-            write(producer, 0, ON_KAFKA2);
+            write(producer, 0, RECORDS_ON_KAFKA2);
             Faults.during(new Fault.Pause(NodeId.kafka(2)), bench.cluster(), bench.journal(), () -> {
-                write(producer, ON_KAFKA2, ON_KAFKA3);
+                write(producer, RECORDS_ON_KAFKA2, RECORDS_ON_KAFKA3);
                 return Faults.during(new Fault.Pause(NodeId.kafka(3)), bench.cluster(), bench.journal(), () -> {
-                    write(producer, ON_KAFKA3, ACKNOWLEDGED);
+                    write(producer, RECORDS_ON_KAFKA3, ACKNOWLEDGED);
                     // Record the logs before the kill, because the live page and the timeline draw a dead broker's log
                     // as it was last observed.
-                    for (PartitionProbe partition : both) {
+                    for (PartitionProbe partition : bothPartitions) {
                         bench.note(partition.awaitLogEnd(ACKNOWLEDGED));
                     }
                     Replication.inflict(bench, new Fault.Crash(LEADER));
@@ -70,8 +71,9 @@ final class OfflineTopics {
                 });
             });
         }
-        for (PartitionProbe partition : both) {
-            bench.note(partition.await("go offline", seen -> seen.leader().isEmpty()));
+        for (PartitionProbe partition : bothPartitions) {
+            bench.note(
+                    partition.await("go offline", observed -> observed.leader().isEmpty()));
         }
         if (!Eventually.holds(Duration.ofSeconds(30), this::areRunningBrokersElectable)) {
             throw new Trouble("kafka2 and kafka3 did not return to the cluster within 30 s.");
@@ -82,7 +84,7 @@ final class OfflineTopics {
 
     /** Waits for the ISR to shrink before it writes: a follower that was just paused still has a fetch open, and would get the records. */
     private void write(KafkaSender producer, int from, int to) throws InterruptedException {
-        for (PartitionProbe partition : both) {
+        for (PartitionProbe partition : bothPartitions) {
             partition.awaitLogEnd(from);
             Replication.write(producer, partition.topic(), to - from);
         }
@@ -100,15 +102,18 @@ final class OfflineTopics {
 
     /** Whether the clicks topic still has its leader epoch from the setup. Every election raises it, even if the winner has died since. */
     boolean isBeforeElection() throws InterruptedException {
-        return clicks.current().map(seen -> (long) seen.leaderEpoch()).equals(OFFLINE_EPOCH.in(bench.history()));
+        return clicks.current()
+                .map(observed -> (long) observed.leaderEpoch())
+                .equals(OFFLINE_EPOCH.in(bench.history()));
     }
 
     /** While kafka1 is down, a topic without a leader also counts as settled, because it cannot change by itself. */
     boolean isAtRest() throws IOException, ExecutionException, InterruptedException {
-        boolean waiting = bench.cluster().condition(LEADER) != Condition.RUNNING;
-        for (PartitionProbe partition : both) {
+        boolean isOldLeaderDown = bench.cluster().condition(LEADER) != Condition.RUNNING;
+        for (PartitionProbe partition : bothPartitions) {
             if (!partition.isSettled()
-                    && !(waiting && partition.current().orElseThrow().leader().isEmpty())) {
+                    && !(isOldLeaderDown
+                            && partition.current().orElseThrow().leader().isEmpty())) {
                 return false;
             }
         }
@@ -117,28 +122,28 @@ final class OfflineTopics {
 
     List<Event> inspect() throws ExecutionException, InterruptedException {
         List<String> down = Replication.nodesDown(bench);
-        List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
-        List<String> enabled = new ArrayList<>();
+        List<Event> observed = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
+        List<String> uncleanEnabledFor = new ArrayList<>();
         MetadataLog.isKnownToAll(bench.admin(), Duration.ofSeconds(2));
-        for (PartitionProbe partition : both) {
+        for (PartitionProbe partition : bothPartitions) {
             Optional<Event.PartitionSeen> found = partition.current();
             if (found.isEmpty()) {
-                seen.add(new Event.LogSeen(bench.clock().instant(), partition.topic(), List.of()));
+                observed.add(new Event.LogSeen(bench.clock().instant(), partition.topic(), List.of()));
                 continue;
             }
             if (down.isEmpty()) {
-                seen.add(partition.awaitFullyReplicated());
-                seen.add(TopicProbe.log(bench, partition.topic()));
+                observed.add(partition.awaitFullyReplicated());
+                observed.add(TopicProbe.log(bench, partition.topic()));
             }
             if (isUncleanEnabled(new ConfigResource(ConfigResource.Type.TOPIC, partition.topic()))) {
-                enabled.add(partition.topic());
+                uncleanEnabledFor.add(partition.topic());
             }
         }
         if (isUncleanEnabled(new ConfigResource(ConfigResource.Type.BROKER, ""))) {
-            enabled.add("the cluster-wide default");
+            uncleanEnabledFor.add("the cluster-wide default");
         }
-        seen.add(UNCLEAN_ENABLED.event(bench.clock().instant(), enabled));
-        return seen;
+        observed.add(UNCLEAN_ENABLED.event(bench.clock().instant(), uncleanEnabledFor));
+        return observed;
     }
 
     private boolean isUncleanEnabled(ConfigResource resource) throws ExecutionException, InterruptedException {

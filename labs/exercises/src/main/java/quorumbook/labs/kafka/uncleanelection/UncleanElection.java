@@ -67,7 +67,7 @@ public final class UncleanElection extends Exercise {
                 .lastStep(LastStep::startBrokers)
                 .onlyWith("payments-lost-nothing", "clicks-did-not-wait")
                 .onlyWith("unclean-election-is-off", "clicks-did-not-wait")
-                .predicts("loss-was-predicted", LOST, (long) ACKNOWLEDGED - OfflineTopics.ON_KAFKA2)
+                .predicts("loss-was-predicted", LOST, (long) ACKNOWLEDGED - OfflineTopics.RECORDS_ON_KAFKA2)
                 .predicts("loss-was-predicted", RESTORED, false));
     }
 
@@ -97,24 +97,33 @@ public final class UncleanElection extends Exercise {
 
     @Override
     public List<Check> checks() {
-        String done = "recovery-is-complete";
-        String clicks = "clicks-did-not-wait";
+        String recoveryCheckId = "recovery-is-complete";
+        String clicksCheckId = "clicks-did-not-wait";
         return List.of(
-                check(done, "you finished the steps, and all brokers run", UncleanElection::complete)
+                check(
+                                recoveryCheckId,
+                                "you finished the steps, and all brokers run",
+                                UncleanElection::judgeRecoveryComplete)
                         .onFailure("Not all brokers are running yet. Start kafka1 after the election."),
-                check(clicks, "the clicks topic got a leader without kafka1", UncleanElection::clicks)
+                check(clicksCheckId, "the clicks topic got a leader without kafka1", UncleanElection::judgeClicksTopic)
                         .onFailure("The clicks topic got no leader while kafka1 was down.")
-                        .after(done),
-                check("payments-lost-nothing", "the payments topic has all its records", UncleanElection::payments)
+                        .after(recoveryCheckId),
+                check(
+                                "payments-lost-nothing",
+                                "the payments topic has all its records",
+                                UncleanElection::judgePaymentsTopic)
                         .onFailure("The payments topic has lost records.")
-                        .after(done),
-                check("loss-was-predicted", "you predicted what the election loses", UncleanElection::predictions)
-                        .after(clicks),
-                safety("unclean-election-is-off", "automatic unclean election is off", UncleanElection::off)
+                        .after(recoveryCheckId),
+                check("loss-was-predicted", "you predicted what the election loses", UncleanElection::judgePredictions)
+                        .after(clicksCheckId),
+                safety(
+                                "unclean-election-is-off",
+                                "automatic unclean election is off",
+                                UncleanElection::judgeUncleanElectionOff)
                         .onFailure("Automatic unclean election is still on."));
     }
 
-    private static Verdict complete(Evidence evidence) {
+    private static Verdict judgeRecoveryComplete(Evidence evidence) {
         List<String> down = evidence.get(OfflineTopics.DOWN);
         return down.isEmpty()
                 ? pass("all brokers run")
@@ -130,7 +139,7 @@ public final class UncleanElection extends Exercise {
                 - offsets.stream().mapToLong(offset -> offset + 1).max().orElse(0);
     }
 
-    private static Verdict clicks(Evidence evidence) {
+    private static Verdict judgeClicksTopic(Evidence evidence) {
         long lost = lostClicks(evidence);
         Failure failure = evidence.expected(
                 "kafka2 or kafka3 becomes the leader of {0} while kafka1 is down", evidence.given("clicks"));
@@ -142,18 +151,18 @@ public final class UncleanElection extends Exercise {
                 : pass("a replica that was not in sync took over");
     }
 
-    private static Verdict payments(Evidence evidence) {
+    private static Verdict judgePaymentsTopic(Evidence evidence) {
         String topic = evidence.given("payments");
-        int kept = Replication.survivingOffsets(evidence, topic).size();
-        return kept == ACKNOWLEDGED
-                ? pass("all {0} records are there", kept)
+        int survivingRecords = Replication.survivingOffsets(evidence, topic).size();
+        return survivingRecords == ACKNOWLEDGED
+                ? pass("all {0} records are there", survivingRecords)
                 : evidence.expected("{0} waits for kafka1, and keeps its {1} records", topic, ACKNOWLEDGED)
                         .at(Event.LogSeen.class)
                         .needsReset()
-                        .actual("only {0} of them are left", kept);
+                        .actual("only {0} of them are left", survivingRecords);
     }
 
-    private static Verdict predictions(Evidence evidence) {
+    private static Verdict judgePredictions(Evidence evidence) {
         Deadline deadline = new Deadline(
                 "the election",
                 answer -> require(BEFORE_ELECTION.in(answer), "the lab has not recorded when you answered"));
@@ -170,7 +179,7 @@ public final class UncleanElection extends Exercise {
                         .compare(false, "they are still missing: kafka1 truncated its log to match the new leader's"));
     }
 
-    private static Verdict off(Evidence evidence) {
+    private static Verdict judgeUncleanElectionOff(Evidence evidence) {
         List<String> enabled = evidence.get(OfflineTopics.UNCLEAN_ENABLED);
         return enabled.isEmpty()
                 ? pass("unclean.leader.election.enable is false")
