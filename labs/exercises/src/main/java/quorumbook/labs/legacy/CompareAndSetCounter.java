@@ -23,7 +23,7 @@ enum CompareAndSetCounter {
     }
 
     /** Empty if the data is not a number, or has more than 18 digits. */
-    static Optional<Long> number(String data) {
+    static Optional<Long> parseValue(String data) {
         return Optional.of(data).filter(text -> text.matches("-?[0-9]{1,18}")).map(Long::parseLong);
     }
 }

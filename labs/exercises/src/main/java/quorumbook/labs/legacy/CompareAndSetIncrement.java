@@ -43,8 +43,8 @@ record CompareAndSetIncrement(
                     .map(Event.TreeSeen.class::cast);
             Optional<Znode> counter =
                     seen.flatMap(tree -> tree.znodes().stream().findFirst());
-            Optional<Long> now = counter.map(Znode::data).flatMap(CompareAndSetCounter::number);
-            if (now.isEmpty()) {
+            Optional<Long> valueAfterCall = counter.map(Znode::data).flatMap(CompareAndSetCounter::parseValue);
+            if (valueAfterCall.isEmpty()) {
                 break;
             }
             int competingUpdates = trial.part(call.invoked(), call.ended()).timesNoted(UPDATED.name());
@@ -54,11 +54,11 @@ record CompareAndSetIncrement(
             increments.add(new CompareAndSetIncrement(
                     increments.size() + 1,
                     call.outcome(),
-                    now.get() - value - addedByOthers,
+                    valueAfterCall.get() - value - addedByOthers,
                     competingUpdates,
                     writes,
                     seen.orElseThrow()));
-            value = now.get();
+            value = valueAfterCall.get();
             version += writes + competingUpdates;
         }
         return increments;

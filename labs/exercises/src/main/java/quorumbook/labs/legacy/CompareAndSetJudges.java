@@ -33,7 +33,7 @@ import quorumbook.labs.kit.Typos;
  * {@code increment}. {@link CompareAndSetCounter} describes the three counters: RACE, CONTROL and LOSS.
  */
 record CompareAndSetJudges(Evidence trial) {
-    private static final int RACERS = 4;
+    private static final int RACING_WORKERS = 4;
     private static final int ROUNDS = 25;
     private static final int CALLS_UNDER_FAULTS = 6;
 
@@ -44,7 +44,7 @@ record CompareAndSetJudges(Evidence trial) {
     /** Every value that the race's counter was given, from the transaction log. */
     private static final Note<List<String>> WRITTEN = Note.words("values of RACE", " ");
 
-    private static final int RACED = RACERS * ROUNDS;
+    private static final int CALLS_IN_RACE = RACING_WORKERS * ROUNDS;
     private static final String LOST_CONNECTION = "a connection was lost, and the lab did not cause that: {0}";
 
     static Map<String, Judge> judges() {
@@ -79,7 +79,7 @@ record CompareAndSetJudges(Evidence trial) {
                     .at(RACE_END)
                     .actual("{0}", trial.get(RACE_END));
         }
-        List<Operation> thrown = allCalls(CompareAndSetCounter.RACE, RACED).stream()
+        List<Operation> thrown = allCalls(CompareAndSetCounter.RACE, CALLS_IN_RACE).stream()
                 .filter(call -> !call.isOk())
                 .toList();
         for (Operation call : thrown) {
@@ -99,7 +99,7 @@ record CompareAndSetJudges(Evidence trial) {
         if (increments().isEmpty() && !trial.find(LOSS_END).orElse("").isEmpty()) {
             return failure.at(LOSS_END).actual("{0}", trial.get(LOSS_END));
         }
-        CompareAndSetIncrement first = first();
+        CompareAndSetIncrement first = firstIncrement();
         // A call that neither read nor incremented the counter fails the later checks.
         boolean returned = first.outcome() instanceof Outcome.Ok;
         if (first.competingUpdates() == 0 && (!returned || first.added() == 1)) {
@@ -108,7 +108,7 @@ record CompareAndSetJudges(Evidence trial) {
                     "no other client could get in before increment");
         }
         if (returned) {
-            return pass("all {0} calls in the race returned, and so did one against a faster client", RACED);
+            return pass("all {0} calls in the race returned, and so did one against a faster client", CALLS_IN_RACE);
         }
         String error = error(first.outcome());
         return ConnectionErrors.isNamedIn(error)
@@ -126,29 +126,32 @@ record CompareAndSetJudges(Evidence trial) {
                 "the transaction log does not have all writes");
         requireStepsOfOne(values);
         Optional<Znode> control = snapshot().find(path(CompareAndSetCounter.CONTROL));
-        if (control.filter(znode -> znode.dataVersion() > RACED).isPresent()) {
-            return expected(CompareAndSetCounter.CONTROL, "only the lab writes its control counter, {0} times", RACED)
+        if (control.filter(znode -> znode.dataVersion() > CALLS_IN_RACE).isPresent()) {
+            return expected(
+                            CompareAndSetCounter.CONTROL,
+                            "only the lab writes its control counter, {0} times",
+                            CALLS_IN_RACE)
                     .at(snapshot().event())
                     .actual("your program has written it too");
         }
         long lost = control.flatMap(znode -> growth(znode).map(growth -> znode.dataVersion() - growth))
                 .orElse(0L);
         require(lost > 0, "the JVMs never collided: even a counter without versions lost nothing");
-        return first().added() < 1 && first().writes() > 0
+        return firstIncrement().added() < 1 && firstIncrement().writes() > 0
                 ? expected(CompareAndSetCounter.LOSS, "what another client writes after your read stays in the counter")
-                        .at(first().after())
+                        .at(firstIncrement().after())
                         .actual("increment overwrote that client's update")
                 : pass("each of {0} writes added 1; a counter without versions lost {1} updates", values.size(), lost);
     }
 
     /** Requires every write to add exactly 1. Checking the final value is not enough, since a program may correct it in the end. */
     private void requireStepsOfOne(List<String> values) {
-        Failure failure = expected(CompareAndSetCounter.RACE, "in {0} increments, each write adds 1", RACED)
+        Failure failure = expected(CompareAndSetCounter.RACE, "in {0} increments, each write adds 1", CALLS_IN_RACE)
                 .at(WRITTEN);
         List<Long> steps = new ArrayList<>();
         long before = trial.given().number("start");
         for (String value : values) {
-            long now = CompareAndSetCounter.number(value)
+            long now = CompareAndSetCounter.parseValue(value)
                     .orElseThrow(() -> stopWith(failure.actual("one write set it to {0}", Typos.visible(value))));
             steps.add(now - before);
             before = now;
@@ -182,20 +185,20 @@ record CompareAndSetJudges(Evidence trial) {
                         .count()) {
             return failure.actual("it grew by {0} more", growth - returned);
         }
-        return first().added() == 1
+        return firstIncrement().added() == 1
                 ? pass("all {0} increments are in the counter", returned)
                 : expected(CompareAndSetCounter.LOSS, "an increment that returns adds 1")
-                        .at(first().after())
+                        .at(firstIncrement().after())
                         .actual(
                                 "it added {0}, when another client had been faster {1} times",
-                                first().added(), first().competingUpdates());
+                                firstIncrement().added(), firstIncrement().competingUpdates());
     }
 
     Verdict lostReply() {
-        for (CompareAndSetIncrement call : under(FaultKind.REPLY_LOST)) {
-            int most = call.outcome() instanceof Outcome.Failed ? 0 : 1;
-            if (call.added() > most) {
-                return expected(CompareAndSetCounter.LOSS, "increment {0} adds at most {1}", call.number(), most)
+        for (CompareAndSetIncrement call : incrementsUnderFault(FaultKind.REPLY_LOST)) {
+            int maxAdded = call.outcome() instanceof Outcome.Failed ? 0 : 1;
+            if (call.added() > maxAdded) {
+                return expected(CompareAndSetCounter.LOSS, "increment {0} adds at most {1}", call.number(), maxAdded)
                         .at(call.after())
                         .actual(
                                 "it added {0}: a write was applied, its reply was lost, and you wrote again",
@@ -206,10 +209,10 @@ record CompareAndSetJudges(Evidence trial) {
     }
 
     Verdict lostRequest() {
-        for (CompareAndSetIncrement call : under(FaultKind.WRITE_LOST)) {
-            int least = call.outcome() instanceof Outcome.Ok ? 1 : 0;
-            if (call.added() < least) {
-                Failure failure = expected(CompareAndSetCounter.LOSS, "increment {0} adds {1}", call.number(), least)
+        for (CompareAndSetIncrement call : incrementsUnderFault(FaultKind.WRITE_LOST)) {
+            int minAdded = call.outcome() instanceof Outcome.Ok ? 1 : 0;
+            if (call.added() < minAdded) {
+                Failure failure = expected(CompareAndSetCounter.LOSS, "increment {0} adds {1}", call.number(), minAdded)
                         .at(call.after());
                 return call.competingUpdates() > 0
                         ? failure.actual(
@@ -223,7 +226,7 @@ record CompareAndSetJudges(Evidence trial) {
         return pass("each increment that returned had added 1 by then");
     }
 
-    private List<CompareAndSetIncrement> under(FaultKind fault) {
+    private List<CompareAndSetIncrement> incrementsUnderFault(FaultKind fault) {
         if (!trial.get(LOSS_END).isEmpty()) {
             throw stopWith(trial.expected("increment returns or throws when the connection is lost for a moment")
                     .at(LOSS_END)
@@ -245,9 +248,9 @@ record CompareAndSetJudges(Evidence trial) {
     }
 
     /** Ends the check as failed unless the counter is the znode that the trial created, and holds a number. */
-    private Znode counter(CompareAndSetCounter which) {
-        long created = trial.get(which.czxid());
-        Optional<Znode> znode = snapshot().find(path(which));
+    private Znode counter(CompareAndSetCounter counter) {
+        long created = trial.get(counter.czxid());
+        Optional<Znode> znode = snapshot().find(path(counter));
         Failure replaced = trial.expected("the counter is still the one that the lab created")
                 .see("zk ls {0}", trial.given("root"))
                 .at(snapshot().event());
@@ -257,7 +260,7 @@ record CompareAndSetJudges(Evidence trial) {
             throw stopWith(replaced.actual("it was deleted and created again"));
         }
         if (growth(znode.get()).isEmpty()) {
-            throw stopWith(expected(which, "the counter holds a number")
+            throw stopWith(expected(counter, "the counter holds a number")
                     .at(snapshot().event())
                     .actual("{0}", Typos.visible(znode.get().data())));
         }
@@ -273,41 +276,41 @@ record CompareAndSetJudges(Evidence trial) {
                 "the counters were not read");
     }
 
-    private List<Operation> calls(CompareAndSetCounter which) {
+    private List<Operation> calls(CompareAndSetCounter counter) {
         return Operations.of(trial.history())
-                .where(call -> call.request().target().equals(path(which)));
+                .where(call -> call.request().target().equals(path(counter)));
     }
 
-    private List<Operation> allCalls(CompareAndSetCounter which, int expectedCount) {
-        long ended = calls(which).stream()
+    private List<Operation> allCalls(CompareAndSetCounter counter, int expectedCount) {
+        long ended = calls(counter).stream()
                 .filter(call -> call.ended() < trial.history().events().size())
                 .count();
         require(
                 ended == expectedCount
                         && Operations.of(trial.history()).contradiction().isEmpty(),
                 "the record of the calls has gaps");
-        return calls(which);
+        return calls(counter);
     }
 
     private List<CompareAndSetIncrement> increments() {
         return CompareAndSetIncrement.all(trial.history(), path(CompareAndSetCounter.LOSS));
     }
 
-    private CompareAndSetIncrement first() {
+    private CompareAndSetIncrement firstIncrement() {
         return require(increments().stream().findFirst(), "increment was not run against a faster client");
     }
 
     private Optional<Long> growth(Znode counter) {
-        return CompareAndSetCounter.number(counter.data())
+        return CompareAndSetCounter.parseValue(counter.data())
                 .map(value -> value - trial.given().number("start"));
     }
 
-    private String path(CompareAndSetCounter which) {
-        return which.path(trial.given(), trial.get(Trial.NUMBER));
+    private String path(CompareAndSetCounter counter) {
+        return counter.path(trial.given(), trial.get(Trial.NUMBER));
     }
 
-    private Failure expected(CompareAndSetCounter shown, String template, Object... arguments) {
-        return trial.expected(template, arguments).see("zk get -s {0}", path(shown));
+    private Failure expected(CompareAndSetCounter counterToShow, String template, Object... arguments) {
+        return trial.expected(template, arguments).see("zk get -s {0}", path(counterToShow));
     }
 
     private static String error(Outcome thrown) {

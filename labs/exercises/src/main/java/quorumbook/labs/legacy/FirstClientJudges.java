@@ -20,7 +20,7 @@ final class FirstClientJudges {
     private static final int COUNT = 600;
     private static final Note<List<String>> RECORDS = Note.words("records to send", " ");
     private static final Note<String> PREFIX = Note.text("values begin with");
-    private static final Note<Boolean> LATE = Note.flag("more records were written");
+    private static final Note<Boolean> LATE_RECORDS_WRITTEN = Note.flag("more records were written");
 
     private FirstClientJudges() {}
 
@@ -57,26 +57,26 @@ final class FirstClientJudges {
         String result = require(phase.results("readAll").stream().findFirst(), "readAll was not called");
         List<String> values =
                 Stream.of(result.split(" ")).filter(value -> !value.isEmpty()).toList();
-        List<String> old = values.stream()
+        List<String> earlierValues = values.stream()
                 .filter(value -> !value.startsWith("late"))
                 .sorted()
                 .toList();
         List<String> expected = values(phase.get(PREFIX), COUNT);
-        if (old.equals(expected)) {
+        if (earlierValues.equals(expected)) {
             return pass("it returned all {0} values", COUNT);
         }
         var failure = phase.expected(
                         "readAll returns the {0} values from {1} to {2}, each once",
                         COUNT, expected.get(0), expected.get(COUNT - 1))
                 .at(Event.Called.class);
-        if (old.size() < values.size()) {
+        if (earlierValues.size() < values.size()) {
             return failure.actual(
                     "it returned {0} of them, and {1} that were written while it waited",
-                    old.size(), values.size() - old.size());
+                    earlierValues.size(), values.size() - earlierValues.size());
         }
         // Pointing at this note makes the verdict unknown if the machine was so slow that the program's own timeout may
         // have expired.
-        return failure.at(LATE)
+        return failure.at(LATE_RECORDS_WRITTEN)
                 .actual(
                         "it returned {0} values; the first ones: {1}",
                         values.size(), values.stream().limit(3).toList());

@@ -22,7 +22,7 @@ import quorumbook.labs.kit.Typos;
 /** Judges stored histories of revision 1 of the exercise {@code zookeeper/load-balancing}. */
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class LoadBalancingJudges {
-    private static final Question<Long> SHARE = new Question<>(
+    private static final Question<Long> REQUESTS_TO_NEW_SERVER = new Question<>(
             "requests-to-the-new-one",
             "Three servers have a count of 20, and a new one has 0. How many of the next 12 requests does it get?",
             AnswerType.number());
@@ -34,7 +34,7 @@ final class LoadBalancingJudges {
     private static final String JOIN = "addServer adds a server";
     private static final String LOST_REPLY = "the reply to a write is lost";
 
-    private static final String NEW = "new";
+    private static final String NEW_SERVER = "new";
     private static final int REQUESTS = 12;
 
     private LoadBalancingJudges() {}
@@ -109,27 +109,29 @@ final class LoadBalancingJudges {
                         .actual("you chose {0}", Typos.visible(chosen));
     }
 
-    private static long share(Evidence phase) {
+    private static long requestsToNewServer(Evidence phase) {
         require(phase.results("choose").size() == REQUESTS, "not all requests were made");
-        return Collections.frequency(phase.results("choose"), NEW);
+        return Collections.frequency(phase.results("choose"), NEW_SERVER);
     }
 
     private static Verdict prediction(Evidence evidence) {
-        Prediction<Long> prediction = SHARE.answer(evidence);
-        long share = share(evidence.phase(JOIN_AT_ZERO));
+        Prediction<Long> prediction = REQUESTS_TO_NEW_SERVER.answer(evidence);
+        long requestsToNewServer = requestsToNewServer(evidence.phase(JOIN_AT_ZERO));
         return prediction.compare(
-                share, "it got {0}: it has the lowest count until it has caught up with the others", share);
+                requestsToNewServer,
+                "it got {0}: it has the lowest count until it has caught up with the others",
+                requestsToNewServer);
     }
 
     private static Verdict fairShare(Evidence evidence) {
         Evidence phase = evidence.phase(JOIN);
-        long share = share(phase);
-        return share >= 1 && share <= REQUESTS / 2
-                ? pass("the new server got {0} of {1} requests", share, REQUESTS)
+        long requestsToNewServer = requestsToNewServer(phase);
+        return requestsToNewServer >= 1 && requestsToNewServer <= REQUESTS / 2
+                ? pass("the new server got {0} of {1} requests", requestsToNewServer, REQUESTS)
                 : phase.expected(
                                 "the fourth server gets from 1 to {0} of the next {1} requests", REQUESTS / 2, REQUESTS)
                         .at(phase.calls("addServer").toArray(Event[]::new))
-                        .actual("it got {0}", share);
+                        .actual("it got {0}", requestsToNewServer);
     }
 
     private static Verdict countedOnce(Evidence evidence) {

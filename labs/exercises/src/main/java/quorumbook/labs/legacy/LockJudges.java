@@ -36,9 +36,9 @@ record LockJudges(Evidence trial) {
                 "first-come-first-served",
                 e -> of(e).firstComeFirstServed(),
                 "the-next-one-follows",
-                e -> of(e).theNextOneFollows(),
+                e -> of(e).nextWorkerAcquires(),
                 "one-is-woken-at-a-time",
-                e -> new LockWatches(of(e)).oneIsWokenAtATime(),
+                e -> new LockWatches(of(e)).oneWorkerIsWokenAtATime(),
                 "stops-when-cut-off",
                 e -> of(e).stopsWhenCutOff());
     }
@@ -59,10 +59,10 @@ record LockJudges(Evidence trial) {
         long workers = trial.find(LockNotes.WORKERS).orElse(5L);
         for (int number = 1; number <= workers; number++) {
             String worker = "copy " + number;
-            Note<String> none = LockNotes.NO_ZNODE.of(worker);
-            Note<LockNotes.Queued> znode = LockNotes.ZNODE.of(worker);
-            if (trial.has(none)) {
-                return failure.at(none).actual("{0} has none: {1}", worker, trial.get(none));
+            Note<String> noZnodeNote = LockNotes.NO_ZNODE.of(worker);
+            Note<LockNotes.QueueZnode> znode = LockNotes.ZNODE.of(worker);
+            if (trial.has(noZnodeNote)) {
+                return failure.at(noZnodeNote).actual("{0} has none: {1}", worker, trial.get(noZnodeNote));
             }
             if (!trial.has(znode)) {
                 return undecided();
@@ -82,16 +82,16 @@ record LockJudges(Evidence trial) {
     }
 
     Verdict oneZnodeAfterALostReply() {
-        Note<String> none = LockNotes.NO_ZNODE_AFTER_LOST_REQUEST;
-        if (trial.has(none)) {
+        Note<String> noZnodeNote = LockNotes.NO_ZNODE_AFTER_LOST_REQUEST;
+        if (trial.has(noZnodeNote)) {
             return trial.expected(
                             "{0} creates its znode again, since its first create never arrived",
-                            role(LockNotes.LOSES_REQUEST))
-                    .at(none)
-                    .actual("it has none: {0}", trial.get(none));
+                            workerInRole(LockNotes.LOSES_REQUEST))
+                    .at(noZnodeNote)
+                    .actual("it has none: {0}", trial.get(noZnodeNote));
         }
         List<String> znodes = trial.find(LockNotes.ZNODES_AFTER_LOST_REPLY).orElseThrow(() -> stopWith(undecided()));
-        String worker = role(LockNotes.LOSES_REPLY);
+        String worker = workerInRole(LockNotes.LOSES_REPLY);
         Failure failure = trial.expected("{0} waits, with the one znode that its create made", worker);
         if (trial.has(LockNotes.END_AFTER_LOST_REPLY)) {
             return failure.at(LockNotes.END_AFTER_LOST_REPLY)
@@ -118,8 +118,8 @@ record LockJudges(Evidence trial) {
         }
         // Another check, stops-when-cut-off, judges the two workers that lose the lock. Replace their uses of it, so
         // that indices stay valid.
-        List<String> losers = List.of(role(LockNotes.LOSES_SESSION), withoutZnode());
-        return judged(history -> oneHolder()
+        List<String> losers = List.of(workerInRole(LockNotes.LOSES_SESSION), workerThatLosesZnode());
+        return judgeInvariant(history -> oneHolderInvariant()
                 .look(new History(
                         history.given(),
                         history.events().stream()
@@ -129,22 +129,22 @@ record LockJudges(Evidence trial) {
                                 .toList())));
     }
 
-    private Invariant oneHolder() {
+    private Invariant oneHolderInvariant() {
         return new quorumbook.labs.history.invariant.OneHolderAtATime(lock(), 4);
     }
 
     Verdict firstComeFirstServed() {
         return new LockWatches(this)
-                .waitsForALaterOne()
-                .orElseGet(() -> judged(new quorumbook.labs.history.invariant.FirstComeFirstServed(lock(), 2)));
+                .failIfWaitingForLaterZnode()
+                .orElseGet(() -> judgeInvariant(new quorumbook.labs.history.invariant.FirstComeFirstServed(lock(), 2)));
     }
 
-    private Verdict judged(Invariant invariant) {
+    private Verdict judgeInvariant(Invariant invariant) {
         Verdict verdict = trial.satisfies(invariant);
         return verdict instanceof Verdict.Fail || ranToEnd() ? verdict : undecided();
     }
 
-    Verdict theNextOneFollows() {
+    Verdict nextWorkerAcquires() {
         if (trial.has(LockNotes.STUCK)) {
             LockNotes.Stuck stuck = trial.get(LockNotes.STUCK);
             return trial.expected("{0}", stuck.expected()).at(LockNotes.STUCK).actual("{0}", stuck.actual());
@@ -185,15 +185,18 @@ record LockJudges(Evidence trial) {
     }
 
     Verdict stopsWhenCutOff() {
-        String cutOff = role(LockNotes.LOSES_SESSION);
+        String cutOff = workerInRole(LockNotes.LOSES_SESSION);
         if (trial.all(Event.Gone.class).stream().noneMatch(gone -> gone.client().equals(cutOff))) {
             return undecided();
         }
-        if (!(trial.satisfies(oneHolder()) instanceof Verdict.Pass)) {
-            return trial.unlessStarved(LockNotes.TIME_TO_NOTICE, judged(oneHolder()));
+        if (!(trial.satisfies(oneHolderInvariant()) instanceof Verdict.Pass)) {
+            return trial.unlessStarved(LockNotes.TIME_TO_NOTICE, judgeInvariant(oneHolderInvariant()));
         }
         requireEnd(LockNotes.END_AFTER_LOST_SESSION, "the call of {0} ends, since its session is lost", cutOff);
-        requireEnd(LockNotes.END_AFTER_LOST_ZNODE, "the call of {0} ends, since its znode is gone", withoutZnode());
+        requireEnd(
+                LockNotes.END_AFTER_LOST_ZNODE,
+                "the call of {0} ends, since its znode is gone",
+                workerThatLosesZnode());
         return pass(
                 "{0} did not use it after that: it {1}",
                 cutOff, require(trial.find(LockNotes.END_AFTER_LOST_SESSION), "{0} neither went on nor ended", cutOff));
@@ -216,12 +219,12 @@ record LockJudges(Evidence trial) {
     }
 
     // The defaults below are for older histories of format 1, which lack these notes.
-    private String role(Note<String> role) {
+    private String workerInRole(Note<String> role) {
         return trial.find(role).orElse("copy 4");
     }
 
-    private String withoutZnode() {
-        return trial.find(LockNotes.LOSES_ZNODE).orElse(role(LockNotes.LOSES_SESSION));
+    private String workerThatLosesZnode() {
+        return trial.find(LockNotes.LOSES_ZNODE).orElse(workerInRole(LockNotes.LOSES_SESSION));
     }
 
     private String lock() {

@@ -12,7 +12,7 @@ import quorumbook.labs.history.Note;
  */
 final class LockNotes {
     /** Stands for the lock's parent znode in a list of the znodes of its queue. */
-    static final String ITSELF = ".";
+    static final String LOCK_ZNODE = ".";
 
     static final int POLLING_REQUESTS = 50;
 
@@ -30,9 +30,9 @@ final class LockNotes {
     static final Note<String> LOSES_SESSION = Note.text("is cut off");
     static final Note<String> LOSES_ZNODE = Note.text("loses its znode");
 
-    static final Note<Queued> ZNODE = new Note<>(
+    static final Note<QueueZnode> ZNODE = new Note<>(
             "znode of ",
-            text -> new Queued(text.startsWith("ephemeral "), text.substring(text.indexOf(' ') + 1)),
+            text -> new QueueZnode(text.startsWith("ephemeral "), text.substring(text.indexOf(' ') + 1)),
             znode -> (znode.ephemeral() ? "ephemeral " : "persistent ") + znode.name());
     static final Note<String> NO_ZNODE = Note.text("no znode of ");
     static final Note<String> NOT_NUMBERED = Note.text("no number of ");
@@ -70,7 +70,7 @@ final class LockNotes {
     /** How many watchers the server has notified of a deletion, and of changed children. */
     record Notifications(long deleted, long children) {}
 
-    record Queued(boolean ephemeral, String name) {}
+    record QueueZnode(boolean ephemeral, String name) {}
 
     /** The reason why no worker acquired the lock, as the expected and the actual text of a failure. */
     record Stuck(String expected, String actual) {}

@@ -13,19 +13,19 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 
 /** Judges which znodes the waiting workers watch, and how many workers are notified when a znode of the queue is deleted. */
-record LockWatches(LockJudges checks) {
+record LockWatches(LockJudges judges) {
 
     /** One worker's watches in one observation. */
-    private record Watched(Event.Noted event, String worker, List<String> znodes) {}
+    private record WorkerWatches(Event.Noted event, String worker, List<String> znodes) {}
 
-    private List<List<Watched>> snapshots() {
-        List<List<Watched>> snapshots = new ArrayList<>(List.of(new ArrayList<>()));
-        for (Event.Noted noted : checks.trial().all(Event.Noted.class)) {
+    private List<List<WorkerWatches>> snapshots() {
+        List<List<WorkerWatches>> snapshots = new ArrayList<>(List.of(new ArrayList<>()));
+        for (Event.Noted noted : judges.trial().all(Event.Noted.class)) {
             LockNotes.WATCHED_BY
                     .subjectOf(noted)
                     .ifPresent(worker -> snapshots
                             .get(snapshots.size() - 1)
-                            .add(new Watched(noted, worker, LockNotes.WATCHED_BY.read(noted))));
+                            .add(new WorkerWatches(noted, worker, LockNotes.WATCHED_BY.read(noted))));
             if (LockNotes.CHILD_WATCHES.matches(noted)) {
                 snapshots.add(new ArrayList<>());
             }
@@ -33,8 +33,8 @@ record LockWatches(LockJudges checks) {
         return snapshots;
     }
 
-    Verdict oneIsWokenAtATime() {
-        Evidence trial = checks.trial();
+    Verdict oneWorkerIsWokenAtATime() {
+        Evidence trial = judges.trial();
         Failure failure = trial.expected("each waiting copy watches the znode before its own, and nothing else");
         snapshots().forEach(snapshot -> requireOneWatcherEach(snapshot, failure));
         String poller = trial.find(LockNotes.POLLER).orElse(LockNotes.NOBODY);
@@ -59,25 +59,25 @@ record LockWatches(LockJudges checks) {
                 }
             }
         }
-        return checks.ranToEnd()
+        return judges.ranToEnd()
                 ? trial.unlessStarved(
                         LockNotes.POLLER, trial.passIfProved("each time a znode went, one copy was notified"))
-                : checks.undecided();
+                : judges.undecided();
     }
 
-    private static void requireOneWatcherEach(List<Watched> snapshot, Failure failure) {
+    private static void requireOneWatcherEach(List<WorkerWatches> snapshot, Failure failure) {
         Map<String, String> watchers = new HashMap<>();
-        for (Watched watched : snapshot) {
-            for (String znode : watched.znodes()) {
-                String other = watchers.putIfAbsent(znode, watched.worker());
+        for (WorkerWatches watches : snapshot) {
+            for (String znode : watches.znodes()) {
+                String other = watchers.putIfAbsent(znode, watches.worker());
                 if (other != null) {
-                    failure.at(watched.event());
+                    failure.at(watches.event());
                     throw stopWith(
-                            znode.equals(LockNotes.ITSELF)
-                                    ? failure.actual("{0} and {1} watch the lock", other, watched.worker())
+                            znode.equals(LockNotes.LOCK_ZNODE)
+                                    ? failure.actual("{0} and {1} watch the lock", other, watches.worker())
                                     : failure.actual(
                                             "{0} and {1} watch the same znode, {2}",
-                                            other, watched.worker(), LockNotes.abbreviated(znode)));
+                                            other, watches.worker(), LockNotes.abbreviated(znode)));
                 }
             }
         }
@@ -87,26 +87,26 @@ record LockWatches(LockJudges checks) {
      * Fails if a worker watches a znode that is behind its own in the queue. Reports the last such observation, because in an earlier
      * observation the worker may have been about to list the queue again.
      */
-    Optional<Verdict> waitsForALaterOne() {
+    Optional<Verdict> failIfWaitingForLaterZnode() {
         return snapshots().stream()
                 .flatMap(snapshot -> snapshot.stream()
-                        .flatMap(watched -> waitsForALaterOne(watched).stream())
+                        .flatMap(watches -> failIfWaitingForLaterZnode(watches).stream())
                         .limit(1))
                 .reduce((earlier, later) -> later);
     }
 
-    private Optional<Verdict> waitsForALaterOne(Watched watched) {
-        long own = LockNotes.sequence(checks.trial()
-                        .find(LockNotes.ZNODE.of(watched.worker()))
-                        .map(LockNotes.Queued::name)
+    private Optional<Verdict> failIfWaitingForLaterZnode(WorkerWatches watches) {
+        long ownSequence = LockNotes.sequence(judges.trial()
+                        .find(LockNotes.ZNODE.of(watches.worker()))
+                        .map(LockNotes.QueueZnode::name)
                         .orElse(""))
                 .orElse(Long.MAX_VALUE);
-        return watched.znodes().stream()
-                .filter(znode -> LockNotes.sequence(znode).orElse(0) > own)
+        return watches.znodes().stream()
+                .filter(znode -> LockNotes.sequence(znode).orElse(0) > ownSequence)
                 .findFirst()
-                .map(later -> checks.trial()
-                        .expected("{0}, with place {1}, waits for those before it", watched.worker(), own)
-                        .at(watched.event())
+                .map(later -> judges.trial()
+                        .expected("{0}, with place {1}, waits for those before it", watches.worker(), ownSequence)
+                        .at(watches.event())
                         .actual("it waits for one that came later"));
     }
 }

@@ -25,7 +25,7 @@ final class ManyClientsJudges {
     private static final Note<Long> BURST_MILLIS = Note.number("duration of the noisy burst");
     private static final Note<Long> LIMIT = Note.number("connection limit");
     private static final Note<Long> SERVED = Note.number("clients served");
-    private static final Note<Long> COUNTED = Note.number("connections counted by the broker");
+    private static final Note<Long> CONNECTION_COUNT = Note.number("connections counted by the broker");
 
     private ManyClientsJudges() {}
 
@@ -64,8 +64,11 @@ final class ManyClientsJudges {
                             "the broker took {0}. Its limit is {1}, and that includes the prompt's own connections",
                             served, phase.get(LIMIT));
         }
-        require(phase.get(COUNTED) >= CLIENTS, "the broker's metrics showed only {0} connections", phase.get(COUNTED));
-        return pass("the broker counted {0} connections, and answered each of the 2,000", phase.get(COUNTED));
+        require(
+                phase.get(CONNECTION_COUNT) >= CLIENTS,
+                "the broker's metrics showed only {0} connections",
+                phase.get(CONNECTION_COUNT));
+        return pass("the broker counted {0} connections, and answered each of the 2,000", phase.get(CONNECTION_COUNT));
     }
 
     private static Verdict noisyIsThrottled(Evidence evidence) {

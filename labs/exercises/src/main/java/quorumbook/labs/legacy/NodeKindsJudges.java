@@ -22,7 +22,7 @@ final class NodeKindsJudges {
     private static final long CONTAINER = Long.MIN_VALUE;
     private static final Note<Long> CREATIONS = Note.number("creations");
     private static final Note<List<String>> CHILD = Note.words("child ", " ");
-    private static final Question<List<String>> LEFT = new Question<>(
+    private static final Question<List<String>> KINDS_LEFT_AFTER_CLOSE = new Question<>(
             "left-after-close",
             "Which kinds of the four are left once their session is closed?",
             AnswerType.of(
@@ -39,37 +39,37 @@ final class NodeKindsJudges {
     private NodeKindsJudges() {}
 
     static Map<String, Judge> judges() {
-        return Map.of("you-foretold-what-stays", NodeKindsJudges::whatStays);
+        return Map.of("you-foretold-what-stays", NodeKindsJudges::judgeRemainingKindsPrediction);
     }
 
-    private static Verdict whatStays(Evidence evidence) {
-        Prediction<List<String>> prediction = LEFT.readAtStep(
+    private static Verdict judgeRemainingKindsPrediction(Evidence evidence) {
+        Prediction<List<String>> prediction = KINDS_LEFT_AFTER_CLOSE.readAtStep(
                 evidence, answer -> kinds(childrenAt(answer, evidence)).equals(KINDS));
-        List<Child> left = childrenAt(prediction.event(), evidence).stream()
+        List<Child> remainingChildren = childrenAt(prediction.event(), evidence).stream()
                 .filter(child -> evidence.tree()
                         .find(child.path())
                         .filter(znode -> znode.czxid() == child.czxid())
                         .isPresent())
                 .toList();
         require(
-                left.stream()
+                remainingChildren.stream()
                         .allMatch(child -> child.owner() == 0
                                 || evidence.last(Event.SessionsSeen.class)
                                         .alive()
                                         .contains(child.owner())),
                 "the session has ended, and its znodes are still being removed");
-        return prediction.compare(kinds(left), "left: {0}", kinds(left));
+        return prediction.compare(kinds(remainingChildren), "left: {0}", kinds(remainingChildren));
     }
 
     /** The children that existed at the time of the answer. Container znodes are left out, because they are none of the four kinds. */
     private static List<Child> childrenAt(Event.Predicted answer, Evidence evidence) {
         String parent = evidence.given("parent") + "/";
-        int base = evidence.given().number("created");
+        int initialCreationCount = evidence.given().number("created");
         List<String> created = evidence.all(Event.ZnodeChanged.class).stream()
                 .filter(event ->
                         event.change() == Event.Change.CREATED && event.path().matches(Pattern.quote(parent) + "[^/]*"))
                 .map(event -> event.path().substring(parent.length()))
-                .limit(Math.max(0, CREATIONS.in(answer).orElse(-1L) - base))
+                .limit(Math.max(0, CREATIONS.in(answer).orElse(-1L) - initialCreationCount))
                 .toList();
         return created.stream()
                 .flatMap(name -> CHILD.of(name).in(answer).stream()
@@ -77,7 +77,7 @@ final class NodeKindsJudges {
                                 parent + name,
                                 Long.parseLong(stat.get(0)),
                                 Long.parseLong(stat.get(1)),
-                                name.endsWith("%010d".formatted(base + created.lastIndexOf(name))))))
+                                name.endsWith("%010d".formatted(initialCreationCount + created.lastIndexOf(name))))))
                 .filter(child -> child.owner() != CONTAINER)
                 .toList();
     }

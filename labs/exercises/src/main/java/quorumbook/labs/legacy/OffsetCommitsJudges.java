@@ -32,17 +32,20 @@ final class OffsetCommitsJudges {
 
     private static Verdict nothingIsLost(Evidence evidence) {
         Evidence phase = evidence.phase("atLeastOnce crashes");
-        String interrupted = phase.get(INTERRUPTED);
+        String interruptedRecord = phase.get(INTERRUPTED);
         String committed = phase.get(COMMITTED);
         List<String> finished = new ArrayList<>(WorkerGroup.processed(phase));
         // Remove only the first report of this record, which belongs to the call that the crash interrupted.
-        finished.remove(interrupted);
+        finished.remove(interruptedRecord);
         List<String> lost = new ArrayList<>(phase.get(BATCH));
         lost.removeAll(finished);
         return lost.isEmpty()
-                ? pass("killed while processing {0}; the next consumer continued at offset {1}", interrupted, committed)
+                ? pass(
+                        "killed while processing {0}; the next consumer continued at offset {1}",
+                        interruptedRecord, committed)
                 : phase.expected(
-                                "after a crash while processing {0}, the next consumer processes it again", interrupted)
+                                "after a crash while processing {0}, the next consumer processes it again",
+                                interruptedRecord)
                         .at(COMMITTED)
                         .actual("the committed offset was {0}, and these records were lost: {1}", committed, lost);
     }
@@ -51,12 +54,14 @@ final class OffsetCommitsJudges {
         List<String> values = new ArrayList<>(WorkerGroup.processed(evidence.phase("atMostOnce reads offsets 0 to 4")));
         Evidence phase = evidence.phase("atMostOnce crashes");
         values.addAll(WorkerGroup.processed(phase));
-        String interrupted = phase.get(INTERRUPTED);
+        String interruptedRecord = phase.get(INTERRUPTED);
         String committed = phase.get(COMMITTED);
         List<String> repeated = WorkerGroup.repeated(values);
         return repeated.isEmpty()
-                ? pass("killed while processing {0}; the next consumer continued at offset {1}", interrupted, committed)
-                : phase.expected("after a crash while processing {0}, no record is processed twice", interrupted)
+                ? pass(
+                        "killed while processing {0}; the next consumer continued at offset {1}",
+                        interruptedRecord, committed)
+                : phase.expected("after a crash while processing {0}, no record is processed twice", interruptedRecord)
                         .at(COMMITTED)
                         .actual(
                                 "the committed offset was {0}, and these records were repeated: {1}",

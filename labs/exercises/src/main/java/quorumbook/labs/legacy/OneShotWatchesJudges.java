@@ -35,7 +35,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
     private static final Note<Long> AFTER_GAP = Note.number("watches-after-gap");
     private static final Note<Long> REQUESTS = Note.number("requests");
     private static final Note<Long> READS = Note.number("reads");
-    private static final Note<Long> MISSED_AT_FIRST = Note.number("missed-behind-the-first-read");
+    private static final Note<Long> MISSED_AFTER_FIRST_READ = Note.number("missed-behind-the-first-read");
 
     private static final Note<String> REPORTED = Note.text("value-reported");
 
@@ -48,7 +48,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
             return AFTER_BURST.read(event);
         }
 
-        boolean isNewest() {
+        boolean isNewestValueReported() {
             return reported.equals(Optional.of(written));
         }
     }
@@ -100,7 +100,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
     Verdict firstValueIsReported() {
         Checks.requireCallable(trial, "follow(String path)");
         Sample first = require(samples.stream().findFirst(), "the lab did not wait for the first value");
-        if (first.change() > 0 || first.isNewest()) {
+        if (first.change() > 0 || first.isNewestValueReported()) {
             return pass("the first value was reported");
         }
         Failure failure = failure(first, "report(\"value\", \"{0}\") for a znode with that value", first.written());
@@ -113,7 +113,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
 
     Verdict oneWatchIsSet() {
         for (Sample sample : samples) {
-            if (sample.isNewest() && sample.watches() != 1) {
+            if (sample.isNewestValueReported() && sample.watches() != 1) {
                 return failure(sample, "one watch on the znode whenever its newest value is reported")
                         .actual("{0} watches after change {1}", sample.watches(), sample.change());
             }
@@ -122,39 +122,40 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
         boolean watchedAgain = samples.stream()
                 .anyMatch(sample -> sample.change() > 0
                         && sample.watches() == 1
-                        && (sample.isNewest() || !AFTER_GAP.matches(sample.event())));
+                        && (sample.isNewestValueReported() || !AFTER_GAP.matches(sample.event())));
         return watchedAgain
                 ? pass("one watch after each of {0} changes", samples.size())
                 : incomplete("the value was not changed");
     }
 
     Verdict noWriteIsMissed() {
-        if (trial.has(MISSED_AT_FIRST)) {
+        if (trial.has(MISSED_AFTER_FIRST_READ)) {
             return trial.expected("a report of the value written between your very first read and your next request")
-                    .at(MISSED_AT_FIRST)
+                    .at(MISSED_AFTER_FIRST_READ)
                     .actual("it was not reported within 10 s");
         }
-        return allNewest(AFTER_GAP, GAPS, "a report of {0}, which was written between your read and your next request");
+        return judgeNewestValueReported(
+                AFTER_GAP, GAPS, "a report of {0}, which was written between your read and your next request");
     }
 
     Verdict newestValueIsReported() {
-        return allNewest(AFTER_BURST, BURSTS, "a report of {0}, the last value written");
+        return judgeNewestValueReported(AFTER_BURST, BURSTS, "a report of {0}, the last value written");
     }
 
-    private Verdict allNewest(Note<Long> when, int needed, String expected) {
-        List<Sample> taken =
+    private Verdict judgeNewestValueReported(Note<Long> when, int needed, String expected) {
+        List<Sample> matchingSamples =
                 samples.stream().filter(sample -> when.matches(sample.event())).toList();
-        for (Sample sample : taken) {
-            if (!sample.isNewest()) {
+        for (Sample sample : matchingSamples) {
+            if (!sample.isNewestValueReported()) {
                 return failure(sample, expected, sample.written())
                         .actual(
                                 "after change {0} your last report is {1}",
                                 sample.change(), Typos.visible(sample.reported().orElse("")));
             }
         }
-        return taken.size() < needed
-                ? incomplete(Message.of("only {0} of {1} changes were made", taken.size(), needed))
-                : pass("the newest value was reported after each of {0} changes", taken.size());
+        return matchingSamples.size() < needed
+                ? incomplete(Message.of("only {0} of {1} changes were made", matchingSamples.size(), needed))
+                : pass("the newest value was reported after each of {0} changes", matchingSamples.size());
     }
 
     Verdict valuesWereRead() {
@@ -205,11 +206,12 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
     }
 
     private Verdict incomplete(String why) {
-        boolean failsElsewhere = samples.stream().anyMatch(sample -> !sample.isNewest() || sample.watches() != 1)
-                || trial.has(Worker.ENDED)
-                || sendsTooManyRequests()
-                || trial.find(Polling.REQUESTS).orElse(0L) > 0
-                || reportsMoreThanItReads();
+        boolean failsElsewhere =
+                samples.stream().anyMatch(sample -> !sample.isNewestValueReported() || sample.watches() != 1)
+                        || trial.has(Worker.ENDED)
+                        || sendsTooManyRequests()
+                        || trial.find(Polling.REQUESTS).orElse(0L) > 0
+                        || reportsMoreThanItReads();
         return failsElsewhere
                 ? skipped("another problem stopped the check before this was tested")
                 : unknown("{0}", why);

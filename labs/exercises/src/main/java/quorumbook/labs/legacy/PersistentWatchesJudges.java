@@ -17,7 +17,7 @@ final class PersistentWatchesJudges {
     /** The paths in the subtree that the cache's sessions watch. */
     private static final Note<List<String>> WATCHED = Note.words("watched paths", " ");
 
-    private static final Note<Boolean> REACTED = Note.flag("the stopped cache reacted");
+    private static final Note<Boolean> STOPPED_CACHE_REACTED = Note.flag("the stopped cache reacted");
 
     private PersistentWatchesJudges() {}
 
@@ -45,10 +45,10 @@ final class PersistentWatchesJudges {
 
     private static Verdict isSilent(Evidence evidence) {
         Evidence phase = evidence.phase("the cache is stopped");
-        return phase.get(REACTED)
+        return phase.get(STOPPED_CACHE_REACTED)
                 ? phase.expected("after stopCache, a change causes no read")
                         .at(Event.Called.class)
                         .actual("the cache read again, so its watcher is still registered")
-                : phase.unlessStarved(REACTED, pass("a change after stopCache caused no read"));
+                : phase.unlessStarved(STOPPED_CACHE_REACTED, pass("a change after stopCache caused no read"));
     }
 }

@@ -32,11 +32,11 @@ record SessionsJudges(Evidence trial, String folder) {
     private static final int EXPIRIES = 2;
 
     private static final Note<String> FOLDER = Note.text("registration-trial");
-    private static final Note<String> OVER = Note.text("registration-trial-over");
+    private static final Note<String> TRIAL_OVER = Note.text("registration-trial-over");
     private static final Note<Long> REQUIRED_TIMEOUT = Note.number("least-session-timeout");
     private static final Note<Long> TIMEOUT = Note.number("session-timeout");
     private static final Note<Reconnect> RECONNECT = Note.choice("came-back", Reconnect.class);
-    private static final Note<String> QUIET = Note.text("time-for-a-second-registration");
+    private static final Note<String> WAIT_FOR_SECOND_REGISTRATION = Note.text("time-for-a-second-registration");
     private static final Note<Boolean> OWN_SESSION = Note.flag("registered-again-by-itself");
 
     // Each of these three notes is followed by an observation of the folder znode.
@@ -64,34 +64,35 @@ record SessionsJudges(Evidence trial, String folder) {
     }
 
     static SessionsJudges of(Evidence evidence) {
-        Evidence trial = evidence.since(FOLDER).before(OVER);
+        Evidence trial = evidence.since(FOLDER).before(TRIAL_OVER);
         return new SessionsJudges(trial, require(trial.find(FOLDER), "your program was not run"));
     }
 
     Verdict oneIsRegistered() {
         Checks.requireCallable(trial, "keepRegistered(String folder)");
-        List<Znode> seen = require(last(AFTER_START), "the folder was not read");
-        if (seen.size() != 1) {
+        List<Znode> observed = require(lastZnodesAfter(AFTER_START), "the folder was not read");
+        if (observed.size() != 1) {
             return trial.expected("one znode below {0}", folder)
                     .at(AFTER_START)
                     .withCallEnd()
-                    .actual("registered: {0}", names(seen));
+                    .actual("registered: {0}", names(observed));
         }
         // Attach the observation to these failures and not the wait before it, because on a busy machine a wait makes a
         // verdict unknown.
-        if (seen.get(0).ephemeralOwner() == 0) {
+        if (observed.get(0).ephemeralOwner() == 0) {
             return trial.expected("an ephemeral znode, which goes with its session")
                     .at(Event.TreeSeen.class)
                     .withCallEnd()
-                    .actual("{0} is persistent", names(seen));
+                    .actual("{0} is persistent", names(observed));
         }
         // Older histories of format 1 lack the note REQUIRED_TIMEOUT. Their disconnect was shorter, so 4 s were enough.
-        long least = trial.find(REQUIRED_TIMEOUT).orElse(4_000L);
-        Failure failure = trial.expected("a session of connectString() with a timeout of at least {0} ms", least)
+        long requiredTimeout = trial.find(REQUIRED_TIMEOUT).orElse(4_000L);
+        Failure failure = trial.expected(
+                        "a session of connectString() with a timeout of at least {0} ms", requiredTimeout)
                 .at(Event.TreeSeen.class);
         long timeout =
                 trial.find(TIMEOUT).orElseThrow(() -> stopWith(failure.actual("a session that was opened elsewhere")));
-        return timeout < least
+        return timeout < requiredTimeout
                 ? failure.actual("a timeout of {0} ms", timeout)
                 : pass("one ephemeral znode, of a session with a timeout of {0} ms", timeout);
     }
@@ -103,12 +104,12 @@ record SessionsJudges(Evidence trial, String folder) {
     private Optional<Verdict> afterDisconnect() {
         // The trial disconnects a program a second time, after the expiries, only if the program survived the first
         // disconnect.
-        Optional<Znode> before = only(snapshots(AFTER_CUT).size() < 2 ? AFTER_START : AFTER_EXPIRY);
-        Optional<List<Znode>> seen = last(AFTER_CUT);
-        if (before.isEmpty() || seen.isEmpty() || !trial.had(FaultKind.CUT_OFF)) {
+        Optional<Znode> before = onlyZnodeAfter(snapshots(AFTER_CUT).size() < 2 ? AFTER_START : AFTER_EXPIRY);
+        Optional<List<Znode>> observed = lastZnodesAfter(AFTER_CUT);
+        if (before.isEmpty() || observed.isEmpty() || !trial.had(FaultKind.CUT_OFF)) {
             return Optional.empty();
         }
-        boolean stayed = seen.get().stream()
+        boolean stayed = observed.get().stream()
                 .anyMatch(znode -> znode.czxid() == before.get().czxid());
         Reconnect reconnect = trial.find(RECONNECT).orElse(Reconnect.NOT);
         if (stayed && reconnect == Reconnect.IN_TIME) {
@@ -124,43 +125,46 @@ record SessionsJudges(Evidence trial, String folder) {
         return Optional.of(
                 stayed
                         ? failure.actual("no client reconnected to the session")
-                        : failure.actual("the session was given up; registered: {0}", names(seen.get())));
+                        : failure.actual("the session was given up; registered: {0}", names(observed.get())));
     }
 
     Verdict registersAfterExpiry() {
-        if (only(AFTER_START).isEmpty() || last(AFTER_EXPIRY).isEmpty() || !trial.had(FaultKind.SESSION_EXPIRED)) {
+        if (onlyZnodeAfter(AFTER_START).isEmpty()
+                || lastZnodesAfter(AFTER_EXPIRY).isEmpty()
+                || !trial.had(FaultKind.SESSION_EXPIRED)) {
             return incomplete("no session has expired");
         }
-        List<Znode> seen = last(AFTER_EXPIRY).orElseThrow();
+        List<Znode> observed = lastZnodesAfter(AFTER_EXPIRY).orElseThrow();
         int expiries = snapshots(AFTER_EXPIRY).size();
         Failure failure = trial.expected(
                 "one ephemeral znode of a new session, within {0} s of the end of the old one",
                 REGISTER_WITHIN.toSeconds());
-        if (seen.size() != 1) {
+        if (observed.size() != 1) {
             return failure.at(AFTER_EXPIRY)
                     .withCallEnd()
-                    .actual("registered after expiry number {0}: {1}", expiries, names(seen));
+                    .actual("registered after expiry number {0}: {1}", expiries, names(observed));
         }
-        if (seen.get(0).ephemeralOwner() == 0) {
-            return failure.at(Event.TreeSeen.class).actual("{0} is persistent", names(seen));
+        if (observed.get(0).ephemeralOwner() == 0) {
+            return failure.at(Event.TreeSeen.class).actual("{0} is persistent", names(observed));
         }
         if (!trial.has(OWN_SESSION)) {
             return incomplete("the owner of the new session was not recorded");
         }
         if (!trial.get(OWN_SESSION)) {
             return failure.at(Event.TreeSeen.class)
-                    .actual("{0} belongs to a session that was opened elsewhere", names(seen));
+                    .actual("{0} belongs to a session that was opened elsewhere", names(observed));
         }
         return expiries < EXPIRIES
                 ? incomplete("the new session has not expired")
-                : trial.unlessStarved(QUIET, pass("registered once more, by a new session, each time"));
+                : trial.unlessStarved(
+                        WAIT_FOR_SECOND_REGISTRATION, pass("registered once more, by a new session, each time"));
     }
 
     Verdict neverTwoAtOnce() {
         return twoAtOnce()
-                .orElseGet(() -> last(AFTER_EXPIRY).isEmpty()
+                .orElseGet(() -> lastZnodesAfter(AFTER_EXPIRY).isEmpty()
                         ? incomplete("the trial did not finish")
-                        : trial.unlessStarved(QUIET, pass("never more than one znode")));
+                        : trial.unlessStarved(WAIT_FOR_SECOND_REGISTRATION, pass("never more than one znode")));
     }
 
     private Optional<Verdict> twoAtOnce() {
@@ -185,23 +189,23 @@ record SessionsJudges(Evidence trial, String folder) {
     /** The znodes that were registered in each observation that follows this note. */
     private List<List<Znode>> snapshots(Note<String> when) {
         List<List<Znode>> snapshots = new ArrayList<>();
-        boolean wanted = false;
+        boolean followsNote = false;
         for (Event event : trial.history().events()) {
-            wanted |= when.matches(event);
-            if (wanted && event instanceof Event.TreeSeen seen) {
-                snapshots.add(new Subtree(seen).descendants());
-                wanted = false;
+            followsNote |= when.matches(event);
+            if (followsNote && event instanceof Event.TreeSeen observed) {
+                snapshots.add(new Subtree(observed).descendants());
+                followsNote = false;
             }
         }
         return snapshots;
     }
 
-    private Optional<List<Znode>> last(Note<String> when) {
+    private Optional<List<Znode>> lastZnodesAfter(Note<String> when) {
         return snapshots(when).stream().reduce((one, next) -> next);
     }
 
-    private Optional<Znode> only(Note<String> when) {
-        return last(when).filter(seen -> seen.size() == 1).map(seen -> seen.get(0));
+    private Optional<Znode> onlyZnodeAfter(Note<String> when) {
+        return lastZnodesAfter(when).filter(observed -> observed.size() == 1).map(observed -> observed.get(0));
     }
 
     private List<String> names(List<Znode> znodes) {

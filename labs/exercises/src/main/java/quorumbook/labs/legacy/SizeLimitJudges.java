@@ -16,8 +16,8 @@ import quorumbook.labs.kit.Judge;
 @SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class SizeLimitJudges {
     private static final int MAX_PACKET_BYTES = 0xfffff;
-    private static final String FIRST = "a document of 3 MB was stored";
-    private static final String SHORTER = "a shorter document has replaced it";
+    private static final String FIRST_STORE_PHASE = "a document of 3 MB was stored";
+    private static final String SHORTER_DOCUMENT_PHASE = "a shorter document has replaced it";
     private static final String STORE_PAUSED = "store is paused after a write";
     private static final String LOAD_PAUSED = "the document is replaced during a load";
     private static final String DONE = "all documents were stored";
@@ -54,18 +54,18 @@ final class SizeLimitJudges {
                 ? evidence.expected("no request or reply has more than {0} bytes", MAX_PACKET_BYTES)
                         .at(LONGEST_PACKET)
                         .actual("one had {0} bytes, which ends the connection each time", longest)
-                : Checks.completes(FIRST, SHORTER).judge(evidence);
+                : Checks.completes(FIRST_STORE_PHASE, SHORTER_DOCUMENT_PHASE).judge(evidence);
     }
 
-    private static Verdict isNeverMixed(Evidence evidence, String name) {
+    private static Verdict isNeverMixed(Evidence evidence, String phaseName) {
         Evidence trial = evidence.lastTrial();
-        Note<String> blocked = BLOCKED.of(name);
+        Note<String> blocked = BLOCKED.of(phaseName);
         if (trial.has(blocked)) {
-            return trial.expected("when {0}, {1}(…) does not wait for the other client", name, trial.get(blocked))
+            return trial.expected("when {0}, {1}(…) does not wait for the other client", phaseName, trial.get(blocked))
                     .at(blocked)
                     .actual("it had not returned after 5 s");
         }
-        Evidence phase = evidence.phase(name);
+        Evidence phase = evidence.phase(phaseName);
         List<String> stored =
                 phase.events(DOCUMENT).stream().map(Event.Noted::value).toList();
         long pauses = phase.get(PAUSES);

@@ -39,18 +39,18 @@ public final class StoredHistories {
 
     /** Like {@link Report#of}, for a history of any revision. An exercise that is not built in provides its own earlier judges. */
     public static Report judge(Lab lab, History history) {
-        List<Map<String, Judge>> earlier = EARLIER_JUDGES.get(lab.id().toString());
-        return Report.of(earlier == null ? lab : new WithEarlierJudges(lab, earlier), history);
+        List<Map<String, Judge>> earlierJudges = EARLIER_JUDGES.get(lab.id().toString());
+        return Report.of(earlierJudges == null ? lab : new WithEarlierJudges(lab, earlierJudges), history);
     }
 
     private static final class WithEarlierJudges extends Exercise {
         private final Lab current;
-        private final List<Map<String, Judge>> earlier;
+        private final List<Map<String, Judge>> earlierJudges;
 
-        WithEarlierJudges(Lab current, List<Map<String, Judge>> earlier) {
+        WithEarlierJudges(Lab current, List<Map<String, Judge>> earlierJudges) {
             super(named(current.id().toString()));
             this.current = current;
-            this.earlier = earlier;
+            this.earlierJudges = earlierJudges;
         }
 
         @Override
@@ -70,7 +70,7 @@ public final class StoredHistories {
 
         @Override
         protected List<Map<String, Judge>> earlierJudges() {
-            return earlier;
+            return earlierJudges;
         }
     }
 }
