@@ -20,11 +20,11 @@ final class AccessProbe {
     /** The permissions that the client has on an existing znode, as a subset of "cdrwa": create, delete, read, write and admin. */
     static String rights(ZooKeeper client, String path) throws Exception {
         String child = path + "/access-probe";
-        return letter("c", () -> createAndRollBack(client, child))
-                + letter("d", () -> client.delete(child, WRONG_VERSION))
-                + letter("r", () -> client.getData(path, false, null))
-                + letter("w", () -> client.setData(path, new byte[0], WRONG_VERSION))
-                + letter("a", () -> client.setACL(path, ZooDefs.Ids.OPEN_ACL_UNSAFE, WRONG_VERSION));
+        return letterIfPermitted("c", () -> createAndRollBack(client, child))
+                + letterIfPermitted("d", () -> client.delete(child, WRONG_VERSION))
+                + letterIfPermitted("r", () -> client.getData(path, false, null))
+                + letterIfPermitted("w", () -> client.setData(path, new byte[0], WRONG_VERSION))
+                + letterIfPermitted("a", () -> client.setACL(path, ZooDefs.Ids.OPEN_ACL_UNSAFE, WRONG_VERSION));
     }
 
     /** Reads the znode's data; empty if the znode is missing, or the client may not read it. */
@@ -36,15 +36,15 @@ final class AccessProbe {
         }
     }
 
-    /** The ids in the ACL, except {@code known}, that have more than the {@code allowed} bits. The trial lacks passwords to test them. */
-    static List<String> othersWithMore(ZooKeeper owner, String path, List<String> known, int allowed)
+    /** The ids in the ACL, except {@code knownIds}, that have more than the {@code allowed} bits. The trial lacks passwords to test them. */
+    static List<String> unknownIdsWithExtraRights(ZooKeeper owner, String path, List<String> knownIds, int allowed)
             throws KeeperException, InterruptedException {
         try {
             return owner.getACL(path, null).stream()
                     .filter(entry -> (entry.getPerms() & ~allowed) != 0)
                     .map(entry ->
                             entry.getId().getScheme() + ":" + entry.getId().getId())
-                    .filter(id -> !known.contains(id))
+                    .filter(id -> !knownIds.contains(id))
                     .toList();
         } catch (KeeperException.NoAuthException | KeeperException.NoNodeException e) {
             // Another check reports that the znode is missing, or that the owner lacks permissions.
@@ -66,7 +66,7 @@ final class AccessProbe {
                 Op.check(path, WRONG_VERSION)));
     }
 
-    private static String letter(String letter, Trial.Action request) throws Exception {
+    private static String letterIfPermitted(String letter, Trial.Action request) throws Exception {
         try {
             request.run();
             return letter;

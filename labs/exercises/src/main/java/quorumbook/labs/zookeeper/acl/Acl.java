@@ -34,15 +34,15 @@ public final class Acl extends Exercise {
     /** An ACL id other than ops and app that has too many rights. One note per znode path, absent if there is no such id. */
     private static final Note<String> OTHER_ID = Note.text("another id with too many rights on ");
 
-    private static final String PROBING = "three users try every right";
+    private static final String PROBING_PHASE = "three users try every right";
 
     public Acl() {
         super(named("zookeeper/acl")
                 .given(draw -> draw.word("vault", "/vault-")
                         .word("play", "/play-")
                         .word("key", "key-")
-                        .put("opsid", id("ops:blue"))
-                        .put("appid", id("app:green")))
+                        .put("opsid", digestId("ops:blue"))
+                        .put("appid", digestId("app:green")))
                 .znode("$play/note", "private")
                 .znode("$vault/secret", "$key")
                 .znode("$vault/public", "hello")
@@ -51,28 +51,29 @@ public final class Acl extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        Predicate<Evidence> restrictedOne = e -> isRestricted(e, "$vault") || isRestricted(e, "$vault/secret");
-        String unchanged = "you have not restricted any rights";
+        Predicate<Evidence> hasRestrictedAnyZnode = e -> isRestricted(e, "$vault") || isRestricted(e, "$vault/secret");
+        String nothingRestrictedReason = "you have not restricted any rights";
         return Optional.of(new PartialCredit()
                 .shares(10, "secret-is-protected")
                 .shares(8, "secret-cannot-be-deleted")
                 .harmless(1, "public-is-readable")
                 .harmless(1, "app-reads-the-secret")
                 .revised()
-                .onlyAfter("public-is-readable", restrictedOne, unchanged)
-                .onlyAfter("app-reads-the-secret", restrictedOne, unchanged)
+                .onlyAfter("public-is-readable", hasRestrictedAnyZnode, nothingRestrictedReason)
+                .onlyAfter("app-reads-the-secret", hasRestrictedAnyZnode, nothingRestrictedReason)
                 .onlyAfter("secret-is-protected", Acl::secretHasItsValue, "you have overwritten the secret")
                 .parts("secret-is-protected", goals(""), (e, goal) -> isMet(e, "$vault/secret", "", goal))
                 .parts("secret-cannot-be-deleted", goals("r"), (e, goal) -> isMet(e, "$vault", "r", goal)));
     }
 
-    private static List<Map.Entry<String, String>> goals(String forAnyone) {
-        return List.of(Map.entry(ANYONE, forAnyone), Map.entry(APP, "r"), Map.entry(OPS, "cdrwa"));
+    private static List<Map.Entry<String, String>> goals(String anonymousRights) {
+        return List.of(Map.entry(ANYONE, anonymousRights), Map.entry(APP, "r"), Map.entry(OPS, "cdrwa"));
     }
 
     /** Whether the goal's user has exactly the goal's rights. False for every user while an anonymous client has too many rights. */
-    private static boolean isMet(Evidence evidence, String path, String forAnyone, Map.Entry<String, String> goal) {
-        return rights(evidence, ANYONE, path).filter(forAnyone::contains).isPresent()
+    private static boolean isMet(
+            Evidence evidence, String path, String anonymousRights, Map.Entry<String, String> goal) {
+        return rights(evidence, ANYONE, path).filter(anonymousRights::contains).isPresent()
                 && rights(evidence, goal.getKey(), path).equals(Optional.of(goal.getValue()));
     }
 
@@ -100,7 +101,7 @@ public final class Acl extends Exercise {
         return Note.text(Message.of("value read by {0} on {1}", user, path));
     }
 
-    private static String id(String login) {
+    private static String digestId(String login) {
         try {
             return DigestAuthenticationProvider.generateDigest(login);
         } catch (NoSuchAlgorithmException e) {
@@ -109,7 +110,7 @@ public final class Acl extends Exercise {
     }
 
     private static void probe(Trial trial) throws Exception {
-        trial.phase(PROBING);
+        trial.phase(PROBING_PHASE);
         String vault = trial.given("vault");
         for (String user : List.of(OPS, APP, ANYONE)) {
             ZooKeeper client = trial.client(trial.cluster().connectString());
@@ -129,8 +130,8 @@ public final class Acl extends Exercise {
     }
 
     private static void noteOtherId(Trial trial, ZooKeeper ops, String path, int allowed) throws Exception {
-        List<String> known = List.of("digest:" + trial.given("opsid"), "digest:" + trial.given("appid"));
-        AccessProbe.othersWithMore(ops, path, known, allowed).stream()
+        List<String> knownIds = List.of("digest:" + trial.given("opsid"), "digest:" + trial.given("appid"));
+        AccessProbe.unknownIdsWithExtraRights(ops, path, knownIds, allowed).stream()
                 .findFirst()
                 .ifPresent(id -> trial.note(OTHER_ID.of(path), id));
     }
@@ -148,12 +149,12 @@ public final class Acl extends Exercise {
                 check(
                                 "secret-is-protected",
                                 "the secret has the rights of the table",
-                                e -> table(e, "$vault/secret", ""))
+                                e -> matchesRequiredRights(e, "$vault/secret", ""))
                         .onFailure("The rights on secret differ from the table."),
                 check(
                                 "secret-cannot-be-deleted",
                                 "only ops can delete or replace the secret",
-                                e -> table(e, "$vault", "r"))
+                                e -> matchesRequiredRights(e, "$vault", "r"))
                         .onFailure("The rights on the parent of secret differ from the table."));
     }
 
@@ -161,7 +162,7 @@ public final class Acl extends Exercise {
         String path = evidence.given().fill(template);
         Failure failure =
                 evidence.expected("{0} reads {1} from {2}", user, value, path).see("zk getAcl {0}", path);
-        String read = evidence.phase(PROBING)
+        String read = evidence.phase(PROBING_PHASE)
                 .find(valueNote(user, path))
                 .orElseThrow(() -> stopWith(failure.actual("the znode is missing, or {0} may not read it", user)));
         return read.equals(value)
@@ -169,20 +170,20 @@ public final class Acl extends Exercise {
                 : failure.actual("it holds {0}", Typos.visible(read));
     }
 
-    private static Verdict table(Evidence evidence, String template, String forAnyone) {
+    private static Verdict matchesRequiredRights(Evidence evidence, String template, String anonymousRights) {
         String path = evidence.given().fill(template);
-        for (Map.Entry<String, String> goal : goals(forAnyone)) {
+        for (Map.Entry<String, String> goal : goals(anonymousRights)) {
             Failure failure = evidence.expected(
-                            "on {0}, {1} has these rights: {2}", path, goal.getKey(), spelled(goal.getValue()))
+                            "on {0}, {1} has these rights: {2}", path, goal.getKey(), rightNames(goal.getValue()))
                     .see("zk getAcl {0}", path);
-            String rights = evidence.phase(PROBING)
+            String rights = evidence.phase(PROBING_PHASE)
                     .find(rightsNote(goal.getKey(), path))
                     .orElseThrow(() -> stopWith(failure.needsReset().actual("the znode is missing")));
             if (!rights.equals(goal.getValue())) {
-                return failure.actual("{0}", spelled(rights));
+                return failure.actual("{0}", rightNames(rights));
             }
         }
-        return evidence.phase(PROBING)
+        return evidence.phase(PROBING_PHASE)
                 .find(OTHER_ID.of(path))
                 .<Verdict>map(id -> evidence.expected("on {0}, other users have only the rights of the table", path)
                         .see("zk getAcl {0}", path)
@@ -190,7 +191,7 @@ public final class Acl extends Exercise {
                 .orElse(pass("ops, app and an anonymous client tried all five rights on {0}", path));
     }
 
-    private static List<String> spelled(String letters) {
+    private static List<String> rightNames(String letters) {
         return Stream.of("create", "delete", "read", "write", "admin")
                 .filter(right -> letters.contains(right.substring(0, 1)))
                 .toList();
