@@ -30,16 +30,16 @@ public final class CompareAndSet extends Exercise {
     private static final Claim RETURNS = Claim.of(
                     "increment-comes-back", "increment returns although other clients write first")
             .after(DEFINED);
-    static final Claim BUILDS = Claim.of(
+    static final Claim NO_LOST_UPDATE = Claim.of(
                     "every-write-builds-on-the-last", "no write overwrites another that it has not seen")
             .after(RETURNS);
     private static final Claim COUNTED = Claim.of(
                     "what-came-back-is-counted", "while the connection holds, each increment that returns adds 1")
-            .after(BUILDS);
-    private static final Claim NOT_TWICE = Claim.of(
+            .after(NO_LOST_UPDATE);
+    private static final Claim NOT_APPLIED_TWICE = Claim.of(
                     "no-lost-reply-is-counted-twice", "a write whose reply was lost is not made again")
             .after(COUNTED);
-    private static final Claim NOT_ASSUMED = Claim.of(
+    private static final Claim SUCCESS_NOT_ASSUMED = Claim.of(
                     "no-lost-request-is-taken-for-done", "a request that never arrived is not treated as done")
             .after(COUNTED);
 
@@ -50,58 +50,58 @@ public final class CompareAndSet extends Exercise {
                 .given(draw ->
                         draw.word("root", "/counters-").number("visits", 20, 90).number("start", 1000, 8999))
                 .znode("$root/visits", "$visits")
-                .program(2, DEFINED, RETURNS, BUILDS, COUNTED, NOT_TWICE, NOT_ASSUMED)
+                .program(2, DEFINED, RETURNS, NO_LOST_UPDATE, COUNTED, NOT_APPLIED_TWICE, SUCCESS_NOT_ASSUMED)
                 .independentSearches(
                         RETURNS.holdsWhen("other clients may write first", CompareAndSet::conflicts),
-                        BUILDS.holdsWhen(
+                        NO_LOST_UPDATE.holdsWhen(
                                 "clients share the counter",
                                 run -> updateInBetween(run).expectStepsOfOne()),
                         COUNTED.holdsWhen(
                                 "writes may be refused",
                                 run -> conflicts(run).expectCounted(1),
                                 run -> updateInBetween(run).expectCounted(1),
-                                CompareAndSet::inTurn),
+                                CompareAndSet::consecutiveCalls),
                         COUNTED.holdsWhen("two JVMs increment at once", CompareAndSet::race),
-                        NOT_TWICE
+                        NOT_APPLIED_TWICE
                                 .holdsWhen("a reply is lost", CompareAndSet::lostReply)
                                 .budget(15),
-                        NOT_ASSUMED
+                        SUCCESS_NOT_ASSUMED
                                 .holdsWhen("a request is lost", CompareAndSet::lostRequest)
                                 .budget(18))
-                .extended(ZooKeeperFaults.searches(CompareAndSet::survives)));
+                .extended(ZooKeeperFaults.searches(CompareAndSet::survivesFaults)));
     }
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
                 .shares(6, RETURNS)
-                .shares(4, BUILDS, NOT_TWICE)
+                .shares(4, NO_LOST_UPDATE, NOT_APPLIED_TWICE)
                 .shares(3, COUNTED)
-                .shares(2, NOT_ASSUMED)
+                .shares(2, SUCCESS_NOT_ASSUMED)
                 .onlyIf(
                         "increment writes the counter",
-                        CompareAndSet::writes,
+                        CompareAndSet::expectAnyWrite,
                         DEFINED,
                         RETURNS,
-                        BUILDS,
+                        NO_LOST_UPDATE,
                         COUNTED,
-                        NOT_TWICE,
-                        NOT_ASSUMED)
+                        NOT_APPLIED_TWICE,
+                        SUCCESS_NOT_ASSUMED)
                 .onlyIf(
                         "increment makes its write depend on the version",
-                        CompareAndSet::isRefused,
+                        CompareAndSet::expectStaleWriteRefused,
                         COUNTED,
-                        NOT_TWICE,
-                        NOT_ASSUMED));
+                        NOT_APPLIED_TWICE,
+                        SUCCESS_NOT_ASSUMED));
     }
 
-    private static void writes(Case run) throws Exception {
+    private static void expectAnyWrite(Case run) throws Exception {
         Counter counter = new Counter(run);
         run.worker("client").tryCall(counter.increment());
         run.expect(counter.writes() > 0, "increment writes the counter", "none of its writes was applied");
     }
 
-    private static void isRefused(Case run) throws Exception {
+    private static void expectStaleWriteRefused(Case run) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client");
         AtomicBoolean isFirst = new AtomicBoolean(true);
@@ -163,7 +163,7 @@ public final class CompareAndSet extends Exercise {
     }
 
     /** Detects a program that keeps a value, a version or a flag from one call to the next. */
-    private static void inTurn(Case run) throws Exception {
+    private static void consecutiveCalls(Case run) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client");
         for (int calls = 1; calls <= 4; calls++) {
@@ -195,11 +195,11 @@ public final class CompareAndSet extends Exercise {
                 Disturbance.lostReply(),
                 Disturbance.disconnection("this reply is lost, and another client adds 1", () -> counter.add(1))
                         .on(RequestKind.WRITE));
-        callAtMostOnce(run, client, counter);
+        callExpectingAtMostOneWrite(run, client, counter);
         // Call again only if the program used no other znode: it may have left a lock, and the task does not require
         // recovery from that.
         if (run.requests(client).stream().allMatch(request -> request.path().equals(counter.path()))) {
-            callAtMostOnce(run, client, counter);
+            callExpectingAtMostOneWrite(run, client, counter);
         }
     }
 
@@ -214,7 +214,7 @@ public final class CompareAndSet extends Exercise {
                         .on(RequestKind.WRITE)
                         .beforeRequest(),
                 counter.competingUpdate().on(RequestKind.WRITE).beforeRequest());
-        boolean returned = callAtMostOnce(run, client, counter);
+        boolean returned = callExpectingAtMostOneWrite(run, client, counter);
         if (run.hasFailed(COUNTED) && !run.wasDisconnected()) {
             // A program that gives up after a version conflict has already failed COUNTED, and is not penalized twice.
             return;
@@ -226,14 +226,14 @@ public final class CompareAndSet extends Exercise {
     }
 
     /** Increments under faults, and then with a second client. The second call blocks if the first call has left a lock behind. */
-    private static void survives(Case run, ZooKeeperFaults faults) throws Exception {
+    private static void survivesFaults(Case run, ZooKeeperFaults faults) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client 1");
         faults.expose(client);
         boolean returned = Recovery.call(run, client, counter.increment()).isPresent();
         faults.end();
         int added = counter.writes();
-        expectAtMostOne(run, added);
+        expectAtMostOneWrite(run, added);
         if (returned) {
             counter.expectCounted(1);
         }
@@ -241,7 +241,7 @@ public final class CompareAndSet extends Exercise {
         counter.expectCounted(added + 1);
     }
 
-    private static void expectAtMostOne(Case run, int writes) {
+    private static void expectAtMostOneWrite(Case run, int writes) {
         run.expect(
                 writes <= 1,
                 "one call adds at most 1",
@@ -250,14 +250,14 @@ public final class CompareAndSet extends Exercise {
     }
 
     /** Calls {@code increment} once, and expects at most one applied write. Returns whether the call returned normally. */
-    private static boolean callAtMostOnce(Case run, Worker client, Counter counter) throws Exception {
+    private static boolean callExpectingAtMostOneWrite(Case run, Worker client, Counter counter) throws Exception {
         int before = counter.writes();
         Event.Called call = client.tryCall(counter.increment());
         run.stopDisturbing();
         int writes = counter.writes() - before;
         boolean returned = call.end() == Event.CallEnd.RETURNED;
-        run.charge(NOT_TWICE, () -> {
-            expectAtMostOne(run, writes);
+        run.charge(NOT_APPLIED_TWICE, () -> {
+            expectAtMostOneWrite(run, writes);
             run.expect(
                     returned || writes == 0 || !call.value().startsWith("BadVersionException"),
                     "BadVersionException means that nothing was added",

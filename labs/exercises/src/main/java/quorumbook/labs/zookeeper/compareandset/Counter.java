@@ -21,7 +21,7 @@ final class Counter {
     private final String path;
 
     // Guarded by this.
-    private Znode known;
+    private Znode lastObserved;
     private final List<Change> changes = new ArrayList<>();
     private boolean deleted;
 
@@ -37,7 +37,7 @@ final class Counter {
         this.path = run.freshZnode("root") + "/n";
         // The value ends with 9, so that a program that adds 1 to the last byte does not produce a number.
         Znodes.create(run.bench(), path, run.given("start").replaceFirst(".$", "9"), CreateMode.PERSISTENT);
-        this.known = TreeWalk.read(run.bench().zooKeeper(), path).orElseThrow();
+        this.lastObserved = TreeWalk.read(run.bench().zooKeeper(), path).orElseThrow();
     }
 
     String path() {
@@ -56,13 +56,14 @@ final class Counter {
     /** Adds {@code step} as another client. Does nothing if the program has deleted the counter, or its value is not a number. */
     synchronized void add(int step) throws KeeperException, InterruptedException {
         read();
-        Optional<Long> value = number(known);
+        Optional<Long> value = number(lastObserved);
         if (deleted || value.isEmpty()) {
             return;
         }
         byte[] next = Long.toString(value.get() + step).getBytes(UTF_8);
         try {
-            known = TreeWalk.znode(path, next, run.bench().zooKeeper().setData(path, next, known.dataVersion()));
+            lastObserved =
+                    TreeWalk.znode(path, next, run.bench().zooKeeper().setData(path, next, lastObserved.dataVersion()));
         } catch (KeeperException.BadVersionException | KeeperException.NoNodeException programWasFaster) {
             add(step);
         }
@@ -70,11 +71,11 @@ final class Counter {
 
     private void read() throws KeeperException, InterruptedException {
         Optional<Znode> now =
-                TreeWalk.read(run.bench().zooKeeper(), path).filter(znode -> znode.czxid() == known.czxid());
+                TreeWalk.read(run.bench().zooKeeper(), path).filter(znode -> znode.czxid() == lastObserved.czxid());
         deleted = now.isEmpty();
         now.ifPresent(znode -> {
-            changes.add(new Change(known, znode));
-            known = znode;
+            changes.add(new Change(lastObserved, znode));
+            lastObserved = znode;
         });
     }
 
@@ -92,7 +93,7 @@ final class Counter {
 
     synchronized void expectStepsOfOne() throws Exception {
         read();
-        run.detail(CompareAndSet.BUILDS, () -> {
+        run.detail(CompareAndSet.NO_LOST_UPDATE, () -> {
             run.expect(!deleted, "the counter stays the same znode", "your program deleted it");
             changes.forEach(this::expectStepsOfOne);
         });
