@@ -31,7 +31,7 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 /** The scenarios for publishers and subscribers. The learner chooses the data's layout, so only their program reads and writes it. */
 final class ConfigScenarios {
     private static final String CONFIG = "config";
-    private static final int LOSSES = 6;
+    private static final int LOST_REQUESTS = 6;
     private static final int WALK_STEPS = 12;
 
     /** Limits the revisions in a walk (a random scenario), because each new revision number needs a newly compiled call. */
@@ -44,10 +44,10 @@ final class ConfigScenarios {
     private final int firstPort;
 
     /** The settings of each revision, as text. */
-    private final List<String> published = new CopyOnWriteArrayList<>();
+    private final List<String> publishedSettings = new CopyOnWriteArrayList<>();
 
     /** In a walk, the publishers that compete for the next revision, with their settings. */
-    private final Map<Worker, Map<String, String>> competing = new LinkedHashMap<>();
+    private final Map<Worker, Map<String, String>> competingPublishers = new LinkedHashMap<>();
 
     private boolean hasSubscriber = true;
 
@@ -73,7 +73,7 @@ final class ConfigScenarios {
                 publish();
             }
             for (Worker each : subscribers) {
-                run.converge(each, CONFIG, this::current);
+                run.converge(each, CONFIG, this::currentSettings);
             }
         }
     }
@@ -94,8 +94,8 @@ final class ConfigScenarios {
                 change("the publisher pauses here", () -> Idle.await(subscriber.link()))
                         .on(RequestKind.WRITE));
         run.charge(Configuration.REACHES_ALL, () -> {
-            then(this::publish);
-            then(this::publish);
+            runAndExpectCurrentReport(this::publish);
+            runAndExpectCurrentReport(this::publish);
         });
     }
 
@@ -104,30 +104,31 @@ final class ConfigScenarios {
         Worker other = run.worker("publisher 2");
         expectRefusal(other, 2, settings(0));
         start();
-        then(this::publish);
+        runAndExpectCurrentReport(this::publish);
         for (int revision : List.of(1, 2, 4)) {
             expectRefusal(other, revision, settings(0));
         }
         expectRefusal(other, 2, settings(2));
-        then(() -> publish(other, settings(2)));
+        runAndExpectCurrentReport(() -> publish(other, settings(2)));
         expectRefusal(publisher, 3, settings(0));
-        then(this::publish);
+        runAndExpectCurrentReport(this::publish);
     }
 
     void race() throws Exception {
         Worker other = run.worker("publisher 2");
         start();
-        run.interleave(publisher, publication(2, settings(2)), other, publication(2, settings(3)));
+        run.interleave(publisher, publishCall(2, settings(2)), other, publishCall(2, settings(3)));
         List<String> results = List.of(publisher.awaitReturn(), other.awaitReturn());
         expectOneWinner(results);
-        then(() -> published.add(settings(2 + results.indexOf("true")).toString()));
+        runAndExpectCurrentReport(() ->
+                publishedSettings.add(settings(2 + results.indexOf("true")).toString()));
     }
 
     /** Drops a write or its reply. {@code publish} may throw; if it returns, its result must tell whether the settings were replaced. */
     void lostWrite() throws Exception {
         publish();
         run.disturb(publisher, lostRequest().on(RequestKind.WRITE), lostReply().on(RequestKind.WRITE));
-        Event.Called call = publisher.tryCall(publication(2, settings(2)));
+        Event.Called call = publisher.tryCall(publishCall(2, settings(2)));
         run.stopDisturbing();
         if (hasSubscriber && call.end() == Event.CallEnd.RETURNED) {
             String expected = settings(call.value().equals("true") ? 2 : 1).toString();
@@ -148,14 +149,14 @@ final class ConfigScenarios {
         publish();
         Worker other = run.worker("publisher 2").prepare();
         Trial.Action compete = () ->
-                other.start(publication(2, settings(3))).awaitEnd(run.bench().patience(), Idle.MOMENT.multipliedBy(4));
+                other.start(publishCall(2, settings(3))).awaitEnd(run.bench().patience(), Idle.MOMENT.multipliedBy(4));
         run.disturb(
                 publisher,
                 disconnection("this request is lost, and publisher 2 publishes the same revision", compete)
                         .beforeRequest()
                         .on(RequestKind.WRITE)
                         .where(request -> !run.wasDisturbed()));
-        String result = publisher.tryCall(publication(2, settings(2))).value();
+        String result = publisher.tryCall(publishCall(2, settings(2))).value();
         run.stopDisturbing();
         if (run.wasDisturbed() && result.equals("true") && other.end().isPresent()) {
             expectOneWinner(List.of(result, other.awaitReturn()));
@@ -164,15 +165,15 @@ final class ConfigScenarios {
 
     void disconnectionWhileIdle() throws Exception {
         start();
-        then(() -> subscriber.cutOff(this::publish));
-        then(() -> subscriber.cutOff(this::publish));
-        then(this::publish);
+        runAndExpectCurrentReport(() -> subscriber.cutOff(this::publish));
+        runAndExpectCurrentReport(() -> subscriber.cutOff(this::publish));
+        runAndExpectCurrentReport(this::publish);
     }
 
     void lostReads() throws Exception {
         run.disturb(
                 subscriber,
-                lostRequest().on(RequestKind.READ).repeated(LOSSES),
+                lostRequest().on(RequestKind.READ).repeated(LOST_REQUESTS),
                 disconnection("this reply is lost, and the next revision is published", this::publish)
                         .on(RequestKind.READ));
         followRevisions();
@@ -180,38 +181,39 @@ final class ConfigScenarios {
 
     void nothingChanges() throws Exception {
         start();
-        then(this::publish);
+        runAndExpectCurrentReport(this::publish);
         Polling.expectNone(run, subscriber, CONFIG, Configuration.REACHES_ALL);
-        run.charge(Configuration.REACHES_ALL, () -> then(this::publish));
+        run.charge(Configuration.REACHES_ALL, () -> runAndExpectCurrentReport(this::publish));
     }
 
     void watcherRunsFirst() throws Exception {
         run.disturb(subscriber, earlyWatcher(subscriber, "the next revision is published", this::publish));
         start();
         run.stopDisturbing();
-        then(() -> run.pauseForProgram(Idle.MOMENT, "the delayed thread reports"));
+        runAndExpectCurrentReport(() -> run.pauseForProgram(Idle.MOMENT, "the delayed thread reports"));
     }
 
     void walk(Walk walk) throws Exception {
         start();
         for (Worker each : List.of(publisher, run.worker("publisher 2").prepare())) {
             walk.action("{0} starts to publish the next revision", () -> compete(walk, each), each.name())
-                    .when(() -> published.size() < WALK_REVISIONS && (!competing.containsKey(each) || haveAllEnded()))
+                    .when(() -> publishedSettings.size() < WALK_REVISIONS
+                            && (!competingPublishers.containsKey(each) || haveAllEnded()))
                     .weight(5);
         }
         walk.fault(subscriber, lostRequest().on(RequestKind.READ));
         walk.fault(subscriber, lostReply().on(RequestKind.READ));
-        walk.alsoAtReports(CONFIG).spacing(1, 2).run(WALK_STEPS, () -> then(this::awaitWinner));
+        walk.alsoAtReports(CONFIG).spacing(1, 2).run(WALK_STEPS, () -> runAndExpectCurrentReport(this::awaitWinner));
     }
 
     void subscriberSurvives(ZooKeeperFaults faults) throws Exception {
         publish();
         faults.expose(subscriber);
         Recovery.attempt(run, subscriber, () -> {
-            then(() -> follow(subscriber));
-            then(() -> faults.whileIdle(subscriber, this::publish));
+            runAndExpectCurrentReport(() -> follow(subscriber));
+            runAndExpectCurrentReport(() -> faults.whileIdle(subscriber, this::publish));
             faults.end();
-            then(this::publish);
+            runAndExpectCurrentReport(this::publish);
         });
     }
 
@@ -219,52 +221,54 @@ final class ConfigScenarios {
     void publisherSurvives(ZooKeeperFaults faults) throws Exception {
         publish();
         faults.expose(publisher);
-        Optional<String> result = Recovery.call(run, publisher, publication(2, settings(2)));
+        Optional<String> result = Recovery.call(run, publisher, publishCall(2, settings(2)));
         faults.end();
         Worker other = run.worker("publisher 2");
-        String otherResult = other.call(publication(2, settings(3)));
+        String otherResult = other.call(publishCall(2, settings(3)));
         result.ifPresent(own -> expectOneWinner(List.of(own, otherResult)));
-        expectAccepted(3, other.call(publication(3, settings(3))));
+        expectAccepted(3, other.call(publishCall(3, settings(3))));
     }
 
     private void compete(Walk walk, Worker worker) throws Exception {
         if (haveAllEnded()) {
             awaitWinner();
         }
-        int revision = published.size() + 1;
+        int revision = publishedSettings.size() + 1;
         // The second publisher has the same keys with other values.
-        Map<String, String> settings = settings(revision + 30 * competing.size());
-        competing.put(worker, settings);
-        walk.awaitRequest(worker.start(publication(revision, settings)));
+        Map<String, String> settings = settings(revision + 30 * competingPublishers.size());
+        competingPublishers.put(worker, settings);
+        walk.awaitRequest(worker.start(publishCall(revision, settings)));
     }
 
     private boolean haveAllEnded() {
-        return competing.keySet().stream().allMatch(worker -> worker.end().isPresent());
+        return competingPublishers.keySet().stream()
+                .allMatch(worker -> worker.end().isPresent());
     }
 
     private void awaitWinner() throws Exception {
-        if (competing.isEmpty()) {
+        if (competingPublishers.isEmpty()) {
             return;
         }
         List<String> results = new ArrayList<>();
-        for (Worker worker : competing.keySet()) {
+        for (Worker worker : competingPublishers.keySet()) {
             results.add(worker.awaitReturn());
         }
         if (results.size() == 1) {
-            expectAccepted(published.size() + 1, results.get(0));
+            expectAccepted(publishedSettings.size() + 1, results.get(0));
         } else {
             run.charge(Configuration.PUBLISHED_ONCE, () -> expectOneWinner(results));
         }
-        published.add(
-                List.copyOf(competing.values()).get(results.indexOf("true")).toString());
-        competing.clear();
+        publishedSettings.add(List.copyOf(competingPublishers.values())
+                .get(results.indexOf("true"))
+                .toString());
+        competingPublishers.clear();
     }
 
     private void followRevisions() throws Exception {
         start();
-        then(this::publish);
-        then(run::stopDisturbing);
-        then(this::publish);
+        runAndExpectCurrentReport(this::publish);
+        runAndExpectCurrentReport(run::stopDisturbing);
+        runAndExpectCurrentReport(this::publish);
     }
 
     private void start() throws Exception {
@@ -272,7 +276,7 @@ final class ConfigScenarios {
         if (!hasSubscriber) {
             return;
         }
-        then(() -> follow(subscriber.prepare()));
+        runAndExpectCurrentReport(() -> follow(subscriber.prepare()));
         run.charge(Configuration.NO_POLLING, () -> Polling.expectWatch(run, subscriber));
     }
 
@@ -280,17 +284,17 @@ final class ConfigScenarios {
         return worker.start(Call.of("followConfig", path));
     }
 
-    private void then(Trial.Action action) throws Exception {
+    private void runAndExpectCurrentReport(Trial.Action action) throws Exception {
         action.run();
         if (!hasSubscriber) {
             return;
         }
-        run.converge(subscriber, "the last report", this::current, this::lastReport);
+        run.converge(subscriber, "the last report", this::currentSettings, this::lastReport);
         for (Event.Reported report : run.evidence().reports(CONFIG)) {
             run.detail(
                     Configuration.ONLY_PUBLISHED,
                     () -> run.expect(
-                            published.contains(report.value()),
+                            publishedSettings.contains(report.value()),
                             "each report is one whole revision, as it was published",
                             "the subscriber reported {0}, which nobody published",
                             report.value()));
@@ -299,13 +303,13 @@ final class ConfigScenarios {
 
     /** Publishes the next revision. Synchronized, because an injected change may publish while the scenario is still publishing. */
     private synchronized void publish() throws Exception {
-        publish(publisher, settings(published.size() + 1));
+        publish(publisher, settings(publishedSettings.size() + 1));
     }
 
     private void publish(Worker worker, Map<String, String> settings) throws Exception {
-        published.add(settings.toString());
-        int revision = published.size();
-        expectAccepted(revision, worker.call(publication(revision, settings)));
+        publishedSettings.add(settings.toString());
+        int revision = publishedSettings.size();
+        expectAccepted(revision, worker.call(publishCall(revision, settings)));
     }
 
     private void expectOneWinner(List<String> results) {
@@ -324,17 +328,17 @@ final class ConfigScenarios {
     }
 
     private void expectRefusal(Worker worker, int revision, Map<String, String> settings) throws Exception {
-        String result = worker.call(publication(revision, settings));
+        String result = worker.call(publishCall(revision, settings));
         run.expect(
                 result.equals("false"),
                 "publish refuses revision {0} while the current revision is {1}",
                 "it returned {2}",
                 revision,
-                published.size(),
+                publishedSettings.size(),
                 result);
     }
 
-    private Call publication(int revision, Map<String, String> settings) {
+    private Call publishCall(int revision, Map<String, String> settings) {
         return Call.of("publish", path, revision, settings);
     }
 
@@ -342,8 +346,8 @@ final class ConfigScenarios {
         return subscriber.lastReport(CONFIG).orElse(Message.of("no such report"));
     }
 
-    private String current() {
-        return published.get(published.size() - 1);
+    private String currentSettings() {
+        return publishedSettings.get(publishedSettings.size() - 1);
     }
 
     /** Every value differs between revisions, so a mix is visible. Every third revision omits a key, unless REACHES_ALL has failed. */
