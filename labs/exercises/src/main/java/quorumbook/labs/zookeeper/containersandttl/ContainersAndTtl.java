@@ -35,18 +35,18 @@ import quorumbook.labs.workload.TreeWalk;
 
 /** Teaches the znodes that the server deletes: containers once they are empty, and TTL znodes once they are idle. */
 public final class ContainersAndTtl extends Exercise {
-    private static final Question<Boolean> UNUSED = new Question<>(
+    private static final Question<Boolean> UNUSED_CONTAINER = new Question<>(
             "unused-container", "A container never gets a child. Does the server delete it?", AnswerType.yesOrNo());
-    private static final Question<Boolean> READ = new Question<>(
+    private static final Question<Boolean> READ_OFTEN = new Question<>(
             "read-often",
             "A TTL znode is read all the time, but never set. Does the server delete it?",
             AnswerType.yesOrNo());
-    private static final Question<Boolean> PARENT = new Question<>(
+    private static final Question<Boolean> WITH_CHILD = new Question<>(
             "with-a-child",
             "A TTL znode has a child when its time is up. Does the server delete it?",
             AnswerType.yesOrNo());
 
-    private static final Note<Long> START = Note.number("czxid of the application");
+    private static final Note<Long> ROOT_CZXID = Note.number("czxid of the application");
     /** Whether the server deleted one of the trial's znodes. There is one note per question id, which is also the znode's name. */
     private static final Note<Boolean> DELETED = Note.flag("the server deleted ");
     /** CREATION records how a znode was last created, and END how it was then deleted. Each note is absent if that has not happened. */
@@ -63,9 +63,9 @@ public final class ContainersAndTtl extends Exercise {
     public ContainersAndTtl() {
         super(named("zookeeper/containers-and-ttl")
                 .given(draw -> draw.word("app", "/app-").word("play", "/play-").number("ttl", 1_000, 1_900))
-                .asks(UNUSED, READ, PARENT)
+                .asks(UNUSED_CONTAINER, READ_OFTEN, WITH_CHILD)
                 .znode("$play", "")
-                .znode("$app", "", START)
+                .znode("$app", "", ROOT_CZXID)
                 .experiment(trial -> {
                     awaitCleanUp(trial);
                     readLog(trial);
@@ -85,27 +85,27 @@ public final class ContainersAndTtl extends Exercise {
         trial.phase("the server cleans up");
         Bench bench = trial.bench();
         String root = trial.freshZnode("play");
-        Znodes.create(bench, root + "/" + UNUSED.id(), "", CreateMode.CONTAINER);
+        Znodes.create(bench, root + "/" + UNUSED_CONTAINER.id(), "", CreateMode.CONTAINER);
         // Use one transaction, or the parent could expire before its child is created.
         bench.zooKeeper()
                 .multi(List.of(
-                        withTtl(root + "/" + PARENT.id(), 1),
+                        withTtl(root + "/" + WITH_CHILD.id(), 1),
                         Op.create(
-                                root + "/" + PARENT.id() + "/child",
+                                root + "/" + WITH_CHILD.id() + "/child",
                                 new byte[0],
                                 ZooDefs.Ids.OPEN_ACL_UNSAFE,
                                 CreateMode.PERSISTENT),
-                        withTtl(root + "/" + READ.id(), TRIAL_TTL_MILLIS)));
-        readUntilDeleted(bench, root + "/" + READ.id());
+                        withTtl(root + "/" + READ_OFTEN.id(), TRIAL_TTL_MILLIS)));
+        readUntilDeleted(bench, root + "/" + READ_OFTEN.id());
         // The server deletes expired znodes in periodic passes. Once it deletes a znode created now, the previous pass
         // is complete.
         bench.zooKeeper().multi(List.of(withTtl(root + "/later", 1)));
         readUntilDeleted(bench, root + "/later");
-        Subtree left = trial.inspect(root);
-        for (Question<?> question : List.of(UNUSED, READ, PARENT)) {
+        Subtree remainingTree = trial.inspect(root);
+        for (Question<?> question : List.of(UNUSED_CONTAINER, READ_OFTEN, WITH_CHILD)) {
             trial.note(
                     DELETED.of(question.id()),
-                    left.find(root + "/" + question.id()).isEmpty());
+                    remainingTree.find(root + "/" + question.id()).isEmpty());
         }
     }
 
@@ -122,7 +122,7 @@ public final class ContainersAndTtl extends Exercise {
     }
 
     private static void readLog(Trial trial) {
-        Zxid start = Zxid.of(START.in(trial.bench().history()).orElseThrow());
+        Zxid start = Zxid.of(ROOT_CZXID.in(trial.bench().history()).orElseThrow());
         Stored stored = Stored.on(trial.cluster(), NodeId.zk(1));
         if (stored.changesOf(trial.given("app"), Zxid.of(0)).stream()
                 .noneMatch(change -> change.zxid().equals(start))) {
@@ -151,15 +151,15 @@ public final class ContainersAndTtl extends Exercise {
                 check(
                         "unused-container-was-predicted",
                         "you predicted the fate of an unused container",
-                        e -> predicted(e, UNUSED, "a container goes only after it has had a child")),
+                        e -> predicted(e, UNUSED_CONTAINER, "a container goes only after it has had a child")),
                 check(
                         "reads-were-predicted",
                         "you predicted the fate of a TTL znode that is only read",
-                        e -> predicted(e, READ, "only a set restarts the time")),
+                        e -> predicted(e, READ_OFTEN, "only a set restarts the time")),
                 check(
                         "child-was-predicted",
                         "you predicted the fate of a TTL znode with a child",
-                        e -> predicted(e, PARENT, "the server never deletes a znode that has children")),
+                        e -> predicted(e, WITH_CHILD, "the server never deletes a znode that has children")),
                 check(
                                 "jobs-is-a-container",
                                 "jobs was created as a container",
