@@ -19,7 +19,7 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** The scenarios for the learner's client (the caller). After a change, {@code pick} must eventually use exactly the online instances. */
 final class DiscoverScenarios {
-    private static final int LOSSES = 6;
+    private static final int LOST_REQUESTS = 6;
     private static final int STEPS = 30;
     private static final int CHECKS_PER_OUTAGE = 5;
 
@@ -46,14 +46,14 @@ final class DiscoverScenarios {
         this.instances = new Instances(run);
         this.worker = run.worker("caller");
         if (run.hasFailed(Discovery.ALL_USED)) {
-            worker.describeResults(this::excusingUnusedInstances);
+            worker.describeResults(this::treatSubsetAsAllOnline);
         }
         instances.start(1);
         instances.start(2);
     }
 
     /** Accepts any subset of the online instances. A pick that always returns one instance has failed ALL_USED, and is not failed again. */
-    private String excusingUnusedInstances(String picked) {
+    private String treatSubsetAsAllOnline(String picked) {
         List<String> addresses = List.of(picked.replaceAll("[\\[\\]]", "").split(", "));
         return instances.online().containsAll(addresses) ? instances.online().toString() : picked;
     }
@@ -61,7 +61,7 @@ final class DiscoverScenarios {
     /** Stops both initial instances if ALL_USED has failed. Only then does a pick that always returns one instance show a changed list. */
     private void replaceFirstInstances() throws Exception {
         if (run.hasFailed(Discovery.ALL_USED)) {
-            then(() -> {
+            runAndConverge(() -> {
                 stop(1);
                 stop(2);
             });
@@ -79,18 +79,18 @@ final class DiscoverScenarios {
     void instancesComeOnline() throws Exception {
         run.disturb(worker, change("{0} comes online", () -> instances.start(5), instances.address(5)));
         discover();
-        then(() -> start(3));
+        runAndConverge(() -> start(3));
         run.charge(Discovery.NO_POLLING, () -> Polling.expectWatch(run, worker));
-        then(run::stopDisturbing);
-        then(() -> start(4));
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(() -> start(4));
         replaceFirstInstances();
     }
 
     void instanceGoesOfflineAtTheStart() throws Exception {
         run.disturb(worker, change("{0} goes offline", () -> instances.stop(1), instances.address(1)));
         discover();
-        then(run::stopDisturbing);
-        then(() -> start(3));
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(() -> start(3));
         replaceFirstInstances();
     }
 
@@ -104,9 +104,9 @@ final class DiscoverScenarios {
                         "{0} goes offline, and {1} comes online",
                         () -> instances.replace(3, 4), instances.address(3), instances.address(4)),
                 change("{0} restarts, and gets a new znode", () -> instances.replace(1, 1), instances.address(1)));
-        then(() -> stop(2));
-        then(run::stopDisturbing);
-        then(() -> start(2));
+        runAndConverge(() -> stop(2));
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(() -> start(2));
     }
 
     void outageWhileIdle() throws Exception {
@@ -117,7 +117,7 @@ final class DiscoverScenarios {
     /** Begins an outage while the caller reads after a change. It may not know the new instance yet, so the old list is accepted too. */
     void outageDuringReads() throws Exception {
         discover();
-        String known = instances.online().toString();
+        String previousList = instances.online().toString();
         run.disturb(
                 worker,
                 disconnection(
@@ -125,11 +125,11 @@ final class DiscoverScenarios {
                         () -> outage(() -> {
                             String picked = worker.call(PICKS);
                             run.expect(
-                                    picked.equals(known)
+                                    picked.equals(previousList)
                                             || picked.equals(instances.online().toString()),
                                     "pick() uses the last known list {0}",
                                     "it uses {1}",
-                                    known,
+                                    previousList,
                                     picked);
                         })));
         int requests = run.requests(worker).size();
@@ -144,12 +144,12 @@ final class DiscoverScenarios {
 
     void changesDuringOutages() throws Exception {
         discover();
-        then(() -> worker.cutOff(() -> {
+        runAndConverge(() -> worker.cutOff(() -> {
             stop(1);
             start(3);
         }));
-        then(() -> worker.cutOff(() -> stop(2)));
-        then(() -> start(4));
+        runAndConverge(() -> worker.cutOff(() -> stop(2)));
+        runAndConverge(() -> start(4));
     }
 
     /** Drops reads only after {@code discover} has returned, because the task promises that ZooKeeper is reachable for that call. */
@@ -157,19 +157,19 @@ final class DiscoverScenarios {
         discover();
         run.disturb(
                 worker,
-                lostRequest().on(RequestKind.READ).repeated(LOSSES),
+                lostRequest().on(RequestKind.READ).repeated(LOST_REQUESTS),
                 disconnection("this reply is lost, and {0} goes offline", () -> instances.stop(1), instances.address(1))
                         .on(RequestKind.READ));
-        then(() -> start(3));
-        then(run::stopDisturbing);
-        then(() -> stop(2));
+        runAndConverge(() -> start(3));
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(() -> stop(2));
     }
 
     void nothingChanges() throws Exception {
         discover();
-        then(() -> start(3));
+        runAndConverge(() -> start(3));
         Polling.expectNone(run, worker);
-        run.charge(Discovery.NEW_INSTANCES, () -> then(() -> start(4)));
+        run.charge(Discovery.NEW_INSTANCES, () -> runAndConverge(() -> start(4)));
     }
 
     void walk(Walk walk) throws Exception {
@@ -189,7 +189,7 @@ final class DiscoverScenarios {
         walk.spacing(1, 2, 1, 4).run(STEPS, this::converge);
     }
 
-    void survives(ZooKeeperFaults faults) throws Exception {
+    void survivesFaults(ZooKeeperFaults faults) throws Exception {
         faults.expose(worker);
         if (Recovery.call(run, worker, Call.of("discover", instances.path())).isEmpty()) {
             return;
@@ -221,7 +221,7 @@ final class DiscoverScenarios {
     }
 
     private void discover() throws Exception {
-        then(() -> worker.call(Call.of("discover", instances.path())));
+        runAndConverge(() -> worker.call(Call.of("discover", instances.path())));
     }
 
     private void start(int instance) throws Exception {
@@ -232,7 +232,7 @@ final class DiscoverScenarios {
         run.step("{0} goes offline", () -> instances.stop(instance), instances.address(instance));
     }
 
-    private void then(Trial.Action action) throws Exception {
+    private void runAndConverge(Trial.Action action) throws Exception {
         action.run();
         converge();
     }

@@ -63,7 +63,7 @@ public final class Discovery extends Exercise {
                         OFFLINE_DROPPED.holdsInWalks(
                                 "faults and changes come in a random order",
                                 (run, walk) -> new DiscoverScenarios(run).walk(walk)))
-                .extended(ZooKeeperFaults.searches((run, faults) -> new DiscoverScenarios(run).survives(faults)))
+                .extended(ZooKeeperFaults.searches((run, faults) -> new DiscoverScenarios(run).survivesFaults(faults)))
                 .onFailure("pick(…)", "Repeated calls of pick() did not return exactly the instances that are online.")
                 .onFailure(
                         "pick() uses the last known list {0}",
