@@ -45,7 +45,7 @@ public final class EpochBeatsZxid extends Exercise {
     private static final long STAGED_EPOCH = 2;
     private static final Question<Optional<NodeId>> LEADER =
             new Question<>("leader", "You start zk1 and zk3. Which one leads?", AnswerType.serverOrNone());
-    private static final Question<String> DECIDER = new Question<>(
+    private static final Question<String> DECIDING_FIELD = new Question<>(
             "decided-by",
             "What decides between them: epoch, zxid or sid?",
             AnswerType.oneOf(
@@ -60,7 +60,7 @@ public final class EpochBeatsZxid extends Exercise {
                 .on(Ensemble.of(3).stopped().with(Staging.SETTINGS), Capability.KILL, Capability.PAUSE)
                 .given(draw -> draw.word("ledger", "/ledger-"))
                 .setUp(bench -> new Staging(bench.cluster(), bench.given().value("ledger")).run())
-                .asks(LEADER, DECIDER, SURVIVES)
+                .asks(LEADER, DECIDING_FIELD, SURVIVES)
                 .inspect(EpochBeatsZxid::inspect));
     }
 
@@ -79,24 +79,24 @@ public final class EpochBeatsZxid extends Exercise {
                         "write-was-predicted")
                 .revised()
                 .predicts("leader-was-predicted", LEADER, Optional.of(FIRST))
-                .predicts("reason-was-predicted", DECIDER, "epoch")
+                .predicts("reason-was-predicted", DECIDING_FIELD, "epoch")
                 .predicts("write-was-predicted", SURVIVES, false));
     }
 
     private static List<Event> inspect(Bench bench) throws KeeperException, InterruptedException {
-        List<Event> seen = new ArrayList<>(EnsembleProbe.earlierLeaders(bench));
-        seen.addAll(EnsembleProbe.inspect(bench));
-        Observation roles = new History(bench.given(), seen)
+        List<Event> events = new ArrayList<>(EnsembleProbe.earlierLeaders(bench));
+        events.addAll(EnsembleProbe.inspect(bench));
+        Observation roles = new History(bench.given(), events)
                 .last(Event.Observed.class)
                 .orElseThrow()
                 .observation();
         if (Stream.of(Role.FOLLOWER, Role.LEADER).anyMatch(role -> EnsembleProbe.hasRole(roles, THIRD, role))) {
             try (ZooKeeperClient client = ZooKeeperClient.open(
                     "lab", bench.cluster().client(THIRD).toString(), Worker.CALL_TIMEOUT, bench.journal())) {
-                seen.add(TreeWalk.see(client.zooKeeper(), bench.given().value("ledger"), bench.clock()));
+                events.add(TreeWalk.see(client.zooKeeper(), bench.given().value("ledger"), bench.clock()));
             }
         }
-        return seen;
+        return events;
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class EpochBeatsZxid extends Exercise {
         }
         return started.size() > 1
                         && deadline(evidence)
-                                        .metBy(evidence, LEADER, DECIDER, SURVIVES)
+                                        .metBy(evidence, LEADER, DECIDING_FIELD, SURVIVES)
                                         .outcome()
                                 == Verdict.Outcome.FAIL
                 ? Optional.of("The servers voted before you had answered all three questions.")
@@ -134,7 +134,7 @@ public final class EpochBeatsZxid extends Exercise {
                 check(
                                 inTime,
                                 "your answers were locked in before the election",
-                                e -> deadline(e).metBy(e, LEADER, DECIDER, SURVIVES))
+                                e -> deadline(e).metBy(e, LEADER, DECIDING_FIELD, SURVIVES))
                         .after(elected),
                 check(
                                 "leader-was-predicted",
@@ -203,7 +203,8 @@ public final class EpochBeatsZxid extends Exercise {
         require(
                 winner(evidence).server().equals(FIRST),
                 "zk3 won, so the servers did not have the data that the lesson shows");
-        return DECIDER.answer(evidence, deadline(evidence))
+        return DECIDING_FIELD
+                .answer(evidence, deadline(evidence))
                 .compare(
                         "epoch",
                         "zk3 has the higher zxid and the higher sid, but zk1 won: it has epoch 2, and zk3 has epoch 1");

@@ -22,7 +22,7 @@ import quorumbook.labs.observe.Zxid;
  * Brings three stopped servers to the state that the lesson shows: zk3 has the highest zxid, and zk1 and zk2 have a later epoch. This is
  * automated, because a learner could not send a write in the short time before a leader notices that its followers are gone.
  */
-record Staging(Cluster cluster, String ledger) {
+record Staging(Cluster cluster, String znodePath) {
     static final NodeId FIRST = NodeId.zk(1);
     static final NodeId SECOND = NodeId.zk(2);
     static final NodeId THIRD = NodeId.zk(3);
@@ -49,11 +49,11 @@ record Staging(Cluster cluster, String ledger) {
         ZooKeeper client = new ZooKeeper(cluster.client(THIRD).toString(), 120_000, event -> {});
         try {
             confirm(Eventually.holds(TIMEOUT, () -> client.getState().isConnected()));
-            client.create(ledger, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.create(znodePath, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             awaitOnDisk(ACKNOWLEDGED, FIRST, SECOND);
             Stream.of(FIRST, SECOND).forEach(cluster::pause);
             client.create(
-                    ledger + "/last",
+                    znodePath + "/last",
                     new byte[0],
                     ZooDefs.Ids.OPEN_ACL_UNSAFE,
                     CreateMode.PERSISTENT,
