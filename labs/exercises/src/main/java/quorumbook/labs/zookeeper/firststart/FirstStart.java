@@ -25,11 +25,11 @@ import quorumbook.labs.probe.EnsembleProbe;
  */
 public final class FirstStart extends Exercise {
     static final List<Question<Optional<NodeId>>> QUESTIONS = List.of(
-            after(1, "zk1 alone has been started. Who leads?"),
-            after(2, "zk1 and zk2 have been started. Who leads?"),
-            after(3, "zk1, zk2 and zk3 have been started. Who leads?"),
-            after(4, "zk4 has joined them. Who leads?"),
-            after(5, "zk5 has joined them too. Who leads?"));
+            leaderAfterStart(1, "zk1 alone has been started. Who leads?"),
+            leaderAfterStart(2, "zk1 and zk2 have been started. Who leads?"),
+            leaderAfterStart(3, "zk1, zk2 and zk3 have been started. Who leads?"),
+            leaderAfterStart(4, "zk4 has joined them. Who leads?"),
+            leaderAfterStart(5, "zk5 has joined them too. Who leads?"));
 
     public FirstStart() {
         super(named("zookeeper/first-start")
@@ -73,7 +73,7 @@ public final class FirstStart extends Exercise {
                 .predicts("later-ones-follow", QUESTIONS.get(4), third));
     }
 
-    private static Question<Optional<NodeId>> after(int started, String text) {
+    private static Question<Optional<NodeId>> leaderAfterStart(int started, String text) {
         return new Question<>("after-" + started, text, AnswerType.serverOrNone());
     }
 
@@ -130,17 +130,17 @@ public final class FirstStart extends Exercise {
                 check(
                                 "two-are-no-majority",
                                 "you predicted what one and two of five servers can do",
-                                e -> StartChecks.of(e).predicted(1, 2))
+                                e -> StartChecks.of(e).judgePredictions(1, 2))
                         .after(order),
                 check(
                                 "third-start-decides",
                                 "you predicted the leader once three servers run",
-                                e -> StartChecks.of(e).predicted(3, 3))
+                                e -> StartChecks.of(e).judgePredictions(3, 3))
                         .after(order),
                 check(
                                 "later-ones-follow",
                                 "you predicted what the fourth and the fifth server change",
-                                e -> StartChecks.of(e).predicted(4, 5))
+                                e -> StartChecks.of(e).judgePredictions(4, 5))
                         .after(order),
                 check(
                                 "third-server-leads-all",

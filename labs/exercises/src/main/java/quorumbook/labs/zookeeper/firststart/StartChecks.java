@@ -168,7 +168,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
                 : verdict;
     }
 
-    Verdict predicted(int first, int last) {
+    Verdict judgePredictions(int first, int last) {
         return firstFailureOf(IntStream.rangeClosed(first, last).boxed().toList(), started -> {
             Optional<Optional<NodeId>> leader = leaderAfter(started);
             if (leader.isEmpty()) {
@@ -178,13 +178,14 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
                     FirstStart.QUESTIONS.get(started - 1).answer(evidence, deadline(started));
             String name = leader.get().map(NodeId::toString).orElse(Message.of("nobody"));
             if (!prediction.value().equals(leader.get())) {
-                return unlessDisturbed(explained(prediction.wrong().see("/logs zk{0} 100", started), started, name));
+                return unlessDisturbed(
+                        explainLeader(prediction.wrong().see("/logs zk{0} 100", started), started, name));
             }
             return prediction.right("{0} leads", name);
         });
     }
 
-    private Verdict explained(Failure failure, int started, String leader) {
+    private Verdict explainLeader(Failure failure, int started, String leader) {
         if (started < MAJORITY) {
             return failure.actual("{0} leads: a majority of 5 is 3 votes, and only {1} can vote", leader, started);
         }
