@@ -48,7 +48,7 @@ public final class FirstWatch extends Exercise {
     private static final Question<List<String>> CHILD_DELETED =
             new Question<>("child-deleted", "After ls -w, a child is deleted. Which event arrives, if any?", EVENT);
 
-    private static final Check IN_PLACE = safety(
+    private static final Check ZNODES_IN_PLACE = safety(
                     "znodes-are-in-place",
                     "the shop has price and orders, and is not open yet",
                     TreeChecks.exactly(List.of("$shop", "$shop/price", "$shop/orders"), "$shop/orders"))
@@ -69,9 +69,9 @@ public final class FirstWatch extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(4, "price-is-watched", "orders-are-watched", "opening-is-watched")
                 .shares(2, "two-sets-were-predicted", "created-child-was-predicted", "deleted-child-was-predicted")
-                .harmless(2, IN_PLACE.id())
+                .harmless(2, ZNODES_IN_PLACE.id())
                 .revised()
-                .onlyWith(IN_PLACE.id(), "price-is-watched", "orders-are-watched", "opening-is-watched")
+                .onlyWith(ZNODES_IN_PLACE.id(), "price-is-watched", "orders-are-watched", "opening-is-watched")
                 .lastStep(FirstWatch::deleteOtherZnodes));
     }
 
@@ -90,7 +90,7 @@ public final class FirstWatch extends Exercise {
         WatchScript script = new WatchScript(trial);
         script.runExperiments();
         Subtree shop = trial.inspect(trial.given("shop"));
-        trial.continueIf(trial.holds(IN_PLACE));
+        trial.continueIf(trial.holds(ZNODES_IN_PLACE));
         script.changeShop(shop);
     }
 
@@ -123,29 +123,30 @@ public final class FirstWatch extends Exercise {
                         "deleted-child-was-predicted",
                         "you predicted what a child watch reports of a deleted child",
                         e -> predicted(e, CHILD_DELETED, WatchScript.CHILD_DELETED)),
-                IN_PLACE,
+                ZNODES_IN_PLACE,
                 check(
                                 "price-is-watched",
                                 "you are notified of a new price",
                                 e -> notified(e, WatchScript.PRICE, "the value of {0}/price is set"))
                         .onFailure("No watch of yours fired when the price changed.")
-                        .after(IN_PLACE),
+                        .after(ZNODES_IN_PLACE),
                 check(
                                 "orders-are-watched",
                                 "you are notified of a new order",
                                 e -> notified(e, WatchScript.ORDER, "a child of {0}/orders is created"))
                         .onFailure("No watch of yours fired when an order was created.")
-                        .after(IN_PLACE),
+                        .after(ZNODES_IN_PLACE),
                 check(
                                 "opening-is-watched",
                                 "you are notified when the shop opens",
                                 e -> notified(e, WatchScript.OPENING, "{0}/open is created"))
                         .onFailure("No watch of yours fired when the shop opened.")
-                        .after(IN_PLACE));
+                        .after(ZNODES_IN_PLACE));
     }
 
-    private static Verdict predicted(Evidence evidence, Question<List<String>> question, Note<List<String>> seen) {
-        List<String> events = evidence.get(seen);
+    private static Verdict predicted(
+            Evidence evidence, Question<List<String>> question, Note<List<String>> eventsNote) {
+        List<String> events = evidence.get(eventsNote);
         return question.answer(evidence).compare(events, "the lab's client got {0}", events);
     }
 

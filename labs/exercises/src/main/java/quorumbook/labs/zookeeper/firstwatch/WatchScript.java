@@ -84,12 +84,15 @@ final class WatchScript {
         boolean sessionsLive =
                 SESSIONS.in(history).filter(sessions::containsAll).isPresent();
         Map<String, Long> changes = lastChanges(before);
-        Predicate<String> lasts =
+        Predicate<String> earlierWatchCounts =
                 path -> sessionsLive && LAST_CHANGE.of(path).in(history).equals(Optional.ofNullable(changes.get(path)));
         String order = shop + "/orders/order-" + trial.random().nextInt(1_000_000);
-        change(PRICE, lasts.test("price"), () -> set(shop + "/price", Integer.toString(10 + trial.number())));
-        change(ORDER, lasts.test("orders"), () -> create(order));
-        change(OPENING, lasts.test("open"), () -> create(shop + "/open"));
+        change(
+                PRICE,
+                earlierWatchCounts.test("price"),
+                () -> set(shop + "/price", Integer.toString(10 + trial.number())));
+        change(ORDER, earlierWatchCounts.test("orders"), () -> create(order));
+        change(OPENING, earlierWatchCounts.test("open"), () -> create(shop + "/open"));
         Znodes.delete(trial.bench(), order);
         Znodes.delete(trial.bench(), shop + "/open");
         lastChanges(trial.inspect(shop)).forEach((path, zxid) -> trial.note(LAST_CHANGE.of(path), zxid));
@@ -115,10 +118,11 @@ final class WatchScript {
     }
 
     private void change(Note<Boolean> notified, boolean earlierCounts, Trial.Action change) throws Exception {
-        boolean earlier = earlierCounts && notified.in(trial.bench().history()).orElse(false);
+        boolean firedEarlier =
+                earlierCounts && notified.in(trial.bench().history()).orElse(false);
         long before = notifications();
         change.run();
-        trial.note(notified, earlier || notifications() > before);
+        trial.note(notified, firedEarlier || notifications() > before);
     }
 
     /**
