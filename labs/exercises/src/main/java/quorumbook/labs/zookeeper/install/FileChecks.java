@@ -73,12 +73,12 @@ record FileChecks(Evidence evidence, InstallPlan plan, NodeId server, String nam
     }
 
     /** Ends the check at the first file with a mistake, and adds the mistake's cause if that is invisible in an editor. */
-    private static void requireOfEach(Evidence evidence, Function<FileChecks, Optional<Verdict>> mistake) {
+    private static void requireNoMistakeInAnyFile(Evidence evidence, Function<FileChecks, Optional<Verdict>> mistake) {
         evidence.get(InstalledFiles.INSPECTED);
         for (NodeId server : InstallPlan.SERVERS) {
             FileChecks file = of(evidence, server);
             mistake.apply(file).ifPresent(verdict -> {
-                throw stopWith(FileMistakes.explained(verdict, file.text()));
+                throw stopWith(FileMistakes.withExplanation(verdict, file.text()));
             });
         }
     }
@@ -123,7 +123,7 @@ record FileChecks(Evidence evidence, InstallPlan plan, NodeId server, String nam
                     ? failure.actual("not there: {0}", names)
                     : failure.actual("not there: {0}; there is {1}", names, others);
         }
-        requireOfEach(evidence, FileChecks::wrongFolderOrPort);
+        requireNoMistakeInAnyFile(evidence, FileChecks::wrongFolderOrPort);
         return pass("three files, each with its own folders and client port");
     }
 
@@ -196,7 +196,7 @@ record FileChecks(Evidence evidence, InstallPlan plan, NodeId server, String nam
     }
 
     static Verdict serverLines(Evidence evidence) {
-        requireOfEach(evidence, file -> new ServerLineChecks(file).mistake());
+        requireNoMistakeInAnyFile(evidence, file -> new ServerLineChecks(file).mistake());
         return pass("server.1, server.2 and server.3 in each of the three files");
     }
 
@@ -220,7 +220,7 @@ record FileChecks(Evidence evidence, InstallPlan plan, NodeId server, String nam
             }
             String line = content.get().lines().findFirst().orElse("");
             if (!isReadAs(line, server.number())) {
-                return FileMistakes.encoding(content.get())
+                return FileMistakes.encodingMistake(content.get())
                         .map(why -> failure.actual("it holds {0}: {1}", Typos.visible(line), why))
                         .orElseGet(() -> wrongNumber(failure, line, server));
             }
@@ -246,7 +246,7 @@ record FileChecks(Evidence evidence, InstallPlan plan, NodeId server, String nam
         table.put("tickTime", plan.tick());
         table.put("initLimit", plan.initLimit());
         table.put("syncLimit", plan.syncLimit());
-        requireOfEach(
+        requireNoMistakeInAnyFile(
                 evidence,
                 file -> table.entrySet().stream()
                         .flatMap(setting -> file.wrongSetting(setting.getKey(), setting.getValue()).stream())

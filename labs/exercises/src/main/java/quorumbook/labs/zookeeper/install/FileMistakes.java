@@ -21,7 +21,7 @@ final class FileMistakes {
     private FileMistakes() {}
 
     /** Explains why a server would misread the file because of its encoding; empty if the encoding is fine. */
-    static Optional<String> encoding(String text) {
+    static Optional<String> encodingMistake(String text) {
         if (text.indexOf('\0') >= 0) {
             return Optional.of(
                     "the file is saved as UTF-16, which a server cannot read; save it as UTF-8 without a byte order mark");
@@ -37,17 +37,17 @@ final class FileMistakes {
      * Adds an explanation to a failed verdict if the zoo.cfg setting that it names has a trailing comment or a backslash, or if the file's
      * encoding is the cause. The outcome never changes.
      */
-    static Verdict explained(Verdict verdict, String zooCfg) {
+    static Verdict withExplanation(Verdict verdict, String zooCfg) {
         if (!(verdict instanceof Verdict.Fail fail)) {
             return verdict;
         }
-        String about = fail.expected() + " " + fail.actual();
+        String failureText = fail.expected() + " " + fail.actual();
         Optional<String> cause = zooCfg.lines()
                 .filter(line -> line.matches("\uFEFF?" + SETTING + ".*")
-                        && about.contains(line.replaceAll("[\uFEFF\\s]|[=:].*", "")))
+                        && failureText.contains(line.replaceAll("[\uFEFF\\s]|[=:].*", "")))
                 .flatMap(line -> mistake(line).stream())
                 .findFirst()
-                .or(() -> zooCfg.indexOf('\0') >= 0 ? encoding(zooCfg) : Optional.empty());
+                .or(() -> zooCfg.indexOf('\0') >= 0 ? encodingMistake(zooCfg) : Optional.empty());
         return cause.<Verdict>map(explanation -> new Verdict.Fail(
                         fail.expected(), Message.of("{0}; {1}", fail.actual(), explanation), fail.see(), fail.events()))
                 .orElse(verdict);
@@ -60,6 +60,6 @@ final class FileMistakes {
         if (line.contains("\\")) {
             return Optional.of("a backslash is an escape character in this file and is dropped, so write / instead");
         }
-        return encoding(line);
+        return encodingMistake(line);
     }
 }

@@ -51,10 +51,10 @@ final class InstallRun {
 
     // Notes for each server: why it exited unexpectedly, its /zookeeper/config, its settings, and the files that it
     // wrote.
-    static final Note<String> END = Note.text("end of ");
+    static final Note<String> EXIT_REASON = Note.text("end of ");
     static final Note<String> MEMBERS = Note.text("members by ");
     static final Note<List<String>> SETTINGS = Note.words("settings of ", "\n");
-    static final Note<List<String>> DISK = Note.words("disk of ", "\n");
+    static final Note<List<String>> DATA_FILES = Note.words("disk of ", "\n");
 
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
@@ -68,7 +68,7 @@ final class InstallRun {
     private final Bench bench;
     private final Cluster cluster;
     private final InstallPlan plan;
-    private final List<Event> seen = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
     private Map<NodeId, Role> roles = Map.of();
 
     private InstallRun(Bench bench) {
@@ -90,7 +90,7 @@ final class InstallRun {
         } finally {
             run.killAll();
         }
-        return List.copyOf(run.seen);
+        return List.copyOf(run.events);
     }
 
     /** Kills each of the three servers that is running or paused. */
@@ -135,11 +135,11 @@ final class InstallRun {
                         ELECTION_TIMEOUT,
                         this::queryRoles,
                         now -> InstallPlan.SERVERS.stream().allMatch(server -> isSettled(now.get(server)))
-                                || (died().isPresent() && haveAllAnsweredOrExited(now)))
+                                || (firstExitedServer().isPresent() && haveAllAnsweredOrExited(now)))
                 .last()
                 .orElse(Map.of());
         roles.forEach((server, role) -> note(role(server, startNumber), role));
-        died().ifPresent(server -> note(END.of(server), exitReason(server)));
+        firstExitedServer().ifPresent(server -> note(EXIT_REASON.of(server), exitReason(server)));
         return InstallPlan.SERVERS.stream().allMatch(server -> isSettled(roles.get(server)));
     }
 
@@ -168,7 +168,7 @@ final class InstallRun {
         return role != null && role != Role.LOOKING && role != Role.SILENT && role != Role.DOWN;
     }
 
-    private Optional<NodeId> died() {
+    private Optional<NodeId> firstExitedServer() {
         return InstallPlan.SERVERS.stream().filter(this::hasDied).findFirst();
     }
 
@@ -260,7 +260,7 @@ final class InstallRun {
                     }
                 }
             }
-            note(DISK.of(server), files);
+            note(DATA_FILES.of(server), files);
         }
     }
 
@@ -272,7 +272,7 @@ final class InstallRun {
 
     /** Kills all three servers, even if the learner started them, because the trial's servers need the same ports. */
     private void killAll() {
-        Optional<ClusterException> first = Optional.empty();
+        Optional<ClusterException> firstFailure = Optional.empty();
         for (NodeId server : InstallPlan.SERVERS) {
             Condition condition = cluster.condition(server);
             if (condition == Condition.RUNNING || condition == Condition.PAUSED) {
@@ -280,16 +280,16 @@ final class InstallRun {
                     cluster.kill(server);
                 } catch (ClusterException e) {
                     // Remember the first failure, and still kill the other servers.
-                    first = first.isPresent() ? first : Optional.of(e);
+                    firstFailure = firstFailure.isPresent() ? firstFailure : Optional.of(e);
                 }
             }
         }
-        if (first.isPresent()) {
-            throw first.get();
+        if (firstFailure.isPresent()) {
+            throw firstFailure.get();
         }
     }
 
     private <T> void note(Note<T> note, T value) {
-        seen.add(note.event(bench.clock().instant(), value));
+        events.add(note.event(bench.clock().instant(), value));
     }
 }

@@ -48,11 +48,11 @@ final class InstalledFiles {
     }
 
     static List<Event> inspect(Path folder, Clock clock) {
-        List<Event> seen = inspect(readFilesBelow(folder), folder, clock);
+        List<Event> events = inspect(readFilesBelow(folder), folder, clock);
         REQUIRED.stream()
                 .filter(name -> Files.isRegularFile(folder.resolve(name)) && !isInside(folder, folder.resolve(name)))
-                .forEach(name -> seen.add(LINK_TO_OUTSIDE.of(name).event(clock.instant(), "")));
-        return seen;
+                .forEach(name -> events.add(LINK_TO_OUTSIDE.of(name).event(clock.instant(), "")));
+        return events;
     }
 
     static List<Event> inspect(Map<String, byte[]> files, Path folder, Clock clock) {
@@ -61,14 +61,14 @@ final class InstalledFiles {
         Map<String, byte[]> inOrder = new TreeMap<>(Comparator.comparing((String name) -> !REQUIRED.contains(name))
                 .thenComparing(Comparator.naturalOrder()));
         inOrder.putAll(files);
-        List<Event> seen = new ArrayList<>();
+        List<Event> events = new ArrayList<>();
         inOrder.forEach((name, content) -> {
-            if (isLearnerFile(name) && content.length < MAX_BYTES && seen.size() < MAX_FILES) {
-                seen.add(FILE.of(name).event(clock.instant(), new String(content, UTF_8)));
+            if (isLearnerFile(name) && content.length < MAX_BYTES && events.size() < MAX_FILES) {
+                events.add(FILE.of(name).event(clock.instant(), new String(content, UTF_8)));
             }
         });
-        seen.add(INSPECTED.event(clock.instant(), folder.toString()));
-        return seen;
+        events.add(INSPECTED.event(clock.instant(), folder.toString()));
+        return events;
     }
 
     /** Whether the file is outside the servers' data folders, and within the depth limit. */

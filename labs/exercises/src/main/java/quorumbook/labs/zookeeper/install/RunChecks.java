@@ -32,14 +32,15 @@ record RunChecks(Evidence evidence) {
         return new RunChecks(evidence);
     }
 
-    private Optional<NodeId> died() {
+    private Optional<NodeId> firstExitedServer() {
         return InstallPlan.SERVERS.stream()
-                .filter(server -> evidence.has(InstallRun.END.of(server)))
+                .filter(server -> evidence.has(InstallRun.EXIT_REASON.of(server)))
                 .findFirst();
     }
 
-    private RuntimeException missing(String why, Object... arguments) {
-        return stopWith(died().map(server -> skipped("{0} must be running first", server))
+    private RuntimeException stopForMissingData(String why, Object... arguments) {
+        return stopWith(firstExitedServer()
+                .map(server -> skipped("{0} must be running first", server))
                 .orElseGet(() -> unknownThen(
                         "/check again; see /logs zk1 100",
                         "{0}",
@@ -47,13 +48,13 @@ record RunChecks(Evidence evidence) {
     }
 
     private <T> T get(Note<T> note, NodeId server) {
-        return evidence.find(note.of(server)).orElseThrow(() -> missing("{0} was not asked", server));
+        return evidence.find(note.of(server)).orElseThrow(() -> stopForMissingData("{0} was not asked", server));
     }
 
     Verdict oneLeadsAndTwoFollow() {
-        if (died().isPresent()) {
-            NodeId server = died().orElseThrow();
-            Note<String> end = InstallRun.END.of(server);
+        if (firstExitedServer().isPresent()) {
+            NodeId server = firstExitedServer().orElseThrow();
+            Note<String> end = InstallRun.EXIT_REASON.of(server);
             return evidence.expected("one leader and two followers")
                     .see("/logs {0} 100", server)
                     .at(end)
@@ -62,7 +63,7 @@ record RunChecks(Evidence evidence) {
         List<String> first = requireEnsemble(1, "one leader and two followers");
         List<String> second = requireEnsemble(2, "one leader and two followers after a restart");
         if (!evidence.has(InstallRun.WRITTEN) || !evidence.has(InstallRun.READ_AGAIN)) {
-            throw missing("what was written before the restart was not read again");
+            throw stopForMissingData("what was written before the restart was not read again");
         }
         return evidence.get(InstallRun.WRITTEN).equals(evidence.get(InstallRun.READ_AGAIN))
                 ? pass("first {0}; after the restart {1}", first, second)
@@ -74,27 +75,29 @@ record RunChecks(Evidence evidence) {
 
     private List<String> requireEnsemble(int start, String expected) {
         List<Role> roles = new ArrayList<>();
-        List<String> described = new ArrayList<>();
+        List<String> roleDescriptions = new ArrayList<>();
         for (NodeId server : InstallPlan.SERVERS) {
             evidence.find(InstallRun.role(server, start)).ifPresent(role -> {
                 roles.add(role);
-                described.add(server + " " + role.name().toLowerCase(Locale.ROOT));
+                roleDescriptions.add(server + " " + role.name().toLowerCase(Locale.ROOT));
             });
         }
         if (roles.size() < InstallPlan.SERVERS.size() || roles.contains(Role.LOOKING)) {
-            throw missing(
-                    "the servers had not agreed on a leader a minute after start {0}; answers: {1}", start, described);
+            throw stopForMissingData(
+                    "the servers had not agreed on a leader a minute after start {0}; answers: {1}",
+                    start, roleDescriptions);
         }
         if (roles.contains(Role.LEADER) && Collections.frequency(roles, Role.FOLLOWER) == 2) {
-            return described;
+            return roleDescriptions;
         }
         Failure failure = evidence.expected(expected)
                 .see("/start zk1 zk2 zk3, then /cluster")
                 .at(InstallRun.role(NodeId.zk(1), start));
         throw stopWith(
                 Collections.frequency(roles, Role.STANDALONE) == 3
-                        ? failure.actual("{0}: each server runs alone, and shares no data with the others", described)
-                        : failure.actual("{0}", described));
+                        ? failure.actual(
+                                "{0}: each server runs alone, and shares no data with the others", roleDescriptions)
+                        : failure.actual("{0}", roleDescriptions));
     }
 
     /** Compares the settings that the running servers reported with the required values. Skips a server that was not queried. */
@@ -128,24 +131,27 @@ record RunChecks(Evidence evidence) {
             List<String> snapshots = files(server, "snapshot.");
             require(!logs.isEmpty(), "{0} has written no transaction log", server);
             require(!snapshots.isEmpty(), "{0} has written no snapshot", server);
-            Optional<String> stray = Stream.concat(
+            Optional<String> misplacedFile = Stream.concat(
                             logs.stream().filter(file -> !file.startsWith("log/")),
                             snapshots.stream().filter(file -> !file.startsWith("data/")))
                     .findFirst();
-            if (stray.isPresent()) {
+            if (misplacedFile.isPresent()) {
                 return evidence.expected("log.… of {0} in {0}/log, snapshot.… in {0}/data", server)
                         .see("{0}/zoo.cfg", server)
-                        .at(InstallRun.DISK.of(server))
+                        .at(InstallRun.DATA_FILES.of(server))
                         .actual(
                                 "{0} has written {0}/{1}.…: without a dataLogDir everything goes to dataDir",
-                                server, stray.get().substring(0, stray.get().lastIndexOf('.')));
+                                server,
+                                misplacedFile
+                                        .get()
+                                        .substring(0, misplacedFile.get().lastIndexOf('.')));
             }
         }
         return pass("each server has log.… in its log folder and snapshot.… in its data folder");
     }
 
     private List<String> files(NodeId server, String prefix) {
-        return get(InstallRun.DISK, server).stream()
+        return get(InstallRun.DATA_FILES, server).stream()
                 .filter(file -> file.startsWith(prefix, file.lastIndexOf('/') + 1))
                 .toList();
     }
@@ -154,21 +160,23 @@ record RunChecks(Evidence evidence) {
         for (NodeId server : InstallPlan.SERVERS) {
             ZooCfg config = ZooCfg.parse(get(InstallRun.MEMBERS, server)).orElse(new ZooCfg(Map.of()));
             List<String> voters = new ArrayList<>();
-            List<String> others = new ArrayList<>();
+            List<String> nonVoters = new ArrayList<>();
             config.serverLines().forEach((number, line) -> {
-                if (ServerLine.parse(line).filter(parsed -> !parsed.observes()).isEmpty()) {
-                    others.add(Message.of("server.{0} as observer", number));
+                if (ServerLine.parse(line)
+                        .filter(parsed -> !parsed.isObserver())
+                        .isEmpty()) {
+                    nonVoters.add(Message.of("server.{0} as observer", number));
                 } else if (config.value("weight." + number).equals(Optional.of("0"))) {
-                    others.add(Message.of("server.{0} with weight 0", number));
+                    nonVoters.add(Message.of("server.{0} with weight 0", number));
                 } else {
                     voters.add("server." + number);
                 }
             });
-            if (voters.size() != InstallPlan.SERVERS.size() || !others.isEmpty()) {
+            if (voters.size() != InstallPlan.SERVERS.size() || !nonVoters.isEmpty()) {
                 return evidence.expected("server.1, server.2 and server.3 as participants in /zookeeper/config")
                         .see("/start zk1 zk2 zk3, then zk get /zookeeper/config")
                         .at(InstallRun.MEMBERS.of(server))
-                        .actual("{0} knows these voters: {1}; without a vote: {2}", server, voters, others);
+                        .actual("{0} knows these voters: {1}; without a vote: {2}", server, voters, nonVoters);
             }
         }
         return pass("/zookeeper/config of each server lists three participants");

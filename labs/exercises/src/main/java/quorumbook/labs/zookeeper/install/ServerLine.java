@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param client the client address after the semicolon, if there is one
  */
-record ServerLine(String host, int quorum, int election, boolean observes, Optional<ClientAddress> client) {
+record ServerLine(String host, int quorumPort, int electionPort, boolean isObserver, Optional<ClientAddress> client) {
     private static final Pattern SYNTAX = Pattern.compile(
             "(\\[[^]]+]|[^:;|\\s]+):(\\d{1,5}):(\\d{1,5})(?::(participant|observer))?(?:;(?:(\\[[^]]+]|[^:;\\s]+):)?(\\d{1,5}))?",
             Pattern.CASE_INSENSITIVE);

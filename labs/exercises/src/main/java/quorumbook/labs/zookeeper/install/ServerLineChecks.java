@@ -17,12 +17,12 @@ record ServerLineChecks(FileChecks file) {
 
     Optional<Verdict> mistake() {
         return missingOrExtra()
-                .or(() -> first(this::unreadable))
-                .or(this::portTwice)
-                .or(() -> first(this::different));
+                .or(() -> firstMistake(this::unparsableLine))
+                .or(this::duplicatePort)
+                .or(() -> firstMistake(this::differenceFromPlan));
     }
 
-    private static Optional<Verdict> first(Function<NodeId, Optional<Verdict>> mistake) {
+    private static Optional<Verdict> firstMistake(Function<NodeId, Optional<Verdict>> mistake) {
         return InstallPlan.SERVERS.stream()
                 .flatMap(server -> mistake.apply(server).stream())
                 .findFirst();
@@ -30,7 +30,7 @@ record ServerLineChecks(FileChecks file) {
 
     private Optional<Verdict> missingOrExtra() {
         Set<Integer> numbers = file.config().serverLines().keySet();
-        for (Map.Entry<String, String> line : file.config().written().entrySet()) {
+        for (Map.Entry<String, String> line : file.config().rawSettings().entrySet()) {
             if (line.getKey().matches("server\\.(?![-+]?\\p{Nd}+$).*")) {
                 return Optional.of(file.expected("a number after 'server.' in each server line of {0}", file.name())
                         .actual("the line {0}={1}, with which no server starts", line.getKey(), line.getValue()));
@@ -40,7 +40,7 @@ record ServerLineChecks(FileChecks file) {
             return Optional.of(file.expected("server.1, server.2 and server.3 in {0}", file.name())
                     .actual("no server line: such a server knows of no other and is an ensemble of its own"));
         }
-        return first(server -> numbers.contains(server.number())
+        return firstMistake(server -> numbers.contains(server.number())
                         ? Optional.empty()
                         : Optional.of(expected(server).actual("no line server.{0}", server.number())))
                 .or(() -> numbers.stream()
@@ -52,22 +52,22 @@ record ServerLineChecks(FileChecks file) {
                                         number)));
     }
 
-    private Optional<Verdict> unreadable(NodeId server) {
+    private Optional<Verdict> unparsableLine(NodeId server) {
         if (ServerLine.parse(value(server)).isPresent()) {
             return Optional.empty();
         }
         return ServerLine.parse(value(server).stripTrailing()).isPresent()
-                ? wrong(server, "{0}␣: a server takes the space after it for a part of the last port", "")
-                : wrong(server, "{0}: not host:port:port, without spaces", "");
+                ? wrongLine(server, "{0}␣: a server takes the space after it for a part of the last port", "")
+                : wrongLine(server, "{0}: not host:port:port, without spaces", "");
     }
 
-    private Optional<Verdict> portTwice() {
+    private Optional<Verdict> duplicatePort() {
         Map<Integer, String> uses = new HashMap<>();
         for (NodeId server : InstallPlan.SERVERS) {
             for (String letter : List.of("C", "D")) {
                 int port = letter.equals("C")
-                        ? line(server).quorum()
-                        : line(server).election();
+                        ? line(server).quorumPort()
+                        : line(server).electionPort();
                 String use = Message.of("{0} of server.{1}", letter, server.number());
                 String other = uses.putIfAbsent(port, use);
                 if (other != null) {
@@ -81,29 +81,30 @@ record ServerLineChecks(FileChecks file) {
         return Optional.empty();
     }
 
-    private Optional<Verdict> different(NodeId server) {
+    private Optional<Verdict> differenceFromPlan(NodeId server) {
         ServerLine line = line(server);
         HandInstalled.Doors ports = file.plan().ports(server);
-        if (line.quorum() == ports.election() && line.election() == ports.quorum()) {
-            return wrong(server, "{0}: C and D are swapped; followers come to the first port, votes to the second", "");
+        if (line.quorumPort() == ports.election() && line.electionPort() == ports.quorum()) {
+            return wrongLine(
+                    server, "{0}: C and D are swapped; followers come to the first port, votes to the second", "");
         }
-        if (line.quorum() != ports.quorum() || line.election() != ports.election()) {
-            int port = line.quorum() != ports.quorum() ? line.quorum() : line.election();
+        if (line.quorumPort() != ports.quorum() || line.electionPort() != ports.election()) {
+            int port = line.quorumPort() != ports.quorum() ? line.quorumPort() : line.electionPort();
             return file.plan()
                     .purposeOf(port)
-                    .flatMap(other -> wrong(server, "{0}: {1}", Message.of("{0} is {1}", port, other)))
-                    .or(() -> wrong(server, "{0}", ""));
+                    .flatMap(other -> wrongLine(server, "{0}: {1}", Message.of("{0} is {1}", port, other)))
+                    .or(() -> wrongLine(server, "{0}", ""));
         }
         if (!InstallPlan.isLoopback(line.host())) {
-            return wrong(server, "{0}: the others would look for it at {1}", line.host());
+            return wrongLine(server, "{0}: the others would look for it at {1}", line.host());
         }
         return line.client()
                 .filter(address -> address.port() != ports.client())
-                .flatMap(address -> wrong(server, "{0}: its client port must be {1}", ports.client()));
+                .flatMap(address -> wrongLine(server, "{0}: its client port must be {1}", ports.client()));
     }
 
     /** A failure about the server's line. In the template, {0} is the line as written, and {1} is {@code detail}. */
-    private Optional<Verdict> wrong(NodeId server, String template, Object detail) {
+    private Optional<Verdict> wrongLine(NodeId server, String template, Object detail) {
         return Optional.of(expected(server)
                 .actual(
                         template,

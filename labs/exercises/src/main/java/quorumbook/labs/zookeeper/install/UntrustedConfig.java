@@ -21,10 +21,10 @@ import quorumbook.labs.cluster.NodeId;
  * property, and some system properties specify classes, files and ports. So only settings that are known to be harmless are allowed. The
  * file is parsed as a server parses it: each byte is one character, and whitespace is removed as by {@link String#trim}.
  *
- * @param written the file's text, with one character for each byte
- * @param keys the settings by their untrimmed keys, because a server processes two keys separately even if they differ only in whitespace
+ * @param originalText the file's text, with one character for each byte
+ * @param settings the settings by their untrimmed keys, because a server processes two keys separately even if they differ only in whitespace
  */
-record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<String, String> keys) {
+record UntrustedConfig(InstallPlan plan, NodeId server, String originalText, Map<String, String> settings) {
     /** These settings are allowed with any value, because the worst that a bad value can do is make the server exit. */
     private static final Set<String> ALLOWED_WITH_ANY_VALUE = Set.of(
             "initLimit",
@@ -59,26 +59,26 @@ record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<Stri
     private static final String LOOPBACK_ADDRESS_LINE = "\n\nclientPortAddress=" + InstallPlan.HOST + "\n";
 
     static UntrustedConfig read(InstallPlan plan, NodeId server, byte[] text) {
-        String written = new String(text, ISO_8859_1);
+        String originalText = new String(text, ISO_8859_1);
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(written));
+            properties.load(new StringReader(originalText));
         } catch (IllegalArgumentException e) {
             // A malformed escape. A server cannot parse the file either, so none of its keys takes effect.
-            return new UntrustedConfig(plan, server, written, Map.of());
+            return new UntrustedConfig(plan, server, originalText, Map.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Map<String, String> keys = new TreeMap<>();
+        Map<String, String> settings = new TreeMap<>();
         properties
                 .stringPropertyNames()
-                .forEach(key -> keys.put(key, properties.getProperty(key).trim()));
-        return new UntrustedConfig(plan, server, written, keys);
+                .forEach(key -> settings.put(key, properties.getProperty(key).trim()));
+        return new UntrustedConfig(plan, server, originalText, settings);
     }
 
     /** The first key whose setting could do more than this exercise needs; empty if the file is safe. */
     Optional<String> firstForbiddenKey() {
-        return keys.entrySet().stream()
+        return settings.entrySet().stream()
                 .filter(line -> !isHarmless(line.getKey().trim(), line.getValue()))
                 .map(line -> printableAscii(line.getKey()))
                 .findFirst();
@@ -89,9 +89,9 @@ record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<Stri
             case "dataDir" -> isExpectedFolder(value, plan.dataDir(server));
             case "dataLogDir" -> isExpectedFolder(value, plan.dataLogDir(server));
             case "clientPort" ->
-                !isNumber(value, port -> port != plan.ports(server).client());
+                !isNumberMatching(value, port -> port != plan.ports(server).client());
             // A very short tickTime or purge interval would keep a processor busy.
-            case "tickTime" -> !isNumber(value, tick -> tick < MIN_TICK_MILLIS);
+            case "tickTime" -> !isNumberMatching(value, tick -> tick < MIN_TICK_MILLIS);
             case "autopurge.purgeInterval" -> value.matches("\\d+");
             case "clientPortAddress" -> InstallPlan.isLoopback(value);
             case "server.1", "server.2", "server.3" ->
@@ -120,7 +120,7 @@ record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<Stri
     }
 
     /** Whether the value is a number that meets the condition. A value that is not a number is harmless, because the server exits. */
-    private static boolean isNumber(String value, IntPredicate condition) {
+    private static boolean isNumberMatching(String value, IntPredicate condition) {
         try {
             return condition.test(Integer.parseInt(value));
         } catch (NumberFormatException e) {
@@ -130,8 +130,8 @@ record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<Stri
 
     private boolean usesOnlyPlannedLoopbackPorts(ServerLine line) {
         return InstallPlan.isLoopback(line.host())
-                && plan.purposeOf(line.quorum()).isPresent()
-                && plan.purposeOf(line.election()).isPresent()
+                && plan.purposeOf(line.quorumPort()).isPresent()
+                && plan.purposeOf(line.electionPort()).isPresent()
                 && line.client()
                         .filter(address ->
                                 !address.host().map(InstallPlan::isLoopback).orElse(false)
@@ -145,11 +145,13 @@ record UntrustedConfig(InstallPlan plan, NodeId server, String written, Map<Stri
      */
     byte[] text() {
         boolean isOpenToAll = has("clientPort") && !has("clientPortAddress");
-        return isOpenToAll ? (written + LOOPBACK_ADDRESS_LINE).getBytes(ISO_8859_1) : written.getBytes(ISO_8859_1);
+        return isOpenToAll
+                ? (originalText + LOOPBACK_ADDRESS_LINE).getBytes(ISO_8859_1)
+                : originalText.getBytes(ISO_8859_1);
     }
 
     private boolean has(String key) {
-        return keys.keySet().stream().anyMatch(each -> each.trim().equals(key));
+        return settings.keySet().stream().anyMatch(each -> each.trim().equals(key));
     }
 
     private static String printableAscii(String key) {

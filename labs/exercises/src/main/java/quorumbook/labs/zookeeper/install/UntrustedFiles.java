@@ -47,10 +47,10 @@ record UntrustedFiles(InstallPlan plan, Map<String, byte[]> files) {
     }
 
     private static ClusterException refusal(String file, String key) {
-        String shown = key.length() > MAX_SHOWN_KEY_LENGTH ? key.substring(0, MAX_SHOWN_KEY_LENGTH) + "…" : key;
+        String truncatedKey = key.length() > MAX_SHOWN_KEY_LENGTH ? key.substring(0, MAX_SHOWN_KEY_LENGTH) + "…" : key;
         return new ClusterException(Message.of(
                 "{0} says {1}. From a submission in the sandbox no server of this machine is started with that. Read the file; if it does no harm, grade this submission by itself, with --trust.",
-                file, shown));
+                file, truncatedKey));
     }
 
     private Optional<byte[]> content(NodeId server, String name) {

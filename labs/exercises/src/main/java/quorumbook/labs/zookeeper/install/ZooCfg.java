@@ -12,9 +12,9 @@ import quorumbook.labs.kit.Message;
 /**
  * A zoo.cfg, parsed as Java properties like a server does. Missing settings have no default values here.
  *
- * @param written the untrimmed keys and values. A server trims most of them, but not the value of a server line.
+ * @param rawSettings the untrimmed keys and values. A server trims most of them, but not the value of a server line.
  */
-record ZooCfg(Map<String, String> written) {
+record ZooCfg(Map<String, String> rawSettings) {
     private static final String ADDRESS = "clientPortAddress";
 
     /** Parses the text; empty if a server could not parse it, which only a malformed escape can cause. */
@@ -27,13 +27,13 @@ record ZooCfg(Map<String, String> written) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Map<String, String> written = new TreeMap<>();
-        properties.stringPropertyNames().forEach(key -> written.put(key, properties.getProperty(key)));
-        return Optional.of(new ZooCfg(written));
+        Map<String, String> rawSettings = new TreeMap<>();
+        properties.stringPropertyNames().forEach(key -> rawSettings.put(key, properties.getProperty(key)));
+        return Optional.of(new ZooCfg(rawSettings));
     }
 
     Optional<String> value(String key) {
-        return written.entrySet().stream()
+        return rawSettings.entrySet().stream()
                 .filter(line -> line.getKey().strip().equals(key))
                 .map(line -> line.getValue().strip())
                 .findFirst();
@@ -49,7 +49,7 @@ record ZooCfg(Map<String, String> written) {
     /** The value of each {@code server.N} line, by server number. */
     Map<Integer, String> serverLines() {
         Map<Integer, String> lines = new TreeMap<>();
-        written.forEach((key, value) -> ServerLine.number(key).ifPresent(number -> lines.put(number, value)));
+        rawSettings.forEach((key, value) -> ServerLine.number(key).ifPresent(number -> lines.put(number, value)));
         return lines;
     }
 
@@ -64,6 +64,6 @@ record ZooCfg(Map<String, String> written) {
         return inServerLine.or(() -> value("clientPort")
                 .filter(port -> port.matches("\\d{1,5}"))
                 .map(port -> new ServerLine.ClientAddress(
-                        value(ADDRESS).filter(address -> written.containsKey(ADDRESS)), Integer.parseInt(port))));
+                        value(ADDRESS).filter(address -> rawSettings.containsKey(ADDRESS)), Integer.parseInt(port))));
     }
 }

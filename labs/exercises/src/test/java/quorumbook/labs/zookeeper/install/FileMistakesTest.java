@@ -10,7 +10,8 @@ import quorumbook.labs.kit.Typos;
 
 class FileMistakesTest {
     private static Verdict explained(String key, String zooCfg) {
-        return FileMistakes.explained(Verdict.fail(key + " as in the table", "something else", "zoo.cfg"), zooCfg);
+        return FileMistakes.withExplanation(
+                Verdict.fail(key + " as in the table", "something else", "zoo.cfg"), zooCfg);
     }
 
     @ParameterizedTest
