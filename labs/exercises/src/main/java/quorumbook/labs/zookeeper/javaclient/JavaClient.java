@@ -56,7 +56,7 @@ public final class JavaClient extends Exercise {
                 .znode("$app", "")
                 .program(1, CREATES, OVERWRITES, READS_TEXT, READS_NULL)
                 .script(JavaClient::script)
-                .extended(ZooKeeperFaults.searches(JavaClient::survives)));
+                .extended(ZooKeeperFaults.searches(JavaClient::survivesFaults)));
     }
 
     @Override
@@ -64,10 +64,10 @@ public final class JavaClient extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(3, CREATES, OVERWRITES)
                 .shares(2, READS_TEXT, READS_NULL)
-                .script(alone(JavaClient::create), CREATES)
-                .script(alone(JavaClient::overwrite), OVERWRITES)
-                .script(alone(JavaClient::readTexts), READS_TEXT)
-                .script(alone(JavaClient::readMissing), READS_NULL)
+                .script(asSeparateScript(JavaClient::create), CREATES)
+                .script(asSeparateScript(JavaClient::overwrite), OVERWRITES)
+                .script(asSeparateScript(JavaClient::readTexts), READS_TEXT)
+                .script(asSeparateScript(JavaClient::readMissing), READS_NULL)
                 .onlyIf("read returns a value for a znode that exists", JavaClient::readSomething, READS_NULL));
     }
 
@@ -87,21 +87,21 @@ public final class JavaClient extends Exercise {
         create(trial, client, app);
         overwrite(trial, client, app);
         readTexts(trial, client, app);
-        String own = app + "/own";
-        client.call(Call.of("put", own, text(trial)));
-        Znodes.recreate(trial.bench(), own, "changed after put");
-        client.expect(read(own), quoted("changed after put"));
+        String pathPutByProgram = app + "/own";
+        client.call(Call.of("put", pathPutByProgram, text(trial)));
+        Znodes.recreate(trial.bench(), pathPutByProgram, "changed after put");
+        client.expect(read(pathPutByProgram), quoted("changed after put"));
         readMissing(trial, client, app);
-        Znodes.delete(trial.bench(), own);
-        client.expect(read(own), "null");
+        Znodes.delete(trial.bench(), pathPutByProgram);
+        client.expect(read(pathPutByProgram), "null");
     }
 
-    private interface Part {
+    private interface ScriptPhase {
         void run(Trial trial, Worker client, String app) throws Exception;
     }
 
-    private static Step<Trial> alone(Part part) {
-        return trial -> part.run(trial, trial.tracedWorker("client"), trial.freshZnode("app"));
+    private static Step<Trial> asSeparateScript(ScriptPhase scriptPhase) {
+        return trial -> scriptPhase.run(trial, trial.tracedWorker("client"), trial.freshZnode("app"));
     }
 
     private static void create(Trial trial, Worker client, String app) throws Exception {
@@ -133,9 +133,9 @@ public final class JavaClient extends Exercise {
     private static void readTexts(Trial trial, Worker client, String app) throws Exception {
         trial.phase(READ);
         for (String text : List.of(text(trial), twoLines(trial))) {
-            String theirs = app + "/theirs";
-            Znodes.recreate(trial.bench(), theirs, text);
-            client.expect(read(theirs), quoted(text));
+            String pathWrittenByTrial = app + "/theirs";
+            Znodes.recreate(trial.bench(), pathWrittenByTrial, text);
+            client.expect(read(pathWrittenByTrial), quoted(text));
         }
     }
 
@@ -150,14 +150,14 @@ public final class JavaClient extends Exercise {
         run.expect(!result.equals("null"), "read returns a value for a znode that exists", "it returned {0}", result);
     }
 
-    private static void survives(Case run, ZooKeeperFaults faults) throws Exception {
+    private static void survivesFaults(Case run, ZooKeeperFaults faults) throws Exception {
         String path = run.freshZnode("app") + "/greeting";
         Worker client = run.worker("client");
         faults.expose(client);
         Recovery.attempt(run, client, () -> {
             for (String text : List.of("hello", "welcome")) {
                 put(run, client, path, text);
-                run.expect(evidence -> holds(written(evidence)));
+                run.expect(evidence -> passWithText(requireWrittenZnode(evidence)));
             }
             run.charge(READS_TEXT, () -> client.expect(read(path), quoted("welcome")));
         });
@@ -201,30 +201,30 @@ public final class JavaClient extends Exercise {
     }
 
     private static Verdict creates(Evidence evidence) {
-        Znode znode = written(evidence.phase(CREATE));
+        Znode znode = requireWrittenZnode(evidence.phase(CREATE));
         return znode.ephemeralOwner() == 0
-                ? holds(znode)
+                ? passWithText(znode)
                 : evidence.expected("put creates a persistent znode")
                         .at(evidence.phase(CREATE).tree().event())
                         .actual("{0} was ephemeral, so it went with your program's session", znode.path());
     }
 
     private static Verdict overwrites(Evidence evidence) {
-        Znode znode = written(evidence.phase(OVERWRITE));
+        Znode znode = requireWrittenZnode(evidence.phase(OVERWRITE));
         return znode.dataVersion() > 1
-                ? holds(znode)
+                ? passWithText(znode)
                 : evidence.expected("put keeps {0}, so its dataVersion goes up from 1", znode.path())
                         .see("zk stat {0}", znode.path())
                         .at(Event.TreeSeen.class)
                         .actual("dataVersion is {0}: it was deleted and created again", znode.dataVersion());
     }
 
-    private static Verdict holds(Znode znode) {
+    private static Verdict passWithText(Znode znode) {
         return pass("{0} holds {1}", znode.path(), Typos.visible(znode.data()));
     }
 
     /** Returns the znode as it was after the phase's call of put. Fails the check unless the znode holds the text that was put. */
-    private static Znode written(Evidence phase) {
+    private static Znode requireWrittenZnode(Evidence phase) {
         Subtree tree = phase.tree();
         String text = phase.get(TEXT);
         Failure failure = phase.expected("after put, {0} holds {1} in UTF-8", tree.root(), Typos.visible(text))
