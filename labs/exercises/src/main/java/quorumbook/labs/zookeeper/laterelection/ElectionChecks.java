@@ -30,7 +30,7 @@ import quorumbook.labs.probe.EnsembleProbe;
 import quorumbook.labs.zookeeper.laterelection.LaterElection.Decider;
 
 /** Judges each server's epoch and last zxid before the election, the winner, and the learner's predicted winner and reasons. */
-record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standing> standings) {
+record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, ElectionStanding> standings) {
     static final String NOT_JOINED_YET = "these servers have not joined yet: {0}";
     static final String NONE_MISSED_YET = "zk3 leads, and zk4 and zk5 have not missed a write yet";
     static final String NO_ELECTION_YET = "that election has not begun";
@@ -38,11 +38,11 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
     private static final List<Long> EXPECTED_LAGS = List.of(0L, 0L, 0L, 1L, 1L);
 
     ElectionChecks(Evidence evidence) {
-        this(evidence, new Elections(evidence), Standing.all(evidence.history()));
+        this(evidence, new Elections(evidence), ElectionStanding.all(evidence.history()));
     }
 
     Verdict thirdLedBefore() {
-        return Standing.thirdEpoch(evidence.history())
+        return ElectionStanding.thirdEpoch(evidence.history())
                 .filter(epoch -> elections.leaders().stream()
                         .anyMatch(led -> led.server().equals(THIRD) && led.epoch() == epoch))
                 .map(epoch -> pass("zk3 led in epoch {0}", epoch))
@@ -57,11 +57,11 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         elections.requireSettled();
         List<Long> lags = standings.size() == 5
                 ? IntStream.rangeClosed(1, 5)
-                        .mapToObj(server -> standing(server).behind(standing(1)))
+                        .mapToObj(server -> standing(server).transactionsBehind(standing(1)))
                         .toList()
                 : List.of();
         if (lags.equals(EXPECTED_LAGS)) {
-            return pass("(epoch, zxid, server) {0}", described());
+            return pass("(epoch, zxid, server) {0}", describeServers());
         }
         Optional<Zxid> expiry = evidence.find(LaterElection.LAST_EXPIRY)
                 .filter(zxid -> standings.containsKey(NodeId.zk(5))
@@ -71,9 +71,9 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                     Elections.RESET,
                     "a session expired after zk5 had left, which added transaction {0}: {1}",
                     expiry.get(),
-                    described());
+                    describeServers());
         }
-        for (NodeId server : Standing.running(evidence.history())) {
+        for (NodeId server : ElectionStanding.running(evidence.history())) {
             if (!standings.containsKey(server) && evidence.has(EnsembleProbe.LOG_TRUNCATED.of(server))) {
                 return unknownThen(
                         "let the servers elect a leader; if they have one, /reset",
@@ -98,41 +98,42 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
             return failure.actual(
                     thirdLeads ? NOT_JOINED_YET : "these servers have no data from any leader: {0}", neverJoined);
         }
-        if (standings.values().stream().map(Standing::epoch).distinct().count() > 1) {
-            return failure.actual("(epoch, zxid, server) {0}: {1}", described(), elections.describeLeaders());
+        if (standings.values().stream().map(ElectionStanding::epoch).distinct().count() > 1) {
+            return failure.actual("(epoch, zxid, server) {0}: {1}", describeServers(), elections.describeLeaders());
         }
         boolean noneIsBehind = lags.stream().allMatch(lag -> lag <= 0);
         if (thirdLeads && noneIsBehind) {
             return failure.actual(NONE_MISSED_YET);
         }
         return lags.equals(Collections.nCopies(5, 0L))
-                ? failure.actual("(epoch, zxid, server) {0}: no server has missed anything", described())
+                ? failure.actual("(epoch, zxid, server) {0}: no server has missed anything", describeServers())
                 : wrongLag(failure);
     }
 
     /** The failure for the first server that missed too many or too few transactions. The last three arguments are for the headline. */
     private Verdict wrongLag(Failure failure) {
         Object[] lags = IntStream.rangeClosed(1, 5)
-                .mapToObj(server -> Math.max(0, standing(server).behind(standing(3))))
+                .mapToObj(server -> Math.max(0, standing(server).transactionsBehind(standing(3))))
                 .toArray();
         int first = Math.max(0, Arrays.mismatch(lags, EXPECTED_LAGS.toArray()));
         return failure.actual(
-                "(epoch, zxid, server) {0}", described(), NodeId.zk(first + 1), lags[first], EXPECTED_LAGS.get(first));
+                "(epoch, zxid, server) {0}",
+                describeServers(), NodeId.zk(first + 1), lags[first], EXPECTED_LAGS.get(first));
     }
 
-    private List<String> described() {
+    private List<String> describeServers() {
         return IntStream.rangeClosed(1, 5)
                 .mapToObj(NodeId::zk)
-                .map(this::described)
+                .map(this::describeServer)
                 .toList();
     }
 
-    private String described(NodeId server) {
+    private String describeServer(NodeId server) {
         if (!standings.containsKey(server)) {
             return Message.of("{0} nothing", server);
         }
-        Standing standing = standing(server.number());
-        long lag = standings.containsKey(NodeId.zk(1)) ? standing.behind(standing(1)) : 0;
+        ElectionStanding standing = standing(server.number());
+        long lag = standings.containsKey(NodeId.zk(1)) ? standing.transactionsBehind(standing(1)) : 0;
         // Before the first write, only the leader has a zxid of the new epoch.
         boolean hasNoWrite = lag < 0
                 && standing.epoch() == standing(1).epoch()
@@ -143,7 +144,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         return lag <= 0 ? standing.toString() : Message.of("{0} {1} behind", standing, lag);
     }
 
-    private Standing standing(int server) {
+    private ElectionStanding standing(int server) {
         return require(
                 Optional.ofNullable(standings.get(NodeId.zk(server))), "the last zxid of zk{0} is not known", server);
     }
@@ -165,7 +166,8 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
     }
 
     Verdict secondLeads() {
-        long expectedEpoch = require(Standing.thirdEpoch(evidence.history()), "the epoch of zk3 is not known") + 1;
+        long expectedEpoch =
+                require(ElectionStanding.thirdEpoch(evidence.history()), "the epoch of zk3 is not known") + 1;
         Verdict states = elections.haveStates(
                 List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(4)), "zk1 follower, zk2 leader, zk4 follower");
         if (states instanceof Verdict.Fail && !new Steps(evidence).hasBegunElection()) {
@@ -188,26 +190,26 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
     }
 
     Verdict lastWriteSurvived() {
-        String ledger = evidence.given("ledger");
-        String news = evidence.given("news");
-        Optional<Znode> znode = evidence.tree().find(ledger);
+        String znodePath = evidence.given("ledger");
+        String expectedValue = evidence.given("news");
+        Optional<Znode> znode = evidence.tree().find(znodePath);
         Zxid last = standing(1).zxid();
-        boolean isThere = znode.filter(each -> each.data().equals(news) && each.mzxid() == last.bits())
+        boolean isThere = znode.filter(each -> each.data().equals(expectedValue) && each.mzxid() == last.bits())
                 .isPresent();
         // A learner may test the new leader by overwriting the znode's value. That must not fail the check.
         boolean overwritten = znode.filter(each -> Zxid.of(each.mzxid()).epoch() > last.epoch())
                         .isPresent()
-                && evidence.find(LaterElection.LAST_WRITE).equals(Optional.of(last + " " + news));
+                && evidence.find(LaterElection.LAST_WRITE).equals(Optional.of(last + " " + expectedValue));
         if (isThere || overwritten) {
-            return pass("zk4 got {0} at {1}, written by {2}", news, ledger, last);
+            return pass("zk4 got {0} at {1}, written by {2}", expectedValue, znodePath, last);
         }
         Failure failure = evidence.expected(
                         "{0} on zk4 holds {1}, written by transaction {2}, the last one before zk3 failed",
-                        ledger, news, last)
-                .see("zk get -s {0}", ledger)
+                        znodePath, expectedValue, last)
+                .see("zk get -s {0}", znodePath)
                 .at(Event.TreeSeen.class)
                 .needsReset();
-        if (znode.filter(each -> each.data().equals(news)).isPresent()) {
+        if (znode.filter(each -> each.data().equals(expectedValue)).isPresent()) {
             return failure.actual(
                     "that value was written by transaction {0}",
                     Message.hex(znode.orElseThrow().mzxid()));
@@ -230,10 +232,10 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                                 List.of(standing(1), standing(2), standing(4)));
     }
 
-    Verdict decider(Question<Decider> question, int one, int other) {
+    Verdict judgeDecidingField(Question<Decider> question, int one, int other) {
         Prediction<Decider> prediction = question.answer(evidence, new Steps(evidence).deadline());
-        Standing left = standing(one);
-        Standing right = standing(other);
+        ElectionStanding left = standing(one);
+        ElectionStanding right = standing(other);
         if (left.epoch() != right.epoch()) {
             return prediction.compare(
                     Decider.EPOCH,

@@ -129,53 +129,54 @@ public final class LaterElection extends Exercise {
      * leader briefly reports that it still leads, while its successor may be paused or isolated.
      */
     static boolean thirdLeadsAlone(Map<String, String> situation) {
-        Event.Predicted moment = new Event.Predicted(Instant.EPOCH, "", "", situation);
-        return EnsembleProbe.SETTLED.in(moment).orElse(false)
+        Event.Predicted prediction = new Event.Predicted(Instant.EPOCH, "", "", situation);
+        return EnsembleProbe.SETTLED.in(prediction).orElse(false)
                 && IntStream.rangeClosed(1, 5)
                         .mapToObj(NodeId::zk)
                         .allMatch(server -> EnsembleProbe.STATE
                                 .of(server)
-                                .in(moment)
+                                .in(prediction)
                                 .orElse("")
                                 .matches(server.equals(THIRD) ? "leader" : "follower|down"));
     }
 
     private static List<Event> inspect(Bench bench) throws KeeperException, InterruptedException {
         List<Event> now = EnsembleProbe.inspect(bench);
-        List<Event> seen = new ArrayList<>(EnsembleProbe.earlierLeaders(bench));
-        seen.addAll(now);
+        List<Event> observed = new ArrayList<>(EnsembleProbe.earlierLeaders(bench));
+        observed.addAll(now);
         Instant at = bench.clock().instant();
-        Stored onThird = Stored.on(bench.cluster(), THIRD);
+        Stored storedOnThird = Stored.on(bench.cluster(), THIRD);
         for (NodeSpec server : bench.cluster().spec().nodes()) {
             if (bench.cluster().condition(server.id()) != Condition.RUNNING) {
-                Stored stored = server.id().equals(THIRD) ? onThird : Stored.on(bench.cluster(), server.id());
+                Stored stored = server.id().equals(THIRD) ? storedOnThird : Stored.on(bench.cluster(), server.id());
                 stored.lastZxid()
-                        .ifPresent(zxid -> seen.add(LAST_ZXID.of(server.id()).event(at, zxid)));
+                        .ifPresent(
+                                zxid -> observed.add(LAST_ZXID.of(server.id()).event(at, zxid)));
             }
         }
-        onThird.sessionEnds().stream()
+        storedOnThird.sessionEnds().stream()
                 .filter(SessionEnd::expired)
-                .forEach(end -> seen.add(LAST_EXPIRY.event(at, end.zxid())));
+                .forEach(end -> observed.add(LAST_EXPIRY.event(at, end.zxid())));
         Observation roles = new History(bench.given(), now)
                 .last(Event.Observed.class)
                 .orElseThrow()
                 .observation();
         if (EnsembleProbe.hasRole(roles, FOURTH, Role.FOLLOWER) || EnsembleProbe.hasRole(roles, FOURTH, Role.LEADER)) {
-            String ledger = bench.given().value("ledger");
-            onThird.valuesOf(ledger, Zxid.of(0)).stream()
+            String znodePath = bench.given().value("ledger");
+            storedOnThird.valuesOf(znodePath, Zxid.of(0)).stream()
                     .reduce((earlier, later) -> later)
-                    .ifPresent(write -> seen.add(LAST_WRITE.event(at, write.zxid() + " " + write.value())));
+                    .ifPresent(write -> observed.add(LAST_WRITE.event(at, write.zxid() + " " + write.value())));
             try (ZooKeeperClient client = ZooKeeperClient.open(
                     "lab", bench.cluster().client(FOURTH).toString(), Worker.CALL_TIMEOUT, bench.journal())) {
-                seen.add(TreeWalk.see(client.zooKeeper(), ledger, bench.clock()));
+                observed.add(TreeWalk.see(client.zooKeeper(), znodePath, bench.clock()));
             }
         }
-        return seen;
+        return observed;
     }
 
     @Override
     public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
-        return settled.flatMap(seen -> ResetReason.of(Evidence.of(history), seen));
+        return settled.flatMap(observed -> ResetReason.of(Evidence.of(history), observed));
     }
 
     @Override
@@ -185,15 +186,15 @@ public final class LaterElection extends Exercise {
 
     @Override
     public List<Check> checks() {
-        String led = "third-server-led-before";
-        String behind = "two-missed-one-transaction";
-        String leads = "second-server-leads";
+        String ledCheckId = "third-server-led-before";
+        String behindCheckId = "two-missed-one-transaction";
+        String leadsCheckId = "second-server-leads";
         return List.of(
-                undisturbed(led, "zk3 led before it failed", ElectionChecks::thirdLedBefore)
+                checkToleratingExtraElections(ledCheckId, "zk3 led before it failed", ElectionChecks::thirdLedBefore)
                         .onFailure("The sequence of leaders so far differs from the task.")
                         .onFailure("nobody has led yet", "No server has been the leader yet."),
-                undisturbed(
-                                behind,
+                checkToleratingExtraElections(
+                                behindCheckId,
                                 "zk4 and zk5 missed one transaction, zk1, zk2 and zk3 have it",
                                 ElectionChecks::twoMissedOneTransaction)
                         .onFailure("The servers came to the election with different epochs.")
@@ -208,17 +209,23 @@ public final class LaterElection extends Exercise {
                                 "(epoch, zxid, server) {0}: no server has missed anything",
                                 "zk4 and zk5 missed no transaction.")
                         .onFailure("(epoch, zxid, server) {0}", "{1} missed {2} of zk3's transactions instead of {3}.")
-                        .after(led),
-                undisturbed("third-and-fifth-are-down", "zk3 and zk5 are down", ElectionChecks::thirdAndFifthAreDown)
+                        .after(ledCheckId),
+                checkToleratingExtraElections(
+                                "third-and-fifth-are-down",
+                                "zk3 and zk5 are down",
+                                ElectionChecks::thirdAndFifthAreDown)
                         .onFailure("zk3 or zk5 is still running.")
-                        .after(behind),
-                undisturbed(leads, "zk2 leads in the next epoch, zk1 and zk4 follow", ElectionChecks::secondLeads)
+                        .after(behindCheckId),
+                checkToleratingExtraElections(
+                                leadsCheckId,
+                                "zk2 leads in the next epoch, zk1 and zk4 follow",
+                                ElectionChecks::secondLeads)
                         .onFailure("zk2 is not leading zk1 and zk4 in the next epoch.")
                         .onFailure(
                                 ElectionChecks.NO_ELECTION_YET,
                                 "The election has not happened yet. Go on with steps 4 and 5.")
-                        .after(behind),
-                undisturbed(
+                        .after(behindCheckId),
+                checkToleratingExtraElections(
                                 "last-write-survived",
                                 "zk4 has the write that it had missed",
                                 ElectionChecks::lastWriteSurvived)
@@ -227,27 +234,31 @@ public final class LaterElection extends Exercise {
                         .onFailure(
                                 "that value was written by transaction {0}",
                                 "The right value was written, but not by zk3's last transaction.")
-                        .after(leads),
+                        .after(leadsCheckId),
                 check(
                         "answers-were-sealed-in-time",
                         "your answers were locked in before the servers could vote",
                         e -> new Steps(e).deadline().metBy(e, NEXT_LEADER, TWO_OR_FOUR, ONE_OR_TWO)),
-                undisturbed("you-foretold-the-leader", "you predicted the leader", ElectionChecks::leaderWasPredicted)
-                        .after(leads),
-                undisturbed(
+                checkToleratingExtraElections(
+                                "you-foretold-the-leader",
+                                "you predicted the leader",
+                                ElectionChecks::leaderWasPredicted)
+                        .after(leadsCheckId),
+                checkToleratingExtraElections(
                                 "you-know-why-not-the-fourth",
                                 "you know what decides between zk2 and zk4",
-                                checks -> checks.decider(TWO_OR_FOUR, 2, 4))
-                        .after(leads),
-                undisturbed(
+                                checks -> checks.judgeDecidingField(TWO_OR_FOUR, 2, 4))
+                        .after(leadsCheckId),
+                checkToleratingExtraElections(
                                 "you-know-why-not-the-first",
                                 "you know what decides between zk1 and zk2",
-                                checks -> checks.decider(ONE_OR_TWO, 1, 2))
-                        .after(leads));
+                                checks -> checks.judgeDecidingField(ONE_OR_TWO, 1, 2))
+                        .after(leadsCheckId));
     }
 
     /** Creates a check that does not fail the learner if the servers held extra elections that the learner did not cause. */
-    private static Check undisturbed(String id, String claim, Function<ElectionChecks, Verdict> rule) {
+    private static Check checkToleratingExtraElections(
+            String id, String claim, Function<ElectionChecks, Verdict> rule) {
         Judge judge = e -> rule.apply(new ElectionChecks(e));
         return check(
                 id, claim, e -> new Elections(e).unlessDisturbed(judge.verdict(e), new Steps(e).hadExtraElections()));

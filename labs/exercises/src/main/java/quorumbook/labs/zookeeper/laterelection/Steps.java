@@ -18,17 +18,17 @@ import quorumbook.labs.kit.Evidence;
 /** Compares the learner's actions with the steps of the lesson later-election, in which the leader zk3 fails and is replaced. */
 record Steps(Evidence evidence) {
     /** The lesson's steps, in groups within which any order is allowed. A number n starts server n, and -n takes it down. */
-    private static final List<Set<Integer>> LESSON =
+    private static final List<Set<Integer>> LESSON_STEPS =
             List.of(Set.of(1, 2, 3), Set.of(4, 5), Set.of(-4, -5), Set.of(-3), Set.of(4));
 
     Deadline deadline() {
-        Evidence early = electionStart().map(evidence::before).orElse(evidence);
+        Evidence beforeElection = electionStart().map(evidence::before).orElse(evidence);
         // Also compare epochs: a learner who restarts zk3 and kills it again has already seen zk3's successor, which
         // began a later epoch. An answer given after that epoch began is too late.
-        long epoch = Standing.thirdEpoch(evidence.history()).orElse(Long.MAX_VALUE);
+        long epoch = ElectionStanding.thirdEpoch(evidence.history()).orElse(Long.MAX_VALUE);
         return new Deadline(
                 "a server is started after zk3 has failed",
-                answer -> early.contains(answer)
+                answer -> beforeElection.contains(answer)
                         && LaterElection.LATEST_EPOCH.in(answer).orElse(0L) <= epoch);
     }
 
@@ -42,7 +42,7 @@ record Steps(Evidence evidence) {
                 .on(THIRD)
                 .where(done -> !Actions.verb(done).bringsUp())
                 .last()
-                .flatMap(left -> evidence.since(left)
+                .flatMap(takenDown -> evidence.since(takenDown)
                         .actions()
                         .where(done -> Actions.verb(done).bringsUp())
                         .first());
@@ -62,7 +62,7 @@ record Steps(Evidence evidence) {
 
     private boolean actionsMatchLesson() {
         Deque<Set<Integer>> groups =
-                LESSON.stream().map(HashSet::new).collect(Collectors.toCollection(ArrayDeque::new));
+                LESSON_STEPS.stream().map(HashSet::new).collect(Collectors.toCollection(ArrayDeque::new));
         for (Event.Done done : evidence.actions().all()) {
             int step = switch (Actions.verb(done)) {
                 case STARTED -> Actions.node(done).number();

@@ -242,10 +242,10 @@ class LaterElectionTest {
         "2, 0x200000001, 0x100000005, -1",
     })
     void whoJoinedALeaderLacksWhatWasWrittenSince(long epoch, String zxid, String best, long lacks) {
-        Standing fourth = new Standing(NodeId.zk(4), epoch, Zxid.of(Long.decode(zxid)));
-        Standing first = new Standing(NodeId.zk(1), 2, Zxid.of(Long.decode(best)));
+        ElectionStanding fourth = new ElectionStanding(NodeId.zk(4), epoch, Zxid.of(Long.decode(zxid)));
+        ElectionStanding first = new ElectionStanding(NodeId.zk(1), 2, Zxid.of(Long.decode(best)));
 
-        assertThat(fourth.behind(first)).isEqualTo(lacks);
+        assertThat(fourth.transactionsBehind(first)).isEqualTo(lacks);
     }
 
     @Test

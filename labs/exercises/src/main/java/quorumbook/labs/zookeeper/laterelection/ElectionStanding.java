@@ -19,20 +19,22 @@ import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.probe.EnsembleProbe;
 
 /** The epoch and the last zxid with which a server entered, or would enter, the election that follows the failure of zk3. */
-record Standing(NodeId server, long epoch, Zxid zxid) {
+record ElectionStanding(NodeId server, long epoch, Zxid zxid) {
 
     @Override
     public String toString() {
         return Message.of("{0} ({1}, {2}, {3})", server, epoch, zxid, server.number());
     }
 
-    /** How many transactions this server has missed compared with {@code best}; -1 if the epochs differ or this server is ahead. */
-    long behind(Standing best) {
-        if (epoch != best.epoch) {
+    /** How many transactions this server has missed compared with {@code reference}; -1 if the epochs differ or this server is ahead. */
+    long transactionsBehind(ElectionStanding reference) {
+        if (epoch != reference.epoch) {
             return -1;
         }
         // A server that has joined a leader has all transactions of earlier epochs.
-        return zxid.epoch() < best.zxid.epoch() ? best.zxid.counter() : Math.max(-1, best.zxid.bits() - zxid.bits());
+        return zxid.epoch() < reference.zxid.epoch()
+                ? reference.zxid.counter()
+                : Math.max(-1, reference.zxid.bits() - zxid.bits());
     }
 
     /** The epoch that ended when zk3 went down, from zk3's vote if it is running again, or else from its disk. Empty if zk3 never ran. */
@@ -45,12 +47,12 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
                 .or(() -> EnsembleProbe.EPOCH.of(THIRD).in(history));
     }
 
-    static Map<NodeId, Standing> all(History history) {
-        Map<NodeId, Standing> standings = new LinkedHashMap<>();
+    static Map<NodeId, ElectionStanding> all(History history) {
+        Map<NodeId, ElectionStanding> standings = new LinkedHashMap<>();
         thirdEpoch(history)
                 .ifPresent(epoch -> servers(history)
-                        .forEach(observed -> (runs(observed)
-                                        ? voted(history, observed, epoch)
+                        .forEach(observed -> (isRunning(observed)
+                                        ? fromFirstVote(history, observed, epoch)
                                         : of(
                                                 history,
                                                 observed.node(),
@@ -63,7 +65,7 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
 
     static List<NodeId> running(History history) {
         return servers(history).stream()
-                .filter(Standing::runs)
+                .filter(ElectionStanding::isRunning)
                 .map(ServerSight::node)
                 .toList();
     }
@@ -74,7 +76,7 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
                 .orElse(List.of());
     }
 
-    private static boolean runs(ServerSight observed) {
+    private static boolean isRunning(ServerSight observed) {
         return observed.condition() == Condition.RUNNING || observed.condition() == Condition.ISOLATED;
     }
 
@@ -82,33 +84,34 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
      * Reads a running server's epoch and zxid from its first vote for itself after it last led or joined in {@code epoch}. Later votes do
      * not count, because a follower is brought up to date after an election. If there is no such vote, the server's current state is used.
      */
-    private static Optional<Standing> voted(History history, ServerSight observed, long epoch) {
+    private static Optional<ElectionStanding> fromFirstVote(History history, ServerSight observed, long epoch) {
         NodeId server = observed.node();
-        Optional<Standing> voted = Optional.empty();
+        Optional<ElectionStanding> firstVote = Optional.empty();
         boolean truncated = EnsembleProbe.LOG_TRUNCATED.of(server).in(history).isPresent();
         for (Event event : history.events()) {
             if (leadsOrJoinsInEpoch(event, server, epoch)) {
-                voted = Optional.empty();
+                firstVote = Optional.empty();
                 truncated = false;
-            } else if (voted.isEmpty()
+            } else if (firstVote.isEmpty()
                     && event instanceof Event.Voted vote
                     && vote.server().equals(server)
                     && vote.leader() == server.number()) {
-                voted = Optional.of(new Standing(server, vote.epoch(), vote.zxid()));
+                firstVote = Optional.of(new ElectionStanding(server, vote.epoch(), vote.zxid()));
             }
         }
         if (!truncated) {
-            return voted.or(() -> of(history, server, observed.lastZxid()));
+            return firstVote.or(() -> of(history, server, observed.lastZxid()));
         }
         // The server's log is truncated, and may lack the first vote. But the next leader has logged this server's last
         // zxid.
-        Note<Zxid> found = EnsembleProbe.FOUND_BY_LEADER.of(server);
-        return voted.filter(standing -> standing.epoch() == epoch)
-                .or(() -> Evidence.of(history).events(found).stream()
-                        .map(found::read)
+        Note<Zxid> zxidLoggedByLeader = EnsembleProbe.FOUND_BY_LEADER.of(server);
+        return firstVote
+                .filter(standing -> standing.epoch() == epoch)
+                .or(() -> Evidence.of(history).events(zxidLoggedByLeader).stream()
+                        .map(zxidLoggedByLeader::read)
                         .filter(zxid -> zxid.epoch() == epoch)
                         .findFirst()
-                        .map(zxid -> new Standing(server, epoch, zxid)));
+                        .map(zxid -> new ElectionStanding(server, epoch, zxid)));
     }
 
     private static boolean leadsOrJoinsInEpoch(Event event, NodeId server, long epoch) {
@@ -118,10 +121,10 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
                 : joined.matches(event) && joined.read((Event.Noted) event) == epoch;
     }
 
-    private static Optional<Standing> of(History history, NodeId server, Optional<Zxid> last) {
+    private static Optional<ElectionStanding> of(History history, NodeId server, Optional<Zxid> last) {
         return EnsembleProbe.EPOCH
                 .of(server)
                 .in(history)
-                .flatMap(epoch -> last.map(zxid -> new Standing(server, epoch, zxid)));
+                .flatMap(epoch -> last.map(zxid -> new ElectionStanding(server, epoch, zxid)));
     }
 }
