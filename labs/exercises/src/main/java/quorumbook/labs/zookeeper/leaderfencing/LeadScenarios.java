@@ -40,7 +40,7 @@ final class LeadScenarios {
     private final Case run;
     private final String path;
     private final Call lead;
-    private final List<Worker> living = new CopyOnWriteArrayList<>();
+    private final List<Worker> liveCandidates = new CopyOnWriteArrayList<>();
 
     private LeadScenarios(Case run) throws Exception {
         this.run = run;
@@ -78,7 +78,7 @@ final class LeadScenarios {
                         .independent());
     }
 
-    static void survives(Case run, ZooKeeperFaults faults) throws Exception {
+    static void survivesFaults(Case run, ZooKeeperFaults faults) throws Exception {
         new LeadScenarios(run).waitsAndLeads(faults);
     }
 
@@ -102,7 +102,7 @@ final class LeadScenarios {
         run.bench().patience().holds(MAX_INTERVAL, second::isHeld);
         faults.end();
 
-        living.forEach(Worker::release);
+        liveCandidates.forEach(Worker::release);
         List<String> writers = run.await(
                 TIMEOUT,
                 this::currentWriters,
@@ -143,7 +143,7 @@ final class LeadScenarios {
 
     private void writeRate() throws Exception {
         Worker leader = run.worker("candidate 1").prepare();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         join(leader);
         awaitOneLeader();
         leader.release();
@@ -156,7 +156,10 @@ final class LeadScenarios {
                 expected,
                 "it wrote {0} times in more than {1} s",
                 Worker.REACTION_TIMEOUT.toSeconds());
-        run.expect(count <= (System.nanoTime() - begun) / MIN_INTERVAL.toNanos(), expected, "it writes far more often");
+        run.expect(
+                count <= (System.nanoTime() - startNanos) / MIN_INTERVAL.toNanos(),
+                expected,
+                "it writes far more often");
     }
 
     private void crashes() throws Exception {
@@ -197,7 +200,7 @@ final class LeadScenarios {
         join(first);
         awaitOneLeader();
         join(second);
-        living.remove(first);
+        liveCandidates.remove(first);
         first.expireSessions();
         awaitOneLeader();
         first.release();
@@ -237,8 +240,8 @@ final class LeadScenarios {
     private void walk(Walk walk) throws Exception {
         Deque<Worker> notStarted = new ArrayDeque<>(run.workers("candidate", 6));
         join(notStarted.remove());
-        walk.actionOnOneOf("{0} crashes, and its session ends", () -> living, this::crash)
-                .when(() -> living.size() > 1);
+        walk.actionOnOneOf("{0} crashes, and its session ends", () -> liveCandidates, this::crash)
+                .when(() -> liveCandidates.size() > 1);
         walk.action("another candidate starts", () -> {
                     Worker candidate = notStarted.remove();
                     launch(candidate);
@@ -268,7 +271,7 @@ final class LeadScenarios {
     }
 
     private void launch(Worker candidate) throws Exception {
-        living.add(candidate);
+        liveCandidates.add(candidate);
         candidate.holdAt(report -> report.what().equals(WRITE)).start(lead);
     }
 
@@ -291,11 +294,11 @@ final class LeadScenarios {
 
     private Disturbance crashOf(Worker candidate) {
         return Disturbance.change("{0} crashes, and its session ends", () -> crash(candidate), candidate.name())
-                .where(request -> living.contains(candidate));
+                .where(request -> liveCandidates.contains(candidate));
     }
 
     private void crash(Worker candidate) throws Exception {
-        if (living.remove(candidate)) {
+        if (liveCandidates.remove(candidate)) {
             candidate.crash();
         }
     }
@@ -304,14 +307,15 @@ final class LeadScenarios {
         run.await(
                 TIMEOUT,
                 () -> !leaders().isEmpty()
-                        || living.stream().anyMatch(each -> each.failure().isPresent()),
+                        || liveCandidates.stream()
+                                .anyMatch(each -> each.failure().isPresent()),
                 Boolean::booleanValue,
                 "one of the living candidates writes",
                 "nobody wrote");
         run.bench().patience().staysQuiet(Idle.MOMENT, () -> leaders().size() > 1);
-        for (Worker candidate : living) {
+        for (Worker candidate : liveCandidates) {
             // An injected crash may have killed the candidate since the loop began.
-            if (candidate.failure().isPresent() && living.contains(candidate)) {
+            if (candidate.failure().isPresent() && liveCandidates.contains(candidate)) {
                 candidate.awaitReturn();
             }
         }
@@ -356,11 +360,14 @@ final class LeadScenarios {
     }
 
     private List<String> leaders() {
-        List<Worker> writers = living.stream()
+        List<Worker> writers = liveCandidates.stream()
                 .filter(candidate -> candidate.lastReport(WRITE).isPresent())
                 .toList();
         // Filter again, so that a leader that has crashed meanwhile is not listed together with its successor.
-        return writers.stream().filter(living::contains).map(Worker::name).toList();
+        return writers.stream()
+                .filter(liveCandidates::contains)
+                .map(Worker::name)
+                .toList();
     }
 
     private List<Event.Reported> writes(Worker candidate) {

@@ -25,9 +25,9 @@ final class LeadScript {
     static final Note<Boolean> STEPPED_DOWN = Note.flag("the old leader stopped writing");
 
     /** How long to wait for a candidate to start. Its JVM may still be loading libraries. */
-    private static final Duration START = Duration.ofSeconds(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration TAKE_OVER = Duration.ofSeconds(8);
+    private static final Duration TAKEOVER_TIMEOUT = Duration.ofSeconds(8);
     /** How often to check whether the old leader has stopped. It learns of the expiry only on reconnecting, which takes up to 2 s. */
     private static final int STEP_DOWN_WAITS = 5;
 
@@ -49,9 +49,11 @@ final class LeadScript {
         first.start(lead);
         trial.bench()
                 .patience()
-                .holds(START, () -> storage.writes(first) > 0 || first.end().isPresent());
-        String repeated = "called again and again";
-        first.awaitThat("report(\"write\", token)", repeated, () -> storage.progress(first, repeated));
+                .holds(
+                        START_TIMEOUT,
+                        () -> storage.writes(first) > 0 || first.end().isPresent());
+        String expectedProgress = "called again and again";
+        first.awaitThat("report(\"write\", token)", expectedProgress, () -> storage.progress(first, expectedProgress));
 
         storage.beginPhase(JOINED);
         List<Worker> others = candidates.subList(1, 3);
@@ -62,7 +64,7 @@ final class LeadScript {
             trial.bench()
                     .patience()
                     .holds(
-                            START,
+                            START_TIMEOUT,
                             () -> other.link().requests() > 0
                                     || storage.writes(other) > 0
                                     || other.end().isPresent());
@@ -74,11 +76,11 @@ final class LeadScript {
             storage.delayNextWrite(first);
             first.awaitThat(
                     "report(\"write\", token)",
-                    repeated,
-                    () -> storage.isDelaying() ? repeated : "the leader has stopped writing");
+                    expectedProgress,
+                    () -> storage.isDelaying() ? expectedProgress : "the leader has stopped writing");
             replaceLeaders(first, others);
         } finally {
-            storage.deliver();
+            storage.deliverDelayedWrite();
         }
     }
 
@@ -92,7 +94,7 @@ final class LeadScript {
         }
         storage.beginPhase(RESUMED);
         first.resume();
-        storage.deliver();
+        storage.deliverDelayedWrite();
         awaitStepDown(first);
 
         // Kill the first two candidates before the next phase begins, so that they cannot write in it. Expire the
@@ -111,19 +113,22 @@ final class LeadScript {
         }
     }
 
-    private Optional<Worker> awaitLeader(List<Worker> possible) throws InterruptedException {
-        Patience patience = trial.bench().patience();
-        boolean found = patience.holds(TAKE_OVER, () -> !writers(possible).isEmpty());
-        possible.stream().filter(candidate -> candidate.failure().isPresent()).forEach(Worker::recordEnd);
-        trial.note(TAKEN_OVER, found, found ? Optional.empty() : Optional.of(patience.waited()));
-        return writers(possible).stream().findFirst();
+    private Optional<Worker> awaitLeader(List<Worker> possibleLeaders) throws InterruptedException {
+        Patience takeoverWait = trial.bench().patience();
+        boolean hasLeader = takeoverWait.holds(
+                TAKEOVER_TIMEOUT, () -> !writers(possibleLeaders).isEmpty());
+        possibleLeaders.stream()
+                .filter(candidate -> candidate.failure().isPresent())
+                .forEach(Worker::recordEnd);
+        trial.note(TAKEN_OVER, hasLeader, hasLeader ? Optional.empty() : Optional.of(takeoverWait.waited()));
+        return writers(possibleLeaders).stream().findFirst();
     }
 
     private void awaitStepDown(Worker old) throws InterruptedException {
-        Patience whole = trial.bench().patience();
-        whole.holds(TAKE_OVER, () -> storage.writes(old) > 0);
-        for (int silence = 0; silence < STEP_DOWN_WAITS; silence++) {
-            whole.pause(Polling.SILENCE.dividedBy(3), "the old leader reconnects");
+        Patience overallWait = trial.bench().patience();
+        overallWait.holds(TAKEOVER_TIMEOUT, () -> storage.writes(old) > 0);
+        for (int attempt = 0; attempt < STEP_DOWN_WAITS; attempt++) {
+            overallWait.pause(Polling.SILENCE.dividedBy(3), "the old leader reconnects");
             int before = storage.writes(old);
             Waited quiet = trial.pauseForProgram(Polling.SILENCE, "the old leader may write again");
             if (storage.writes(old) == before) {
@@ -131,7 +136,7 @@ final class LeadScript {
                 return;
             }
         }
-        trial.note(STEPPED_DOWN, false, Optional.of(whole.waited()));
+        trial.note(STEPPED_DOWN, false, Optional.of(overallWait.waited()));
     }
 
     private List<Worker> writers(List<Worker> among) {

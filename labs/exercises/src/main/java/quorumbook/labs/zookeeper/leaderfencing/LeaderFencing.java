@@ -58,7 +58,7 @@ public final class LeaderFencing extends Exercise {
                 .znode("$election", "")
                 .program(3, LEADS, TAKES_OVER, ONE_LEADER, ONE_TOKEN, TOKENS_GROW, STEPS_DOWN)
                 .script(trial -> new LeadScript(trial).run())
-                .extended(ZooKeeperFaults.searches(LeadScenarios::survives)));
+                .extended(ZooKeeperFaults.searches(LeadScenarios::survivesFaults)));
     }
 
     @Override
@@ -108,14 +108,15 @@ public final class LeaderFencing extends Exercise {
 
     private static Verdict oneLeader(Evidence evidence) {
         Evidence joined = evidence.phase(LeadScript.JOINED);
-        Optional<Event.Reported> intruder = byOthers(joined).stream().findFirst();
-        if (intruder.isPresent()) {
+        Optional<Event.Reported> nonLeaderWrite =
+                writesByOtherCandidates(joined).stream().findFirst();
+        if (nonLeaderWrite.isPresent()) {
             return joined.expected("while {0} leads, nobody else writes", FIRST)
-                    .at(intruder.get())
-                    .actual("{0} wrote too", intruder.get().worker());
+                    .at(nonLeaderWrite.get())
+                    .actual("{0} wrote too", nonLeaderWrite.get().worker());
         }
         List<String> successors = Stream.of(LeadScript.PAUSED, LeadScript.RESUMED)
-                .flatMap(name -> byOthers(evidence.phase(name)).stream())
+                .flatMap(name -> writesByOtherCandidates(evidence.phase(name)).stream())
                 .map(Event.Reported::worker)
                 .distinct()
                 .sorted()
@@ -178,7 +179,7 @@ public final class LeaderFencing extends Exercise {
         return require(writes(evidence.phase(phase)).stream().findFirst(), "no write was recorded when {0}", phase);
     }
 
-    private static List<Event.Reported> byOthers(Evidence phase) {
+    private static List<Event.Reported> writesByOtherCandidates(Evidence phase) {
         return writes(phase).stream()
                 .filter(write -> !write.worker().equals(FIRST))
                 .toList();

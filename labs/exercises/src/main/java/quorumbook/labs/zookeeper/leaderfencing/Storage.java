@@ -25,14 +25,14 @@ final class Storage {
 
     private final Trial trial;
     private final Halt delay = new Halt();
-    private volatile String delayed = "";
+    private volatile String delayedCandidate = "";
     private volatile boolean isDelaying;
     // Guarded by this.
-    private final Set<List<String>> recorded = new LinkedHashSet<>();
+    private final Set<List<String>> recordedWrites = new LinkedHashSet<>();
     private final Map<String, Integer> writes = new TreeMap<>();
-    private final Set<String> killed = new HashSet<>();
-    private long highest = Long.MIN_VALUE;
-    private String malformed = "";
+    private final Set<String> killedCandidates = new HashSet<>();
+    private long highestToken = Long.MIN_VALUE;
+    private String malformedToken = "";
 
     Storage(Trial trial) {
         this.trial = trial;
@@ -41,13 +41,13 @@ final class Storage {
     /** Begins a trial phase. Within a phase, repeated writes with the same candidate, token and outcome are recorded only once. */
     synchronized void beginPhase(String name) {
         trial.phase(name);
-        recorded.clear();
+        recordedWrites.clear();
         writes.clear();
     }
 
     void receive(Worker candidate, Report report) {
         if (report.what().equals("write")) {
-            if (candidate.name().equals(delayed)) {
+            if (candidate.name().equals(delayedCandidate)) {
                 isDelaying = true;
                 delay.standStill();
             }
@@ -56,17 +56,20 @@ final class Storage {
     }
 
     private synchronized void write(String candidate, String token) {
-        if (killed.contains(candidate)) {
+        if (killedCandidates.contains(candidate)) {
             return;
         }
         if (!token.matches(TOKEN)) {
-            malformed = token;
+            malformedToken = token;
             return;
         }
-        highest = Math.max(highest, Long.parseLong(token));
-        String outcome = Long.parseLong(token) == highest ? ACCEPTED : REFUSED;
-        if (recorded.stream().filter(write -> write.get(0).equals(candidate)).count() < MAX_RECORDED
-                && recorded.add(List.of(candidate, token, outcome))) {
+        highestToken = Math.max(highestToken, Long.parseLong(token));
+        String outcome = Long.parseLong(token) == highestToken ? ACCEPTED : REFUSED;
+        if (recordedWrites.stream()
+                                .filter(write -> write.get(0).equals(candidate))
+                                .count()
+                        < MAX_RECORDED
+                && recordedWrites.add(List.of(candidate, token, outcome))) {
             trial.record(at -> new Event.Reported(at, candidate, outcome, token));
         }
         writes.merge(candidate, 1, Integer::sum);
@@ -74,19 +77,19 @@ final class Storage {
 
     /** Ignores further writes of these killed candidates, because a last write may still be in transit. */
     synchronized void ignore(Worker... candidates) {
-        Stream.of(candidates).map(Worker::name).forEach(killed::add);
+        Stream.of(candidates).map(Worker::name).forEach(killedCandidates::add);
     }
 
-    /** Delays the candidate's next write until {@link #deliver} is called. */
+    /** Delays the candidate's next write until {@link #deliverDelayedWrite} is called. */
     void delayNextWrite(Worker candidate) {
-        delayed = candidate.name();
+        delayedCandidate = candidate.name();
     }
 
     boolean isDelaying() {
         return isDelaying;
     }
 
-    void deliver() {
+    void deliverDelayedWrite() {
         delay.goOn();
     }
 
@@ -95,13 +98,13 @@ final class Storage {
         return writes.getOrDefault(candidate.name(), 0);
     }
 
-    /** Returns {@code done} once the candidate has written twice, and otherwise a message that describes its writes so far. */
-    synchronized String progress(Worker candidate, String done) {
+    /** Returns {@code successMessage} once the candidate has written twice, and otherwise a message that describes its writes so far. */
+    synchronized String progress(Worker candidate, String successMessage) {
         if (writes(candidate) >= 2) {
-            return done;
+            return successMessage;
         }
-        return malformed.isEmpty()
+        return malformedToken.isEmpty()
                 ? Message.of("it was called {0} times", writes(candidate))
-                : Message.of("the token {0} is not a long", Typos.visible(malformed));
+                : Message.of("the token {0} is not a long", Typos.visible(malformedToken));
     }
 }
