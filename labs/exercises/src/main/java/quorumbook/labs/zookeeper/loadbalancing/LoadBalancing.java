@@ -32,7 +32,7 @@ public final class LoadBalancing extends Exercise {
 
     private static final String JOIN_AT_ZERO = "an instance joins with a count of 0";
 
-    private static final String NEW = "new";
+    private static final String NEW_INSTANCE = "new";
     private static final int JOBS = 12;
     private static final int CONFLICTS = 12;
     private static final int STEPS = 20;
@@ -55,7 +55,7 @@ public final class LoadBalancing extends Exercise {
     private static final Claim FAIR_SHARE = Claim.of(
                     "a-new-server-gets-its-share", "an instance added by addServer gets a fair share")
             .after(LEAST_USED);
-    private static final Claim NOT_TWICE = Claim.of(
+    private static final Claim NOT_COUNTED_TWICE = Claim.of(
                     "no-access-is-counted-twice", "a write whose reply was lost is not made again")
             .after(LEAST_USED);
 
@@ -68,7 +68,7 @@ public final class LoadBalancing extends Exercise {
                 .znode("$pool/web1", "3")
                 .znode("$pool/web2", "0")
                 .znode("$pool/web3", "1")
-                .program(2, LEAST_USED, NOT_LOST, SKIPS_LEAVER, SHARE_PREDICTED, FAIR_SHARE, NOT_TWICE)
+                .program(2, LEAST_USED, NOT_LOST, SKIPS_LEAVER, SHARE_PREDICTED, FAIR_SHARE, NOT_COUNTED_TWICE)
                 .independentSearches(
                         LEAST_USED.holdsWhen(
                                 "callers choose one after the other",
@@ -84,19 +84,20 @@ public final class LoadBalancing extends Exercise {
                                 .budget(15),
                         FAIR_SHARE.holdsWhen(
                                 "addServer adds an instance", run -> join(run, 20), run -> join(run, 1_000_000)),
-                        NOT_TWICE
-                                .holdsWhen("the connection is lost", LoadBalancing::loss)
+                        NOT_COUNTED_TWICE
+                                .holdsWhen("the connection is lost", LoadBalancing::lostConnection)
                                 .budget(18),
                         NOT_LOST.holdsInWalks("faults and changes come in a random order", LoadBalancing::walk)
                                 .budget(4))
-                .extended(ZooKeeperFaults.searches(LoadBalancing::choiceSurvives, LoadBalancing::additionSurvives)));
+                .extended(ZooKeeperFaults.searches(
+                        LoadBalancing::chooseSurvivesFaults, LoadBalancing::addServerSurvivesFaults)));
     }
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
                 .shares(10, NOT_LOST)
-                .shares(4, FAIR_SHARE, NOT_TWICE)
+                .shares(4, FAIR_SHARE, NOT_COUNTED_TWICE)
                 .shares(3, LEAST_USED)
                 .shares(2, SKIPS_LEAVER, SHARE_PREDICTED)
                 .ifSkipped(SHARE_PREDICTED.id(), evidence -> compare(SHARE.answer(evidence), JOBS)));
@@ -177,8 +178,8 @@ public final class LoadBalancing extends Exercise {
 
     private static long joinAtZero(Case run) throws Exception {
         Pool pool = new Pool(run, 20, 20, 20);
-        pool.add(NEW, 0);
-        return share(pool, run.worker("caller"));
+        pool.add(NEW_INSTANCE, 0);
+        return countJobsOfNewInstance(pool, run.worker("caller"));
     }
 
     /** Tests addServer. The caller chooses once before the instance joins, so that a cached list of instances is out of date. */
@@ -191,16 +192,17 @@ public final class LoadBalancing extends Exercise {
             run.disturbAlways(
                     instance,
                     Disturbance.change(
-                                    "another caller reads the counts", () -> pool.expectLessBehindThan(NEW, JOBS / 2))
+                                    "another caller reads the counts",
+                                    () -> pool.expectCountGapBelow(NEW_INSTANCE, JOBS / 2))
                             .on(RequestKind.WRITE));
         }
-        instance.call(pool.addServer(NEW));
+        instance.call(pool.addServer(NEW_INSTANCE));
         run.stopDisturbing();
         expectFairShare(run, pool, caller, count);
     }
 
     private static void expectFairShare(Case run, Pool pool, Worker caller, long count) throws Exception {
-        long share = share(pool, caller);
+        long share = countJobsOfNewInstance(pool, caller);
         run.expect(
                 share >= 1 && share <= JOBS / 2,
                 "it gets from 1 to {0} of the next {1} jobs",
@@ -211,15 +213,15 @@ public final class LoadBalancing extends Exercise {
                 count);
     }
 
-    private static long share(Pool pool, Worker caller) throws Exception {
+    private static long countJobsOfNewInstance(Pool pool, Worker caller) throws Exception {
         long share = 0;
         for (int job = 0; job < JOBS; job++) {
-            share += caller.call(pool.choose()).equals(NEW) ? 1 : 0;
+            share += caller.call(pool.choose()).equals(NEW_INSTANCE) ? 1 : 0;
         }
         return share;
     }
 
-    private static void loss(Case run) throws Exception {
+    private static void lostConnection(Case run) throws Exception {
         Pool pool = new Pool(run, 21, 19, 21);
         Worker caller = run.worker("caller");
         pool.expectChosen(caller.call(pool.choose()));
@@ -255,7 +257,7 @@ public final class LoadBalancing extends Exercise {
     }
 
     /** Calls {@code choose} under faults. A second caller then chooses, to show that the first call has left no lock behind. */
-    private static void choiceSurvives(Case run, ZooKeeperFaults faults) throws Exception {
+    private static void chooseSurvivesFaults(Case run, ZooKeeperFaults faults) throws Exception {
         Pool pool = new Pool(run, 21, 19);
         Worker caller = run.worker("caller 1");
         faults.expose(caller);
@@ -268,13 +270,14 @@ public final class LoadBalancing extends Exercise {
         run.worker("caller 2").call(pool.choose());
     }
 
-    private static void additionSurvives(Case run, ZooKeeperFaults faults) throws Exception {
+    private static void addServerSurvivesFaults(Case run, ZooKeeperFaults faults) throws Exception {
         Pool pool = new Pool(run, 20, 20, 20);
         Worker instance = run.worker("instance");
         faults.expose(instance);
-        boolean added = Recovery.call(run, instance, pool.addServer(NEW)).isPresent();
+        boolean added =
+                Recovery.call(run, instance, pool.addServer(NEW_INSTANCE)).isPresent();
         faults.end();
-        pool.expectLessBehindThan(NEW, JOBS / 2);
+        pool.expectCountGapBelow(NEW_INSTANCE, JOBS / 2);
         Worker caller = run.worker("caller");
         if (added) {
             expectFairShare(run, pool, caller, 20);

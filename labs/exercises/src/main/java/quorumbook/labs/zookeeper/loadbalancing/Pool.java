@@ -45,11 +45,11 @@ final class Pool {
     }
 
     /** Creates one instance for each initial count, named web1, web2 and so on. */
-    Pool(Case run, long... initial) throws Exception {
+    Pool(Case run, long... initialCounts) throws Exception {
         this.run = run;
         this.root = run.freshZnode("pool");
-        for (int index = 0; index < initial.length; index++) {
-            add("web" + (index + 1), initial[index]);
+        for (int index = 0; index < initialCounts.length; index++) {
+            add("web" + (index + 1), initialCounts[index]);
         }
     }
 
@@ -137,7 +137,7 @@ final class Pool {
      * Expects that the joining instance's count is less than {@code jobs} below the lowest existing count. Otherwise the joining instance
      * would get at least {@code jobs} jobs in a row. Passes if it has no count yet.
      */
-    synchronized void expectLessBehindThan(String joining, int jobs) throws KeeperException, InterruptedException {
+    synchronized void expectCountGapBelow(String joining, int jobs) throws KeeperException, InterruptedException {
         TreeWalk.read(run.bench().zooKeeper(), path(joining))
                 .map(Znode::data)
                 .filter(text -> text.matches("\\d{1,18}"))
