@@ -64,7 +64,7 @@ final class Contender {
      * Runs the action, and attributes a failure to the claim. If a create request or its reply was lost and the claim has not failed in
      * earlier searches, the loss is the likely cause, so the failure is attributed to {@link Lock#RECOVERS} instead.
      */
-    private void charge(Claim claim, Trial.Action action) throws Exception {
+    private void runForClaim(Claim claim, Trial.Action action) throws Exception {
         run.charge(lostACreate && !run.hasFailed(claim) ? Lock.RECOVERS : claim, action);
     }
 
@@ -78,18 +78,19 @@ final class Contender {
         String expected = "{1} has an ephemeral sequential znode directly below the lock";
         run.await(
                 Worker.CALL_TIMEOUT,
-                () -> hasEndedOrReported(ACQUIRED) || !own(queue.entries()).isEmpty(),
+                () -> hasEndedOrReported(ACQUIRED)
+                        || !ownEntries(queue.entries()).isEmpty(),
                 Boolean::booleanValue,
                 expected,
                 "it has none",
                 worker.name());
-        List<LockQueue.QueueEntry> own = own(queue.entries());
-        if (own.isEmpty()) {
+        List<LockQueue.QueueEntry> workerEntries = ownEntries(queue.entries());
+        if (workerEntries.isEmpty()) {
             failIfCallThrew();
         }
-        run.expect(!own.isEmpty(), expected, "it has none", own, worker.name());
-        String name = own.get(0).name();
-        run.expect(own.get(0).session() != 0, expected, "its znode is persistent", name, worker.name());
+        run.expect(!workerEntries.isEmpty(), expected, "it has none", workerEntries, worker.name());
+        String name = workerEntries.get(0).name();
+        run.expect(workerEntries.get(0).session() != 0, expected, "its znode is persistent", name, worker.name());
         run.expect(
                 queue.hasServerAssignedNumber(name),
                 expected,
@@ -100,11 +101,11 @@ final class Contender {
     }
 
     /** Waits until the worker is idle, and either holds the lock (if it is first in the queue) or watches its predecessor's znode. */
-    void awaitPlace() throws Exception {
-        awaitPlaceOnce();
+    void awaitAllowedPosition() throws Exception {
+        awaitAllowedPositionOnce();
         run.settle();
-        awaitPlaceOnce();
-        charge(
+        awaitAllowedPositionOnce();
+        runForClaim(
                 Lock.ONE_WOKEN,
                 () -> run.expect(
                         worker.link().requests() <= MAX_REQUESTS,
@@ -113,21 +114,22 @@ final class Contender {
                         worker.name()));
     }
 
-    private void awaitPlaceOnce() throws Exception {
-        Position seen = run.await(
+    private void awaitAllowedPositionOnce() throws Exception {
+        Position observedPosition = run.await(
                 TIMEOUT,
                 this::position,
-                now -> isInPlace(now)
+                now -> isAtAllowedPosition(now)
                         || violation(now).isPresent()
                         || worker.end().isPresent(),
                 "{1} has one znode, and watches its predecessor or acquires the lock",
                 "{0}",
                 worker.name());
-        if (violation(seen).isPresent()) {
-            Position.Violation violation = violation(seen).orElseThrow();
-            charge(violation.claim(), () -> run.expect(false, "{0}", "{1}", violation.expected(), violation.actual()));
+        if (violation(observedPosition).isPresent()) {
+            Position.Violation violation = violation(observedPosition).orElseThrow();
+            runForClaim(
+                    violation.claim(), () -> run.expect(false, "{0}", "{1}", violation.expected(), violation.actual()));
         }
-        charge(Lock.FOLLOWS, () -> {
+        runForClaim(Lock.NEXT_ACQUIRES, () -> {
             failIfCallThrew();
             run.expect(
                     worker.end().isEmpty(),
@@ -138,8 +140,8 @@ final class Contender {
     }
 
     /** Whether the worker holds the lock or waits correctly. Once ONE_WOKEN has failed, any wait passes, to count that mistake once. */
-    private boolean isInPlace(Position position) {
-        return position.isInPlace() || (run.hasFailed(Lock.ONE_WOKEN) && position.isWaiting());
+    private boolean isAtAllowedPosition(Position position) {
+        return position.isAtAllowedPosition() || (run.hasFailed(Lock.ONE_WOKEN) && position.isWaiting());
     }
 
     private Optional<Position.Violation> violation(Position position) {
@@ -150,16 +152,16 @@ final class Contender {
     private Position position() throws Exception {
         // Read the queue last. A worker that acted correctly on an earlier state of the queue is then not judged wrong
         // for a later state.
-        boolean acquired = has(ACQUIRED);
+        boolean acquired = hasReported(ACQUIRED);
         List<String> watched = List.copyOf(worker.watches());
         List<LockQueue.QueueEntry> entries = queue.entries();
-        return new Position(queue.path(), acquired, watched, paths(entries), paths(own(entries)));
+        return new Position(queue.path(), acquired, watched, paths(entries), paths(ownEntries(entries)));
     }
 
     /** Expects that the worker, which is the first in the queue, acquires the lock, works, and releases it. */
     void work() throws Exception {
-        charge(Lock.FOLLOWS, () -> {
-            awaitPlaceOnce();
+        runForClaim(Lock.NEXT_ACQUIRES, () -> {
+            awaitAllowedPositionOnce();
             advanceTo(USE);
             advanceTo(RELEASED);
             worker.release();
@@ -171,16 +173,16 @@ final class Contender {
                     "it has not ended",
                     worker.name());
             worker.awaitReturn();
-            if (run.hasFailed(Lock.FOLLOWS)) {
+            if (run.hasFailed(Lock.NEXT_ACQUIRES)) {
                 // The program may forget to delete its znode. Delete it here, or it would block the rest of the
                 // scenario.
-                for (LockQueue.QueueEntry left : own(queue.entries())) {
-                    queue.remove(left.name());
+                for (LockQueue.QueueEntry leftover : ownEntries(queue.entries())) {
+                    queue.remove(leftover.name());
                 }
             }
             run.await(
                     Worker.REACTION_TIMEOUT,
-                    () -> own(queue.entries()),
+                    () -> ownEntries(queue.entries()),
                     List::isEmpty,
                     "{1} deletes its znode after its work",
                     "it returned and left its znode in the queue",
@@ -202,10 +204,10 @@ final class Contender {
         if (run.hasFailed(Lock.ONE_HOLDER)) {
             return;
         }
-        charge(
+        runForClaim(
                 Lock.ONE_HOLDER,
                 () -> run.expect(
-                        !own(queue.entries()).isEmpty(),
+                        !ownEntries(queue.entries()).isEmpty(),
                         "the holder's znode stays until the holder has reported released",
                         "{0} reported {1} when its znode was gone",
                         worker.name(),
@@ -226,10 +228,10 @@ final class Contender {
                 "the call of {1} returns or throws",
                 "it has not ended",
                 worker.name());
-        run.expect(!has(USE), "{0} skips its work", "it reported use without holding the lock", worker.name());
+        run.expect(!hasReported(USE), "{0} skips its work", "it reported use without holding the lock", worker.name());
     }
 
-    /** Expects the worker to wait while the lock is held. Unlike {@link #awaitPlace}, allows a znode of the worker's old session. */
+    /** Expects the worker to wait while the lock is held. Unlike {@link #awaitAllowedPosition}, allows a znode of the worker's old session. */
     void expectToWait() throws Exception {
         run.bench()
                 .patience()
@@ -237,7 +239,11 @@ final class Contender {
                         TIMEOUT,
                         () -> hasEndedOrReported(ACQUIRED) || !worker.watches().isEmpty());
         run.settle();
-        run.expect(!has(ACQUIRED), "{0} does not acquire a lock that is held", "it reported acquired", worker.name());
+        run.expect(
+                !hasReported(ACQUIRED),
+                "{0} does not acquire a lock that is held",
+                "it reported acquired",
+                worker.name());
     }
 
     /** Expects that the worker acquires the free lock. A worker that has lost its session may also return without the lock. */
@@ -252,7 +258,7 @@ final class Contender {
                 worker.name());
         failIfCallThrew();
         run.expect(
-                has(ACQUIRED) || faults.hasLostSession(worker),
+                hasReported(ACQUIRED) || faults.hasLostSession(worker),
                 expected,
                 "it returned without doing its work",
                 "",
@@ -273,7 +279,7 @@ final class Contender {
     void expectNoZnode() throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
-                () -> own(queue.entries()).stream()
+                () -> ownEntries(queue.entries()).stream()
                         .map(entry -> LockQueue.abbreviated(entry.name()))
                         .toList(),
                 List::isEmpty,
@@ -283,7 +289,7 @@ final class Contender {
     }
 
     boolean hasEndedOrReported(String report) {
-        return worker.end().isPresent() || has(report);
+        return worker.end().isPresent() || hasReported(report);
     }
 
     /** Fails the case if the call has thrown. */
@@ -293,7 +299,7 @@ final class Contender {
         }
     }
 
-    private boolean has(String report) {
+    private boolean hasReported(String report) {
         return worker.lastReport(report).isPresent();
     }
 
@@ -307,7 +313,7 @@ final class Contender {
     }
 
     /** The znodes of this worker's sessions, and all persistent znodes. These have no owner, so the first worker to join is blamed. */
-    private List<LockQueue.QueueEntry> own(List<LockQueue.QueueEntry> entries) {
+    private List<LockQueue.QueueEntry> ownEntries(List<LockQueue.QueueEntry> entries) {
         List<Long> sessions =
                 worker.link().handshakes().stream().map(Handshake::granted).toList();
         return entries.stream()

@@ -19,7 +19,7 @@ final class HeldLock {
     private final Case run;
 
     // Guarded by this.
-    private final List<String> waiting = new ArrayList<>();
+    private final List<String> waiterZnodes = new ArrayList<>();
     private String firstZnode = "";
     private boolean firstCrashed;
 
@@ -33,7 +33,7 @@ final class HeldLock {
     static HeldLock withWaiters(Case run, int waiters) throws Exception {
         HeldLock lock = new HeldLock(run, LockQueue.create(run));
         lock.firstZnode = lock.first.join();
-        run.charge(Lock.FOLLOWS, lock.first::awaitPlace);
+        run.charge(Lock.NEXT_ACQUIRES, lock.first::awaitAllowedPosition);
         for (int each = 0; each < waiters; each++) {
             run.step("another client joins the queue", lock::addWaiter);
         }
@@ -41,7 +41,7 @@ final class HeldLock {
     }
 
     synchronized void addWaiter() throws Exception {
-        waiting.add(queue.add(firstZnode));
+        waiterZnodes.add(queue.add(firstZnode));
     }
 
     /** Adds a waiter that {@code getChildren} lists before the given znode. The waiter stays until the case ends. */
@@ -55,8 +55,8 @@ final class HeldLock {
 
     /** Removes the last simulated waiter. If no waiter is left, crashes instance 1. */
     synchronized void removeLast() throws Exception {
-        if (!waiting.isEmpty()) {
-            queue.remove(waiting.remove(waiting.size() - 1));
+        if (!waiterZnodes.isEmpty()) {
+            queue.remove(waiterZnodes.remove(waiterZnodes.size() - 1));
         } else if (!firstCrashed) {
             crashFirst();
         }
@@ -73,11 +73,11 @@ final class HeldLock {
 
     /** Returns the abbreviated znode names of the simulated waiters. */
     synchronized List<String> waiters() {
-        return waiting.stream().map(LockQueue::abbreviated).toList();
+        return waiterZnodes.stream().map(LockQueue::abbreviated).toList();
     }
 
     synchronized void removeWaiter(String abbreviated) throws Exception {
-        queue.remove(waiting.remove(waiters().indexOf(abbreviated)));
+        queue.remove(waiterZnodes.remove(waiters().indexOf(abbreviated)));
     }
 
     void predecessorCrashes() throws Exception {
@@ -85,7 +85,7 @@ final class HeldLock {
     }
 
     synchronized void removeAll() throws Exception {
-        while (!waiting.isEmpty() || !firstCrashed) {
+        while (!waiterZnodes.isEmpty() || !firstCrashed) {
             removeLast();
         }
     }

@@ -19,7 +19,7 @@ public final class Lock extends Exercise {
     static final Claim IN_ORDER = Claim.of(
                     "first-come-first-served", "the instances get the lock in the order in which they came")
             .onFailure("An instance of your program waited for one that came after it.");
-    static final Claim FOLLOWS =
+    static final Claim NEXT_ACQUIRES =
             Claim.of("the-next-one-follows", "while no reply is lost, each instance works, and the next one follows");
     static final Claim ONE_WOKEN = Claim.of(
                     "one-is-woken-at-a-time", "when a znode of the queue goes, only one instance is notified")
@@ -32,16 +32,18 @@ public final class Lock extends Exercise {
                 .revision(2)
                 .given(draw -> draw.word("locks", "/locks-"))
                 .znode("$locks", "")
-                .program(2, QUEUES, RECOVERS, ONE_HOLDER, IN_ORDER, FOLLOWS, ONE_WOKEN, STOPS)
+                .program(2, QUEUES, RECOVERS, ONE_HOLDER, IN_ORDER, NEXT_ACQUIRES, ONE_WOKEN, STOPS)
                 .independentSearches(
                         QUEUES.holdsWhen("two instances join the queue", LockScenarios::twoJoin),
                         ONE_WOKEN
                                 .holdsWhen("instances take turns", LockScenarios::release, LockScenarios::longQueue)
                                 .alsoTests(ONE_HOLDER, IN_ORDER),
-                        FOLLOWS.holdsWhen("a watcher runs before a call returns", LockScenarios::watcherRunsFirst)
+                        NEXT_ACQUIRES
+                                .holdsWhen("a watcher runs before a call returns", LockScenarios::watcherRunsFirst)
                                 .budget(6)
                                 .addedLater(),
-                        FOLLOWS.holdsWhen(
+                        NEXT_ACQUIRES
+                                .holdsWhen(
                                         "a predecessor leaves",
                                         run -> LockScenarios.predecessorLeaves(run, 3),
                                         run -> LockScenarios.predecessorLeaves(run, 0))
@@ -62,18 +64,19 @@ public final class Lock extends Exercise {
                                         LockScenarios::holderLosesItsZnode,
                                         LockScenarios::secondHolderExpires)
                                 .startedEarly(),
-                        FOLLOWS.holdsInWalks(
+                        NEXT_ACQUIRES
+                                .holdsInWalks(
                                         "faults and changes come in a random order",
                                         (run, walk) -> new LockWalk(run).play(walk))
                                 .budget(6))
-                .extended(ZooKeeperFaults.searches(LockScenarios::survives)));
+                .extended(ZooKeeperFaults.searches(LockScenarios::survivesFaults)));
     }
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
                 .shares(7, ONE_WOKEN)
-                .shares(3, RECOVERS, STOPS, FOLLOWS)
+                .shares(3, RECOVERS, STOPS, NEXT_ACQUIRES)
                 .shares(2, ONE_HOLDER));
     }
 

@@ -17,7 +17,7 @@ final class LockScenarios {
     private static final int REPEATS = 3;
 
     /** The time within which a disconnected instance gets a ConnectionLossException. */
-    private static final Duration FAILED_REQUEST = Duration.ofSeconds(3);
+    private static final Duration CONNECTION_LOSS_TIMEOUT = Duration.ofSeconds(3);
 
     private LockScenarios() {}
 
@@ -36,12 +36,12 @@ final class LockScenarios {
     static void longQueue(Case run) throws Exception {
         HeldLock lock = HeldLock.withWaiters(run, 2);
         String znode = lock.second.join();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         lock.predecessorCrashes();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         run.step("another client joins the queue", () -> lock.addWaiterListedBefore(znode));
         lock.predecessorCrashes();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         lock.predecessorCrashes();
         lock.second.work();
     }
@@ -53,7 +53,7 @@ final class LockScenarios {
                 Disturbance.change("the predecessor of instance 2 crashes", lock::removeLast)
                         .repeated(waiters));
         lock.second.start();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         lock.predecessorCrashes();
         finish(run, lock);
     }
@@ -66,9 +66,9 @@ final class LockScenarios {
                 Disturbance.earlyWatcher(worker, "the predecessor of instance 2 crashes", lock::removeLast)
                         .where(request -> request.watch() || !worker.watches().isEmpty()));
         lock.second.start();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         run.stopDisturbing();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
     }
 
     static void lostCreateInAQueue(Case run) throws Exception {
@@ -83,7 +83,7 @@ final class LockScenarios {
                         .repeated(REPEATS),
                 Disturbance.change("the other clients leave the queue", lock::removeAll)
                         .on(RequestKind.GET_CHILDREN)
-                        .where(request -> !run.hasFailed(Lock.FOLLOWS))
+                        .where(request -> !run.hasFailed(Lock.NEXT_ACQUIRES))
                         .onlyInRecovery());
         instance.start();
         finish(run, lock);
@@ -108,7 +108,9 @@ final class LockScenarios {
                         "this reply is lost, and the first attempts to reconnect fail",
                         () -> run.during(new Fault.ClientsCut(link), () -> {
                             long before = link.refusals();
-                            run.bench().patience().holds(FAILED_REQUEST, () -> link.refusals() >= before + REPEATS);
+                            run.bench()
+                                    .patience()
+                                    .holds(CONNECTION_LOSS_TIMEOUT, () -> link.refusals() >= before + REPEATS);
                         })));
         workAlone(run, instance);
     }
@@ -116,9 +118,9 @@ final class LockScenarios {
     static void idle(Case run) throws Exception {
         HeldLock lock = withSecondWaiting(run, 1);
         lock.predecessorCrashes();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         Polling.expectNone(run, lock.second.worker());
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         lock.first.work();
         lock.second.work();
     }
@@ -128,7 +130,7 @@ final class LockScenarios {
         lock.first.worker().cutOff(() -> {
             lock.first.worker().expireSessions();
             lock.first.resume();
-            run.bench().patience().holds(FAILED_REQUEST, () -> lock.first.hasEndedOrReported(Contender.USE));
+            run.bench().patience().holds(CONNECTION_LOSS_TIMEOUT, () -> lock.first.hasEndedOrReported(Contender.USE));
         });
         lock.first.expectToStop();
         lock.second.work();
@@ -146,13 +148,13 @@ final class LockScenarios {
     static void secondHolderExpires(Case run) throws Exception {
         HeldLock lock = withSecondWaiting(run, 0);
         lock.first.work();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         lock.second.worker().expireSessions();
         lock.second.resume();
         lock.second.expectToStop();
     }
 
-    static void survives(Case run, ZooKeeperFaults faults) throws Exception {
+    static void survivesFaults(Case run, ZooKeeperFaults faults) throws Exception {
         HeldLock lock = HeldLock.withWaiters(run, 0);
         Contender second = lock.second;
         Worker worker = second.worker();
@@ -175,21 +177,21 @@ final class LockScenarios {
     private static HeldLock withSecondWaiting(Case run, int waitersBefore) throws Exception {
         HeldLock lock = HeldLock.withWaiters(run, waitersBefore);
         lock.second.start();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         return lock;
     }
 
     private static void finish(Case run, HeldLock lock) throws Exception {
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         run.stopDisturbing();
-        lock.second.awaitPlace();
+        lock.second.awaitAllowedPosition();
         run.step("the other clients leave the queue", lock::removeAll);
         lock.second.work();
     }
 
     private static void workAlone(Case run, Contender instance) throws Exception {
         instance.start();
-        instance.awaitPlace();
+        instance.awaitAllowedPosition();
         run.stopDisturbing();
         instance.work();
     }

@@ -32,7 +32,7 @@ final class LockWalk {
         walk.actionOnOneOf("the client with {0} leaves the queue", lock::waiters, lock::removeWaiter)
                 .weight(4);
         walk.action("instance 1 crashes", lock::crashFirst).when(() -> !lock.hasFirstCrashed());
-        walk.spacing(1, 2).run(STEPS, this::expectInPlace);
+        walk.spacing(1, 2).run(STEPS, this::expectAllowedPosition);
         if (started) {
             run.step("the other clients leave the queue", lock::removeAll);
             instance.work();
@@ -45,9 +45,9 @@ final class LockWalk {
         walk.awaitRequest(instance.worker());
     }
 
-    private void expectInPlace() throws Exception {
+    private void expectAllowedPosition() throws Exception {
         if (started) {
-            instance.awaitPlace();
+            instance.awaitAllowedPosition();
         }
     }
 }
