@@ -27,7 +27,7 @@ final class GroupScenarios {
 
     private final Case run;
     private final String path;
-    private final Map<String, String> expected = new ConcurrentSkipListMap<>();
+    private final Map<String, String> expectedStatuses = new ConcurrentSkipListMap<>();
     private final Worker monitor;
     private final Member first;
     private final Member second;
@@ -37,17 +37,17 @@ final class GroupScenarios {
         this.path = run.freshZnode("group");
         this.monitor = run.worker("monitor");
         int number = 10 + run.random().nextInt(89);
-        this.first = new Member(run, path, "web" + number, expected);
-        this.second = new Member(run, path, "db" + (number + 1), expected);
+        this.first = new Member(run, path, "web" + number, expectedStatuses);
+        this.second = new Member(run, path, "db" + (number + 1), expectedStatuses);
     }
 
     void joins() throws Exception {
         second.prepare();
         run.disturb(monitor, change("{0} joins", second::join, second.name()));
-        then(this::startMonitor);
-        then(first::join);
-        then(run::stopDisturbing);
-        then(second::join);
+        runAndConverge(this::startMonitor);
+        runAndConverge(first::join);
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(second::join);
     }
 
     void statusChanges() throws Exception {
@@ -57,79 +57,79 @@ final class GroupScenarios {
                 ReportOrder.changeDuring(
                         run, MEMBERS, "before report returns, a member changes its status", first::changeStatus));
         start(first);
-        then(first::changeStatus);
-        then(second::join);
-        then(run::stopDisturbing);
-        then(second::changeStatus);
-        then(first::changeStatus);
+        runAndConverge(first::changeStatus);
+        runAndConverge(second::join);
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(second::changeStatus);
+        runAndConverge(first::changeStatus);
     }
 
     void oldMemberLeaves() throws Exception {
         run.disturb(monitor, leaving());
         start(first, second);
-        then(second::changeStatus);
+        runAndConverge(second::changeStatus);
         expectEveryoneToLeave();
     }
 
     void newMemberLeaves() throws Exception {
         start(second);
         // Only once the member has joined: a late read by the monitor could otherwise trigger the leave too early.
-        run.disturb(monitor, leaving().where(request -> expected.containsKey(first.name())));
-        then(first::join);
-        then(first::changeStatus);
+        run.disturb(monitor, leaving().where(request -> expectedStatuses.containsKey(first.name())));
+        runAndConverge(first::join);
+        runAndConverge(first::changeStatus);
         expectEveryoneToLeave();
     }
 
     void crash() throws Exception {
         start(first, second);
-        then(first::changeStatus);
-        then(first::crash);
-        then(second::changeStatus);
-        then(second::crash);
+        runAndConverge(first::changeStatus);
+        runAndConverge(first::crash);
+        runAndConverge(second::changeStatus);
+        runAndConverge(second::crash);
     }
 
     /** Expires a member's session twice in a row, since the new session needs the same handling as the original session. */
     void expiries() throws Exception {
         start(first);
-        then(first::changeStatus);
+        runAndConverge(first::changeStatus);
         for (int session = 0; session < 2; session++) {
-            then(() -> first.expire(() -> monitor.awaitReport(MEMBERS, expected)));
-            then(first::changeStatus);
+            runAndConverge(() -> first.expire(() -> monitor.awaitReport(MEMBERS, expectedStatuses)));
+            runAndConverge(first::changeStatus);
         }
-        run.charge(Membership.LEAVING_IS_SEEN, () -> then(first::leave));
+        run.charge(Membership.LEAVING_IS_SEEN, () -> runAndConverge(first::leave));
     }
 
     /** Pauses a rejoining member, so that the monitor reads the new znode before the member can correct an outdated status. */
     void slowRejoin() throws Exception {
         start(first);
-        String outdated = expected.toString();
-        then(first::changeStatus);
+        String outdated = expectedStatuses.toString();
+        runAndConverge(first::changeStatus);
         int before = reports().size();
         run.disturb(
                 first.worker(),
                 change("{0} pauses here", () -> Idle.await(monitor.link()), first.name())
                         .on(RequestKind.CREATE));
-        then(() -> first.expire(() -> monitor.awaitReport(MEMBERS, expected)));
+        runAndConverge(() -> first.expire(() -> monitor.awaitReport(MEMBERS, expectedStatuses)));
         run.expect(
                 run.hasFailed(Membership.STATUS_IS_SEEN) || reports().lastIndexOf(outdated) < before,
                 "it joins again with its last status, as {0}",
                 "the monitor saw {1} first",
-                expected.toString(),
+                expectedStatuses.toString(),
                 outdated);
     }
 
     void shortDisconnection() throws Exception {
         start(first);
-        then(first::disconnectBriefly);
-        then(first::changeStatus);
-        then(first::leave);
+        runAndConverge(first::disconnectBriefly);
+        runAndConverge(first::changeStatus);
+        runAndConverge(first::leave);
     }
 
     void expiryAfterLeaving() throws Exception {
         start(first);
         run.charge(Membership.LEAVING_IS_SEEN, () -> {
-            then(first::leave);
-            then(first::expireBriefly);
+            runAndConverge(first::leave);
+            runAndConverge(first::expireBriefly);
         });
     }
 
@@ -137,31 +137,34 @@ final class GroupScenarios {
     void expiryBetweenReads() throws Exception {
         start(first, second);
         run.disturb(monitor, change("the session of {0} expires", first::expireBriefly, first.name()));
-        then(second::changeStatus);
+        runAndConverge(second::changeStatus);
         run.stopDisturbing();
         Idle.await(monitor.link());
         converge();
-        then(first::changeStatus);
+        runAndConverge(first::changeStatus);
     }
 
     void nothingChanges() throws Exception {
         start(first);
-        then(first::changeStatus);
+        runAndConverge(first::changeStatus);
         Polling.expectNone(run, monitor, MEMBERS, Membership.STATUS_IS_SEEN);
-        run.charge(Membership.STATUS_IS_SEEN, () -> then(first::changeStatus));
+        run.charge(Membership.STATUS_IS_SEEN, () -> runAndConverge(first::changeStatus));
     }
 
     void earlyExpiry() throws Exception {
         start(first);
-        then(first::changeStatus);
+        runAndConverge(first::changeStatus);
         EarlyExpiry.inflict(run, first.worker(), path);
-        then(first::awaitNewZnode);
-        then(first::changeStatus);
+        runAndConverge(first::awaitNewZnode);
+        runAndConverge(first::changeStatus);
     }
 
     void walk(Walk walk) throws Exception {
         List<Member> members = List.of(
-                first, second, new Member(run, path, "cache1", expected), new Member(run, path, "cache2", expected));
+                first,
+                second,
+                new Member(run, path, "cache1", expectedStatuses),
+                new Member(run, path, "cache2", expectedStatuses));
         start(first, second);
         members.forEach(member -> member.declareActions(walk));
         walk.spacing(1, 2, 4).run(STEPS, () -> {
@@ -179,7 +182,7 @@ final class GroupScenarios {
             // Try again, as an application would. Znodes or state left by the first call must not block or mislead the
             // second call.
             faults.end();
-            then(first::tryToJoin);
+            runAndConverge(first::tryToJoin);
             return;
         }
         Recovery.attempt(run, first.worker(), () -> {
@@ -189,25 +192,25 @@ final class GroupScenarios {
             faults.whileIdle(first.worker(), () -> {});
             awaitListed(faults);
             first.leave();
-            then(faults::end);
+            runAndConverge(faults::end);
         });
     }
 
     /** Waits until the member has reconnected and is listed. The task promises that a member is called only while it is connected. */
     private void awaitListed(ZooKeeperFaults faults) throws Exception {
         faults.awaitReconnect();
-        then(first::awaitNewZnode);
+        runAndConverge(first::awaitNewZnode);
     }
 
     void monitorSurvives(ZooKeeperFaults faults) throws Exception {
         first.join();
         faults.expose(monitor);
         Recovery.attempt(run, monitor, () -> {
-            then(this::startMonitor);
-            then(() -> faults.whileIdle(monitor, first::changeStatus));
+            runAndConverge(this::startMonitor);
+            runAndConverge(() -> faults.whileIdle(monitor, first::changeStatus));
             faults.end();
-            then(first::changeStatus);
-            then(second::join);
+            runAndConverge(first::changeStatus);
+            runAndConverge(second::join);
         });
     }
 
@@ -216,17 +219,17 @@ final class GroupScenarios {
     }
 
     private void expectEveryoneToLeave() throws Exception {
-        then(run::stopDisturbing);
-        then(first::leave);
-        then(second::changeStatus);
-        then(second::leave);
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(first::leave);
+        runAndConverge(second::changeStatus);
+        runAndConverge(second::leave);
     }
 
     private void start(Member... members) throws Exception {
         for (Member member : members) {
             member.join();
         }
-        then(this::startMonitor);
+        runAndConverge(this::startMonitor);
         run.charge(Membership.NO_POLLING, () -> Polling.expectWatch(run, monitor));
     }
 
@@ -240,12 +243,12 @@ final class GroupScenarios {
         monitor.start(Call.of("watchGroup", path));
     }
 
-    private void then(Trial.Action action) throws Exception {
+    private void runAndConverge(Trial.Action action) throws Exception {
         action.run();
         converge();
     }
 
     private void converge() throws Exception {
-        run.converge(monitor, MEMBERS, () -> expected);
+        run.converge(monitor, MEMBERS, () -> expectedStatuses);
     }
 }

@@ -24,7 +24,7 @@ final class Member {
     private final String group;
     private final String name;
     private final Worker worker;
-    private final Map<String, String> expected;
+    private final Map<String, String> expectedStatuses;
     private int statusChanges;
     private boolean hasJoined;
     private boolean inWalk;
@@ -33,19 +33,19 @@ final class Member {
      * Waits for the end of the action that a walk (a random scenario) has begun, if any. A member has one action at a time, because the
      * task promises that its methods are called only while it is connected.
      */
-    private Optional<Trial.Action> unfinished = Optional.empty();
+    private Optional<Trial.Action> awaitPendingAction = Optional.empty();
 
     /**
      * Creates a member that has not joined yet.
      *
-     * @param expected the statuses by member name that the monitor must report; this member keeps its own entry current
+     * @param expectedStatuses the statuses by member name that the monitor must report; this member keeps its own entry current
      */
-    Member(Case run, String group, String name, Map<String, String> expected) {
+    Member(Case run, String group, String name, Map<String, String> expectedStatuses) {
         this.run = run;
         this.group = group;
         this.name = name;
         this.worker = run.worker(name);
-        this.expected = expected;
+        this.expectedStatuses = expectedStatuses;
     }
 
     String name() {
@@ -63,7 +63,7 @@ final class Member {
 
     /** Joins the group. Does nothing if the member is in the group already. */
     synchronized void join() throws Exception {
-        if (expected.putIfAbsent(name, "starting") == null) {
+        if (expectedStatuses.putIfAbsent(name, "starting") == null) {
             hasJoined = true;
             call(Call.of("join", group, name));
             if (run.hasFailed(Membership.LISTED)) {
@@ -78,7 +78,7 @@ final class Member {
     boolean tryToJoin() throws Exception {
         boolean joined = Recovery.attempt(run, worker, this::join);
         if (!joined) {
-            expected.remove(name);
+            expectedStatuses.remove(name);
         }
         return joined;
     }
@@ -86,14 +86,14 @@ final class Member {
     /** Sets the next status. Does nothing if the member is not in the group, or if the claim about status changes has already failed. */
     synchronized void changeStatus() throws Exception {
         String status = STATUSES.get(statusChanges++ % STATUSES.size());
-        if (!run.hasFailed(Membership.STATUS_IS_SEEN) && expected.replace(name, status) != null) {
+        if (!run.hasFailed(Membership.STATUS_IS_SEEN) && expectedStatuses.replace(name, status) != null) {
             call(Call.of("setStatus", status));
         }
     }
 
     /** Leaves the group. Does nothing if the member is not in the group, or if the claim about leaving has already failed. */
     synchronized void leave() throws Exception {
-        if (!run.hasFailed(Membership.LEAVING_IS_SEEN) && expected.remove(name) != null) {
+        if (!run.hasFailed(Membership.LEAVING_IS_SEEN) && expectedStatuses.remove(name) != null) {
             call(Call.of("leave"));
         }
     }
@@ -102,7 +102,7 @@ final class Member {
     private void call(Call call) throws Exception {
         if (inWalk) {
             worker.start(call);
-            unfinished = Optional.of(worker::awaitReturn);
+            awaitPendingAction = Optional.of(worker::awaitReturn);
         } else {
             worker.call(call);
         }
@@ -110,7 +110,7 @@ final class Member {
 
     void declareActions(Walk walk) {
         inWalk = true;
-        Callable<Boolean> isReady = () -> expected.containsKey(name) && unfinished.isEmpty();
+        Callable<Boolean> isReady = () -> expectedStatuses.containsKey(name) && awaitPendingAction.isEmpty();
         walk.action("{0} joins", this::join, name).when(() -> !hasJoined).weight(2);
         walk.action("{0} changes its status", this::changeStatus, name)
                 .when(isReady)
@@ -124,12 +124,12 @@ final class Member {
 
     private void beginExpiry() throws Exception {
         worker.expireSessions();
-        unfinished = Optional.of(this::awaitNewZnode);
+        awaitPendingAction = Optional.of(this::awaitNewZnode);
     }
 
     void finishAction() throws Exception {
-        unfinished.orElse(() -> {}).run();
-        unfinished = Optional.empty();
+        awaitPendingAction.orElse(() -> {}).run();
+        awaitPendingAction = Optional.empty();
     }
 
     /**
@@ -149,19 +149,19 @@ final class Member {
     }
 
     void crash() throws Exception {
-        expected.remove(name);
+        expectedStatuses.remove(name);
         worker.crash();
     }
 
     /** Expires the member's session, and runs {@code meanwhile} while the member cannot open a new session. */
     void expire(Trial.Action meanwhile) throws Exception {
-        String status = expected.remove(name);
+        String status = expectedStatuses.remove(name);
         run.during(new Fault.ClientsCut(worker.link()), () -> {
             worker.expireSessions();
             meanwhile.run();
         });
         if (status != null) {
-            expected.put(name, status);
+            expectedStatuses.put(name, status);
             run.step("{0} can reach ZooKeeper again", () -> {}, name);
         }
     }
