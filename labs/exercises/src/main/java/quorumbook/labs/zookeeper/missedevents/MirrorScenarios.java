@@ -23,23 +23,23 @@ final class MirrorScenarios {
     private static final int WALK_STEPS = 20;
 
     private final Case run;
-    private final Model stock;
+    private final Model tree;
     private final Worker worker;
 
     MirrorScenarios(Case run) throws Exception {
         this.run = run;
-        this.stock = new Model(run, run.freshZnode("stock"));
+        this.tree = new Model(run, run.freshZnode("stock"));
         this.worker = run.worker("mirror");
-        stock.putAll("apples", "pears");
+        tree.putAll("apples", "pears");
     }
 
     void changesBetweenReads() throws Exception {
         expectMirrorToFollow(
-                change("another client creates figs", () -> stock.putAll("figs")),
-                change("another client sets apples", () -> stock.putAll("apples")),
-                change("another client deletes apples", () -> stock.remove("apples")),
-                change("another client deletes pears", () -> stock.remove("pears")),
-                change("another client deletes apples and creates it again", () -> stock.recreate("apples")));
+                change("another client creates figs", () -> tree.putAll("figs")),
+                change("another client sets apples", () -> tree.putAll("apples")),
+                change("another client deletes apples", () -> tree.remove("apples")),
+                change("another client deletes pears", () -> tree.remove("pears")),
+                change("another client deletes apples and creates it again", () -> tree.recreate("apples")));
     }
 
     void lostReads() throws Exception {
@@ -54,8 +54,8 @@ final class MirrorScenarios {
      */
     void disconnectionWhileIdle() throws Exception {
         start();
-        then(() -> worker.cutOff(() -> stock.recreate("apples")));
-        then(() -> worker.cutOff(this::changeAll));
+        runAndConverge(() -> worker.cutOff(() -> tree.recreate("apples")));
+        runAndConverge(() -> worker.cutOff(this::changeAll));
         expectEveryWatch();
     }
 
@@ -71,7 +71,7 @@ final class MirrorScenarios {
     void expiryWhileIdle() throws Exception {
         start();
         for (int session = 0; session < 2; session++) {
-            then(() -> worker.cutOff(() -> {
+            runAndConverge(() -> worker.cutOff(() -> {
                 worker.expireSessions();
                 changeAll();
             }));
@@ -81,7 +81,7 @@ final class MirrorScenarios {
 
     void nothingChanges() throws Exception {
         start();
-        then(this::changeAValue);
+        runAndConverge(this::changeAValue);
         Polling.expectNone(run, worker, "mirror", MissedEvents.FOLLOWS);
         expectEveryWatch();
     }
@@ -90,78 +90,78 @@ final class MirrorScenarios {
         run.disturb(worker.prepare(), earlyWatcher(worker, "children change", this::changeAll));
         start();
         run.stopDisturbing();
-        then(() -> run.pauseForProgram(Idle.MOMENT, "the delayed thread reports"));
+        runAndConverge(() -> run.pauseForProgram(Idle.MOMENT, "the delayed thread reports"));
     }
 
     void randomEvents(Walk walk) throws Exception {
         start();
-        stock.declareChanges(walk, "apples", "pears", "plums");
+        tree.declareChanges(walk, "apples", "pears", "plums");
         walk.fault(worker, lostRequest());
         walk.fault(worker, expiry(worker));
-        walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.converge(worker, "mirror", stock::contents));
+        walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.converge(worker, "mirror", tree::contents));
         expectEveryWatch();
     }
 
-    void survives(ZooKeeperFaults faults) throws Exception {
+    void survivesFaults(ZooKeeperFaults faults) throws Exception {
         faults.expose(worker);
         Recovery.attempt(run, worker, () -> {
             start();
-            then(() -> faults.whileIdle(worker, () -> stock.remove("pears")));
+            runAndConverge(() -> faults.whileIdle(worker, () -> tree.remove("pears")));
             faults.end();
-            then(() -> stock.putAll("apples"));
-            then(() -> stock.putAll("limes"));
+            runAndConverge(() -> tree.putAll("apples"));
+            runAndConverge(() -> tree.putAll("limes"));
         });
     }
 
     private void expectMirrorToFollow(Disturbance... disturbances) throws Exception {
         run.disturb(worker, disturbances);
         start();
-        then(() -> stock.putAll("plums"));
-        then(this::changeAValue);
-        then(() -> delete("plums"));
-        then(run::stopDisturbing);
+        runAndConverge(() -> tree.putAll("plums"));
+        runAndConverge(this::changeAValue);
+        runAndConverge(() -> delete("plums"));
+        runAndConverge(run::stopDisturbing);
         expectEveryWatch();
     }
 
     /** Changes every child, because a watch that the program has lost is noticed only when its znode changes. */
     private void expectEveryWatch() throws Exception {
         if (run.hasFailed(MissedEvents.FOLLOWS)) {
-            then(() -> stock.putAll("limes"));
+            runAndConverge(() -> tree.putAll("limes"));
             return;
         }
-        for (String name : stock.contents().keySet()) {
-            then(() -> stock.putAll(name));
+        for (String name : tree.contents().keySet()) {
+            runAndConverge(() -> tree.putAll(name));
         }
-        then(() -> stock.putAll("limes"));
-        then(() -> stock.recreate("limes"));
-        then(stock::clear);
+        runAndConverge(() -> tree.putAll("limes"));
+        runAndConverge(() -> tree.recreate("limes"));
+        runAndConverge(tree::clear);
     }
 
     private void start() throws Exception {
-        then(() -> worker.start(Call.of("mirror", stock.root())));
+        runAndConverge(() -> worker.start(Call.of("mirror", tree.root())));
         run.charge(MissedEvents.NO_POLLING, () -> Polling.expectWatch(run, worker));
     }
 
-    private void then(Trial.Action action) throws Exception {
+    private void runAndConverge(Trial.Action action) throws Exception {
         action.run();
-        run.converge(worker, "mirror", stock::contents);
+        run.converge(worker, "mirror", tree::contents);
     }
 
     /** Changes a child's value. If FOLLOWS has already failed, adds a child instead, so that the mistake is counted only once. */
     private void changeAValue() throws Exception {
-        stock.putAll(run.hasFailed(MissedEvents.FOLLOWS) ? "kiwis" : "apples");
+        tree.putAll(run.hasFailed(MissedEvents.FOLLOWS) ? "kiwis" : "apples");
     }
 
     /** Deletes the child unless FOLLOWS has failed, so that a mirror that keeps deleted children fails only that claim. */
     private void delete(String child) throws Exception {
         if (!run.hasFailed(MissedEvents.FOLLOWS)) {
-            stock.remove(child);
+            tree.remove(child);
         }
     }
 
     private void changeAll() throws Exception {
         delete("pears");
-        stock.putAll("dates");
-        stock.recreate("apples");
+        tree.putAll("dates");
+        tree.recreate("apples");
     }
 }

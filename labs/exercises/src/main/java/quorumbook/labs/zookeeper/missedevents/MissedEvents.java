@@ -32,7 +32,7 @@ public final class MissedEvents extends Exercise {
             "set-twice",
             "A watched value is set twice during a disconnection. How many events arrive?",
             AnswerType.number());
-    private static final Question<Long> CAME_AND_WENT = new Question<>(
+    private static final Question<Long> CREATED_AND_DELETED = new Question<>(
             "came-and-went",
             "A watched, missing znode is created and deleted during a disconnection. How many events arrive?",
             AnswerType.number());
@@ -52,7 +52,8 @@ public final class MissedEvents extends Exercise {
     private static final Claim SHORT_LIFE_PREDICTED = Claim.of(
             "short-life-was-predicted",
             "you predicted the events of a znode that came and went",
-            e -> predicted(e, CAME_AND_WENT, "the znode is missing as before, and the server keeps no record of it"));
+            e -> predicted(
+                    e, CREATED_AND_DELETED, "the znode is missing as before, and the server keeps no record of it"));
     private static final Claim CHILD_PREDICTED = Claim.of(
             "child-was-predicted",
             "you predicted the events of a child that came and went",
@@ -73,7 +74,7 @@ public final class MissedEvents extends Exercise {
         super(named("zookeeper/missed-events")
                 .revision(2)
                 .given(draw -> draw.word("stock", "/stock-").word("play", "/play-"))
-                .asks(SET_TWICE, CAME_AND_WENT, CHILD)
+                .asks(SET_TWICE, CREATED_AND_DELETED, CHILD)
                 .znode("$stock/apples", "3")
                 .program(
                         1,
@@ -114,7 +115,7 @@ public final class MissedEvents extends Exercise {
                 .onFailure(
                         "the last report(\"mirror\", …)",
                         "Your mirror did not report the current children with their values.")
-                .extended(ZooKeeperFaults.searches((run, faults) -> new MirrorScenarios(run).survives(faults))));
+                .extended(ZooKeeperFaults.searches((run, faults) -> new MirrorScenarios(run).survivesFaults(faults))));
     }
 
     @Override
@@ -136,12 +137,12 @@ public final class MissedEvents extends Exercise {
         List<WatchedEvent> events = new CopyOnWriteArrayList<>();
         Watcher watcher = events::add;
         client.getData(tree.path(SET_TWICE.id()), watcher, null);
-        client.exists(tree.path(CAME_AND_WENT.id()), watcher);
+        client.exists(tree.path(CREATED_AND_DELETED.id()), watcher);
         client.getChildren(tree.path(CHILD.id()), watcher);
         trial.during(new Fault.ClientsCut(link), () -> {
             tree.put(SET_TWICE.id(), "2");
             tree.put(SET_TWICE.id(), "3");
-            for (String name : List.of(CAME_AND_WENT.id(), CHILD.id() + "/child")) {
+            for (String name : List.of(CREATED_AND_DELETED.id(), CHILD.id() + "/child")) {
                 tree.put(name, "");
                 tree.remove(name);
             }
@@ -153,7 +154,7 @@ public final class MissedEvents extends Exercise {
             throw new ClusterException("The lab's own client did not reconnect. Is the machine busy?");
         }
         WatchQueue.drain(client);
-        for (Question<?> question : List.of(SET_TWICE, CAME_AND_WENT, CHILD)) {
+        for (Question<?> question : List.of(SET_TWICE, CREATED_AND_DELETED, CHILD)) {
             trial.note(
                     EVENTS.of(question.id()),
                     events.stream()
