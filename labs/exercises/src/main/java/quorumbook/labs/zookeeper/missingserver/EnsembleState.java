@@ -39,29 +39,29 @@ final class EnsembleState {
     static final Note<List<String>> LOST = Note.words("znodes lost or changed", " ");
     static final Note<List<String>> ADDED = Note.words("znodes added", " ");
 
-    private static final Duration START = Duration.ofSeconds(30);
-    private static final Duration REPLY = Duration.ofSeconds(5);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
 
     private EnsembleState() {}
 
     static List<Event> inspect(Bench bench) throws Exception {
         Map<NodeId, List<String>> voters = awaitServers(bench);
         Instant now = bench.clock().instant();
-        List<Event> seen = new ArrayList<>(joinEvents(bench));
-        seen.add(SERVING.event(
+        List<Event> events = new ArrayList<>(joinEvents(bench));
+        events.add(SERVING.event(
                 now, voters.keySet().stream().map(NodeId::toString).toList()));
-        voters.forEach((server, ids) -> seen.add(VOTERS.of(server).event(now, ids)));
+        voters.forEach((server, ids) -> events.add(VOTERS.of(server).event(now, ids)));
         if (!voters.isEmpty()) {
-            seen.addAll(compareZnodes(bench, voters.keySet()));
+            events.addAll(compareZnodes(bench, voters.keySet()));
         }
-        return seen;
+        return events;
     }
 
     /** Waits until each server either serves or has exited. */
     private static Map<NodeId, List<String>> awaitServers(Bench bench) throws InterruptedException {
         Cluster cluster = bench.cluster();
         var result = Eventually.look(
-                START,
+                START_TIMEOUT,
                 Duration.ofMillis(200),
                 () -> voters(cluster),
                 voters -> running(cluster).size() < 2 || voters.keySet().containsAll(running(cluster)));
@@ -92,7 +92,8 @@ final class EnsembleState {
         Map<NodeId, Endpoint> addresses =
                 running(cluster).stream().collect(Collectors.toMap(server -> server, cluster::client));
         Map<NodeId, List<String>> voters = new TreeMap<>();
-        FourLetterWords.ask("conf", addresses, REPLY).forEach((server, answer) -> voters.put(server, voters(answer)));
+        FourLetterWords.ask("conf", addresses, REPLY_TIMEOUT)
+                .forEach((server, answer) -> voters.put(server, voters(answer)));
         voters.values().removeIf(List::isEmpty);
         return voters;
     }
