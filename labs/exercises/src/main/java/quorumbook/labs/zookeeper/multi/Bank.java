@@ -30,7 +30,7 @@ final class Bank {
     // Guarded by this.
     private final Map<String, Integer> balances = new TreeMap<>();
     private String status = "open";
-    private int entries;
+    private int expectedJournalEntries;
 
     Bank(Case run, String... accounts) throws Exception {
         this.run = run;
@@ -55,14 +55,14 @@ final class Bank {
     /** Simulates another client's payment. Reads the balance from the znode, since the program's transaction may already be applied. */
     synchronized void pay(String account, int amount) throws KeeperException, InterruptedException {
         ZooKeeper client = run.bench().zooKeeper();
-        Optional<Znode> found = TreeWalk.read(client, root + "/" + account)
+        Optional<Znode> accountZnode = TreeWalk.read(client, root + "/" + account)
                 .filter(znode -> znode.data().matches("-?\\d{1,9}"));
         run.expect(
-                found.isPresent(),
+                accountZnode.isPresent(),
                 "{0} holds a balance as decimal text",
                 "it is missing or holds something else",
                 account);
-        Znode znode = found.orElseThrow();
+        Znode znode = accountZnode.orElseThrow();
         try {
             client.setData(
                     znode.path(),
@@ -87,7 +87,7 @@ final class Bank {
     synchronized void addExpectedTransfer(String from, String to, int amount) {
         balances.merge(from, -amount, Integer::sum);
         balances.merge(to, amount, Integer::sum);
-        entries++;
+        expectedJournalEntries++;
     }
 
     /** Calls the learner's transfer without injected faults or changes, and checks its result and the znodes. */
@@ -103,26 +103,27 @@ final class Bank {
 
     synchronized void expectState(boolean succeeds, String result) throws KeeperException, InterruptedException {
         Subtree tree = run.inspect(root);
-        Map<String, String> seen = tree.childData();
-        String seenStatus = seen.getOrDefault("status", "");
-        seen.keySet().retainAll(balances.keySet());
+        Map<String, String> actualBalances = tree.childData();
+        String actualStatus = actualBalances.getOrDefault("status", "");
+        actualBalances.keySet().retainAll(balances.keySet());
         List<Znode> journal = tree.descendants().stream()
                 .filter(znode -> tree.name(znode).matches("journal/[^/]+"))
                 .toList();
         boolean ignoresJournal = run.hasFailed(Multi.WORKS);
         run.expect(
                 result.equals(String.valueOf(succeeds))
-                        && seen.toString().equals(balances.toString())
-                        && (ignoresJournal || journal.size() == entries),
+                        && actualBalances.toString().equals(balances.toString())
+                        && (ignoresJournal || journal.size() == expectedJournalEntries),
                 "transfer returns {0}, with the balances {1} and a journal of {2}",
                 "it returned {3}, with the balances {4} and a journal of {5}",
                 succeeds,
                 balances,
-                entries,
+                expectedJournalEntries,
                 result,
-                seen,
+                actualBalances,
                 journal.size());
-        run.expect(seenStatus.equals(status), "status stays {0}", "it holds {1}", status, Typos.visible(seenStatus));
+        run.expect(
+                actualStatus.equals(status), "status stays {0}", "it holds {1}", status, Typos.visible(actualStatus));
         run.expect(
                 ignoresJournal || journal.stream().allMatch(entry -> entry.ephemeralOwner() == 0),
                 "the journal keeps one child for each transfer",
@@ -130,7 +131,7 @@ final class Bank {
     }
 
     /** Judges the znodes after a bank's first transfer: one transaction must have written both accounts and the journal entry. */
-    static Verdict isAtomic(Evidence phase) {
+    static Verdict judgeAtomicity(Evidence phase) {
         Subtree tree = phase.tree();
         List<Znode> written = tree.descendants().stream()
                 .filter(znode -> tree.name(znode).matches("checking|savings|journal/.*"))

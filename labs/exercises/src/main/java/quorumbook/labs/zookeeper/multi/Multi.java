@@ -48,20 +48,20 @@ public final class Multi extends Exercise {
                 .znode("$bank/journal", "")
                 .program(2, WORKS, ONE_TRANSACTION, NO_LOST_UPDATE, NO_OVERDRAFT, STAYS_CLOSED)
                 .independentSearches(
-                        WORKS.holdsWhen("nothing else happens", Multi::plain),
-                        WORKS.holdsWhen("the money is lacking or the bank is closed", Multi::refused),
-                        ONE_TRANSACTION.holdsWhen("a transfer succeeds", Multi::atomic),
+                        WORKS.holdsWhen("nothing else happens", Multi::undisturbedTransfers),
+                        WORKS.holdsWhen("the money is lacking or the bank is closed", Multi::refusedTransfers),
+                        ONE_TRANSACTION.holdsWhen("a transfer succeeds", Multi::atomicTransfer),
                         NO_LOST_UPDATE
                                 .holdsWhen("another client writes meanwhile", Multi::payments)
                                 .budget(21),
                         NO_LOST_UPDATE.holdsWhen("two clients transfer at once", Multi::race),
                         NO_OVERDRAFT
-                                .holdsWhen("another client empties the source meanwhile", Multi::emptied)
+                                .holdsWhen("another client empties the source meanwhile", Multi::sourceEmptiedMeanwhile)
                                 .budget(12),
                         STAYS_CLOSED
-                                .holdsWhen("another client closes the bank meanwhile", Multi::closed)
+                                .holdsWhen("another client closes the bank meanwhile", Multi::bankClosedMeanwhile)
                                 .budget(12))
-                .extended(ZooKeeperFaults.searches(Multi::survives)));
+                .extended(ZooKeeperFaults.searches(Multi::survivesFaults)));
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class Multi extends Exercise {
     }
 
     /** Makes the same transfer twice, moves the target's entire balance back, and then transfers 1 more. */
-    private static void plain(Case run) throws Exception {
+    private static void undisturbedTransfers(Case run) throws Exception {
         Bank bank = new Bank(run, "rent", "travel");
         Worker teller = run.worker("teller");
         bank.expectTransfer(teller, "rent", "travel", AMOUNT, true);
@@ -100,7 +100,7 @@ public final class Multi extends Exercise {
         bank.expectTransfer(teller, "rent", "travel", 1, true);
     }
 
-    private static void refused(Case run) throws Exception {
+    private static void refusedTransfers(Case run) throws Exception {
         Bank bank = new Bank(run, FROM, TO);
         Worker teller = run.worker("teller");
         bank.expectTransfer(teller, FROM, TO, bank.balance(FROM) + 1, false);
@@ -110,9 +110,9 @@ public final class Multi extends Exercise {
         bank.expectTransfer(teller, FROM, TO, AMOUNT, true);
     }
 
-    private static void atomic(Case run) throws Exception {
+    private static void atomicTransfer(Case run) throws Exception {
         new Bank(run, FROM, TO).expectTransfer(run.worker("teller"), FROM, TO, AMOUNT, true);
-        run.expect(Bank::isAtomic);
+        run.expect(Bank::judgeAtomicity);
     }
 
     private static void payments(Case run) throws Exception {
@@ -156,7 +156,7 @@ public final class Multi extends Exercise {
     }
 
     /** Transfers under faults. A call that throws must be applied once or not at all. The state after a second transfer verifies this. */
-    private static void survives(Case run, ZooKeeperFaults faults) throws Exception {
+    private static void survivesFaults(Case run, ZooKeeperFaults faults) throws Exception {
         Bank bank = new Bank(run, FROM, TO);
         Worker teller = run.worker("teller 1");
         faults.expose(teller);
@@ -171,7 +171,7 @@ public final class Multi extends Exercise {
         bank.expectTransfer(run.worker("teller 2"), FROM, TO, AMOUNT, true);
     }
 
-    private static void emptied(Case run) throws Exception {
+    private static void sourceEmptiedMeanwhile(Case run) throws Exception {
         Bank bank = new Bank(run, FROM, TO);
         refusedMeanwhile(
                 run,
@@ -180,7 +180,7 @@ public final class Multi extends Exercise {
                 () -> bank.pay(FROM, AMOUNT - 1 - bank.balance(FROM)));
     }
 
-    private static void closed(Case run) throws Exception {
+    private static void bankClosedMeanwhile(Case run) throws Exception {
         Bank bank = new Bank(run, FROM, TO);
         refusedMeanwhile(run, bank, "another client closes the bank", () -> bank.setStatus("closed"));
     }
