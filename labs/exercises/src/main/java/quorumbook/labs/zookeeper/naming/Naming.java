@@ -18,7 +18,7 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 /** The learner writes a naming service, which gives each service instance a unique id and lists only the live instances. */
 public final class Naming extends Exercise {
     /** How often in a row a request or reply is lost. The task does not ask for unlimited retries, and three are usual with Curator. */
-    private static final int LOSSES = 3;
+    private static final int LOSSES_IN_A_ROW = 3;
 
     private static final Claim WORKS = Claim.of(
                     "register-and-lookup-work", "while nothing fails, lookup finds an instance that has registered")
@@ -48,8 +48,8 @@ public final class Naming extends Exercise {
                         LISTS_LIVE_INSTANCES
                                 .holdsWhen("instances crash", Naming::crashDuringLookup, Naming::restart)
                                 .alsoTests(UNIQUE),
-                        ONE_ENTRY.holdsWhen("a reply is lost", run -> loss(run, lostReply())),
-                        REGISTERED.holdsWhen("a request is lost", run -> loss(run, lostRequest())))
+                        ONE_ENTRY.holdsWhen("a reply is lost", run -> registerDespiteLoss(run, lostReply())),
+                        REGISTERED.holdsWhen("a request is lost", run -> registerDespiteLoss(run, lostRequest())))
                 .extended(ZooKeeperFaults.searches(Naming::registrationSurvives, Naming::lookupSurvives)));
     }
 
@@ -129,11 +129,14 @@ public final class Naming extends Exercise {
         directory.expectLiveInstances();
     }
 
-    private static void loss(Case run, Disturbance loss) throws Exception {
+    private static void registerDespiteLoss(Case run, Disturbance loss) throws Exception {
         Directory directory = new Directory(run);
         Worker other = directory.register(directory.newInstance());
         Worker instance = directory.newInstance();
-        run.disturb(instance, loss.repeated(LOSSES), directory.crashOf(other).onlyInRecovery());
+        run.disturb(
+                instance,
+                loss.repeated(LOSSES_IN_A_ROW),
+                directory.crashOf(other).onlyInRecovery());
         directory.register(instance);
         run.stopDisturbing();
         directory.expectOneEntryEach();
