@@ -24,11 +24,11 @@ import quorumbook.labs.zookeeper.nodekinds.Siblings.Kind;
 
 /** Judges the child znodes that existed when the learner predicted which kinds survive a closed session, and whether they survived. */
 record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
-    static final Set<Kind> STAYING = Set.of(Kind.PERSISTENT, Kind.PERSISTENT_SEQUENTIAL);
+    static final Set<Kind> PERSISTENT_KINDS = Set.of(Kind.PERSISTENT, Kind.PERSISTENT_SEQUENTIAL);
 
     static KindChecks of(Evidence evidence) {
         Siblings siblings = Siblings.of(evidence);
-        return new KindChecks(evidence, siblings, siblings.at(answer(evidence, siblings)));
+        return new KindChecks(evidence, siblings, siblings.childrenAt(answer(evidence, siblings)));
     }
 
     /** Judges the children that were not deleted by hand, as of the check. For partial credit, which must not depend on a prediction. */
@@ -39,7 +39,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
 
     private static Event.Predicted answer(Evidence evidence, Siblings siblings) {
         return NodeKinds.LEFT_AFTER_CLOSE
-                .answerAtStep(evidence, each -> kinds(siblings.at(each)).size() == Kind.values().length)
+                .answerAtStep(evidence, each -> kinds(siblings.childrenAt(each)).size() == Kind.values().length)
                 .orElseThrow(() -> stopWith(NodeKinds.LEFT_AFTER_CLOSE.unanswered(evidence)));
     }
 
@@ -62,13 +62,13 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
                         .isEmpty());
     }
 
-    static Verdict usualResultWasPredicted(Evidence evidence) {
+    static Verdict persistentKindsWerePredicted(Evidence evidence) {
         Deadline deadline = beforeClose(evidence);
         return Verdicts.firstFailure(
                 () -> deadline.metBy(evidence, NodeKinds.LEFT_AFTER_CLOSE),
                 () -> NodeKinds.LEFT_AFTER_CLOSE
                         .answer(evidence, deadline)
-                        .compare(STAYING, "the end of a session removes only its ephemeral znodes"));
+                        .compare(PERSISTENT_KINDS, "the end of a session removes only its ephemeral znodes"));
     }
 
     boolean has(Kind kind) {
@@ -83,8 +83,8 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
         }
         Event.Predicted answer = answer(evidence, siblings);
         Failure failure = expected("one znode of each kind when you answer").at(answer);
-        for (int number = siblings.base(); number < Siblings.creationsAt(answer); number++) {
-            String name = siblings.created(number).orElseThrow();
+        for (int number = siblings.setUpCreations(); number < Siblings.creationsAt(answer); number++) {
+            String name = siblings.nameOfCreation(number).orElseThrow();
             if (Siblings.existedAt(answer, name) && siblings.isNumberedByHand(number)) {
                 return failure.actual(
                         "missing: {0}; {1} was numbered by hand: the server would have given out {2}",
@@ -105,22 +105,22 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
                         .actual("several: {0}", owners);
     }
 
-    Verdict leftWithTheirSession() {
+    Verdict ephemeralsDeletedWithSession() {
         long owner = ephemerals().get(0).owner();
         String session = Message.hex(owner);
         require(
                 !evidence.last(Event.SessionsSeen.class).alive().isEmpty(),
                 "the server did not say which sessions are alive");
-        List<String> left =
+        List<String> remaining =
                 ephemerals().stream().filter(this::stillExists).map(Child::name).toList();
-        if (!left.isEmpty()) {
+        if (!remaining.isEmpty()) {
             // The tree is read before the sessions, and a session may end between the two reads.
             require(isAlive(owner), "the session has ended, and its znodes are still being removed");
             return expected("session {0} has ended", session)
                     .at(Event.SessionsSeen.class)
                     .actual(
                             "it is alive, and so is {0} (a session that is not closed lives on until its timeout)",
-                            left);
+                            remaining);
         }
         List<Event.ZnodeChanged> removals =
                 ephemerals().stream().map(this::removal).toList();
@@ -151,7 +151,7 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
                         unknownThen("/reset starts again", "the lab's watch missed the removal of {0}", child.name())));
     }
 
-    Verdict persistentOnesStayed() {
+    Verdict persistentZnodesRemain() {
         List<Child> persistent =
                 children.stream().filter(child -> child.owner() == 0).toList();
         List<String> gone = persistent.stream()
@@ -169,11 +169,12 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
     /** Judges the prediction of which kinds remain. Skipped unless the end of the session, and nothing else, has removed znodes. */
     Verdict prediction() {
         Prediction<Set<Kind>> prediction = NodeKinds.LEFT_AFTER_CLOSE.read(evidence, answer(evidence, siblings));
-        if (Verdicts.firstFailure(this::leftWithTheirSession, this::persistentOnesStayed) instanceof Verdict.Fail) {
+        if (Verdicts.firstFailure(this::ephemeralsDeletedWithSession, this::persistentZnodesRemain)
+                instanceof Verdict.Fail) {
             return Verdicts.skipped("the session must end first, and no child may be deleted by hand");
         }
-        Set<Kind> left = kinds(children.stream().filter(this::stillExists).toList());
-        return prediction.compare(left, "left: {0}", left);
+        Set<Kind> remaining = kinds(children.stream().filter(this::stillExists).toList());
+        return prediction.compare(remaining, "left: {0}", remaining);
     }
 
     private List<Child> ephemerals() {

@@ -74,7 +74,7 @@ public final class NodeKinds extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        Judge predicted = KindChecks::usualResultWasPredicted;
+        Judge predicted = KindChecks::persistentKindsWerePredicted;
         return Optional.of(new PartialCredit()
                 .shares(4, "deleted-numbers-are-not-reused", "plain-znodes-are-counted", "you-foretold-what-stays")
                 .shares(3, "four-kinds-at-once", "ephemerals-left-with-their-session")
@@ -94,11 +94,12 @@ public final class NodeKinds extends Exercise {
                         e -> KindChecks.atTheEnd(e).oneSession())
                 .ifSkipped(
                         "ephemerals-left-with-their-session",
-                        e -> KindChecks.atTheEnd(e).leftWithTheirSession())
+                        e -> KindChecks.atTheEnd(e).ephemeralsDeletedWithSession())
                 .ifSkipped(
                         "persistent-ones-stayed",
-                        PartialCredit.when(e -> KindChecks.STAYING.stream().anyMatch(KindChecks.atTheEnd(e)::has))
-                                .and(e -> KindChecks.atTheEnd(e).persistentOnesStayed()))
+                        PartialCredit.when(e ->
+                                        KindChecks.PERSISTENT_KINDS.stream().anyMatch(KindChecks.atTheEnd(e)::has))
+                                .and(e -> KindChecks.atTheEnd(e).persistentZnodesRemain()))
                 .ifSkipped("you-foretold-what-stays", predicted)
                 .excused("you-foretold-what-stays", predicted::passes));
     }
@@ -135,21 +136,22 @@ public final class NodeKinds extends Exercise {
     private static void createAndDeleteChildren(Bench bench) throws KeeperException, InterruptedException {
         String parent = bench.given().value("parent");
         int created = bench.given().number("created");
-        List<Op> all = new ArrayList<>();
+        List<Op> operations = new ArrayList<>();
         for (int number = 0; number < created; number++) {
             boolean sequential = (created - number) % 2 == 1;
             String path = parent + (sequential ? "/task-" : "/draft-" + number);
-            all.add(Op.create(
+            operations.add(Op.create(
                     path,
                     new byte[0],
                     ZooDefs.Ids.OPEN_ACL_UNSAFE,
                     sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT));
-            all.add(Op.delete(sequential ? path + Siblings.suffix(number) : path, -1));
+            operations.add(Op.delete(sequential ? path + Siblings.suffix(number) : path, -1));
         }
-        bench.zooKeeper().multi(all);
+        bench.zooKeeper().multi(operations);
         ZooKeeper client = bench.zooKeeper();
         client.addWatch(parent, event -> Znodes.recordChange(bench, event), AddWatchMode.PERSISTENT_RECURSIVE);
-        // Remove the watch at the end, because the next attempt reuses this client. The request is asynchronous: the server may be down.
+        // Remove the watch at the end, because the next attempt reuses this client. The request is asynchronous: the
+        // server may be down.
         bench.runInBackground(() ->
                 client.removeAllWatches(parent, Watcher.WatcherType.Any, true, (code, path, context) -> {}, null));
     }
@@ -160,7 +162,7 @@ public final class NodeKinds extends Exercise {
     }
 
     private static List<Event> inspect(Bench bench) throws KeeperException, InterruptedException {
-        List<Event> seen = new ArrayList<>(List.of(
+        List<Event> events = new ArrayList<>(List.of(
                 TreeWalk.see(bench.zooKeeper(), bench.given().value("parent"), bench.clock()),
                 SessionProbe.alive(bench.cluster(), bench.clock())));
         // Wait for pending watch events, so that all changes up to the read of the tree are recorded.
@@ -169,10 +171,10 @@ public final class NodeKinds extends Exercise {
         long created = PARENT_CZXID.in(bench.history()).orElseThrow();
         Stored.on(bench.cluster(), NodeId.zk(1)).sessionEnds().stream()
                 .filter(end -> end.zxid().bits() > created)
-                .forEach(end -> seen.add(SESSION_END
+                .forEach(end -> events.add(SESSION_END
                         .of(Message.hex(end.session()))
                         .event(bench.clock().instant(), end.zxid().bits())));
-        return seen;
+        return events;
     }
 
     @Override
@@ -182,13 +184,13 @@ public final class NodeKinds extends Exercise {
 
     @Override
     public List<Check> checks() {
-        String kept = "parent-was-kept";
-        String four = "four-kinds-at-once";
-        String tryIt = "Create a sequential child next, so that the check can judge your answer.";
-        String oneSession = "ephemerals-had-one-session";
+        String parentKeptCheckId = "parent-was-kept";
+        String fourKindsCheckId = "four-kinds-at-once";
+        String createChildAdvice = "Create a sequential child next, so that the check can judge your answer.";
+        String oneSessionCheckId = "ephemerals-had-one-session";
         return List.of(
                 safety(
-                                kept,
+                                parentKeptCheckId,
                                 "the parent is still the one that the lab created",
                                 TreeChecks.kept("$parent", PARENT_CZXID))
                         .onFailure("The parent that the lab created was deleted."),
@@ -197,55 +199,55 @@ public final class NodeKinds extends Exercise {
                                 "you predicted the number that follows a deleted one",
                                 SuffixChecks::afterDelete)
                         .onFailure("The steps before or after your answer differ from the task.")
-                        .onFailure(SuffixChecks.NOT_TRIED, tryIt)
+                        .onFailure(SuffixChecks.NOTHING_CREATED_YET, createChildAdvice)
                         .onFailure(SuffixChecks.NUMBERED_BY_HAND, "You numbered a znode by hand.")
                         .onFailure("{0} was still there then", "You answered before you had deleted the newest znode.")
                         .onFailure(
                                 "the last one then was {0}, which is not sequential",
                                 "The last znode before your answer was not sequential.")
-                        .after(kept),
+                        .after(parentKeptCheckId),
                 check(
                                 "plain-znodes-are-counted",
                                 "you predicted the number that follows a plain znode",
                                 SuffixChecks::afterPlain)
                         .onFailure("The steps before or after your answer differ from the task.")
-                        .onFailure(SuffixChecks.NOT_TRIED, tryIt)
+                        .onFailure(SuffixChecks.NOTHING_CREATED_YET, createChildAdvice)
                         .onFailure(
                                 "the last one then was {0}, a sequential one",
                                 "The last znode before your answer was sequential.")
                         .onFailure(SuffixChecks.NUMBERED_BY_HAND, "You numbered a znode by hand.")
-                        .after(kept),
+                        .after(parentKeptCheckId),
                 check(
-                                four,
+                                fourKindsCheckId,
                                 "all four kinds were there at the same moment",
                                 e -> KindChecks.of(e).fourKindsAtOnce())
                         .onFailure("Not all four kinds of znode existed when you answered.")
-                        .after(kept),
+                        .after(parentKeptCheckId),
                 check(
-                                oneSession,
+                                oneSessionCheckId,
                                 "both ephemeral znodes belonged to one session",
                                 e -> KindChecks.of(e).oneSession())
                         .onFailure("The ephemeral znodes did not belong to one session.")
-                        .after(four),
+                        .after(fourKindsCheckId),
                 check(
                                 "ephemerals-left-with-their-session",
                                 "the ephemeral znodes left with their session, not before it",
-                                e -> KindChecks.of(e).leftWithTheirSession())
+                                e -> KindChecks.of(e).ephemeralsDeletedWithSession())
                         .onFailure("The ephemeral znodes were deleted while their session was alive.")
                         .onFailure(
                                 "session {0} has ended",
                                 "The session of the ephemeral znodes is still open. Close it next.")
-                        .after(oneSession),
+                        .after(oneSessionCheckId),
                 check(
                                 "persistent-ones-stayed",
                                 "the persistent znodes are still there",
-                                e -> KindChecks.of(e).persistentOnesStayed())
+                                e -> KindChecks.of(e).persistentZnodesRemain())
                         .onFailure("A persistent znode was deleted.")
-                        .after(four),
+                        .after(fourKindsCheckId),
                 check(
                                 "you-foretold-what-stays",
                                 "you predicted which kinds stay",
                                 e -> KindChecks.of(e).prediction())
-                        .after(four));
+                        .after(fourKindsCheckId));
     }
 }

@@ -22,10 +22,10 @@ import quorumbook.labs.kit.Subtree;
 /**
  * All children ever created under the exercise's parent znode, in order. A sequential child's number is the count of earlier creations.
  *
- * @param base how many children the set-up created and deleted; the last of them was sequential
+ * @param setUpCreations how many children the set-up created and deleted; the last of them was sequential
  * @param names the children created since the set-up
  */
-record Siblings(String parent, int base, List<String> names) {
+record Siblings(String parent, int setUpCreations, List<String> names) {
     private static final Note<Long> CREATIONS = Note.number("creations");
 
     /** A child's ephemeralOwner and czxid. There is one note per child name. */
@@ -60,17 +60,17 @@ record Siblings(String parent, int base, List<String> names) {
     /** Reads the children from the history. Ends the check as unknown if the exercise's watch missed a creation. */
     static Siblings of(Evidence evidence) {
         String parent = evidence.given("parent");
-        int base = evidence.given().number("created");
+        int setUpCreations = evidence.given().number("created");
         List<String> names = evidence.all(Event.ZnodeChanged.class).stream()
                 .filter(event -> event.change() == Event.Change.CREATED
                         && event.path().matches(Pattern.quote(parent) + "/[^/]*"))
                 .map(event -> event.path().substring(parent.length() + 1))
                 .toList();
-        if (creations(evidence.tree()) != base + names.size()) {
+        if (creations(evidence.tree()) != setUpCreations + names.size()) {
             throw stopWith(unknownThen(
                     "/reset starts again", "the lab's watch missed znodes that were created under {0}", parent));
         }
-        return new Siblings(parent, base, names);
+        return new Siblings(parent, setUpCreations, names);
     }
 
     static Map<String, String> situation(Event.TreeSeen seen) {
@@ -99,8 +99,9 @@ record Siblings(String parent, int base, List<String> names) {
     }
 
     /** The children at the moment of the prediction. */
-    List<Child> at(Event.Predicted prediction) {
-        List<String> created = names.subList(0, Math.max(0, Math.min(creationsAt(prediction) - base, names.size())));
+    List<Child> childrenAt(Event.Predicted prediction) {
+        List<String> created =
+                names.subList(0, Math.max(0, Math.min(creationsAt(prediction) - setUpCreations, names.size())));
         return created.stream()
                 .distinct()
                 .sorted()
@@ -109,7 +110,7 @@ record Siblings(String parent, int base, List<String> names) {
                         .in(prediction)
                         .map(stat -> child(
                                 name,
-                                base + created.lastIndexOf(name),
+                                setUpCreations + created.lastIndexOf(name),
                                 Long.parseLong(stat.get(0)),
                                 Long.parseLong(stat.get(1))))
                         .stream())
@@ -117,7 +118,7 @@ record Siblings(String parent, int base, List<String> names) {
     }
 
     boolean wasRemovedBefore(Event.Predicted prediction, String name) {
-        return base + names.lastIndexOf(name) < creationsAt(prediction) && !existedAt(prediction, name);
+        return setUpCreations + names.lastIndexOf(name) < creationsAt(prediction) && !existedAt(prediction, name);
     }
 
     /** The children that still exist, and those that the end of a session has removed. */
@@ -144,7 +145,7 @@ record Siblings(String parent, int base, List<String> names) {
                             .map(sessionByLastZxid::get))
                     .ifPresent(owner -> children.add(child(
                             name,
-                            base + names.lastIndexOf(name),
+                            setUpCreations + names.lastIndexOf(name),
                             owner,
                             Objects.requireNonNull(lastZxid.get(Event.Change.CREATED)))));
         }
@@ -162,9 +163,9 @@ record Siblings(String parent, int base, List<String> names) {
     }
 
     /** The name of the child that had {@code number} creations before it. */
-    Optional<String> created(int number) {
-        return number >= base && number < base + names.size()
-                ? Optional.of(names.get(number - base))
+    Optional<String> nameOfCreation(int number) {
+        return number >= setUpCreations && number < setUpCreations + names.size()
+                ? Optional.of(names.get(number - setUpCreations))
                 : Optional.empty();
     }
 
@@ -172,7 +173,7 @@ record Siblings(String parent, int base, List<String> names) {
     boolean wasTriedAfterDelete(Event.Predicted answer) {
         int next = creationsAt(answer);
         return isSequential(next)
-                && created(next - 1)
+                && nameOfCreation(next - 1)
                         .map(name -> isSequential(next - 1) && !existedAt(answer, name))
                         .orElse(true);
     }
@@ -180,15 +181,17 @@ record Siblings(String parent, int base, List<String> names) {
     /** Whether the learner answered after creating a non-sequential child, and created a sequential child next. */
     boolean wasTriedAfterPlain(Event.Predicted answer) {
         int next = creationsAt(answer);
-        return isSequential(next) && next > base && !isSequential(next - 1);
+        return isSequential(next) && next > setUpCreations && !isSequential(next - 1);
     }
 
     boolean isSequential(int number) {
-        return created(number).filter(name -> name.endsWith(suffix(number))).isPresent();
+        return nameOfCreation(number)
+                .filter(name -> name.endsWith(suffix(number)))
+                .isPresent();
     }
 
     boolean isNumberedByHand(int number) {
-        return names.get(number - base).matches(".*\\d{10}") && !isSequential(number);
+        return names.get(number - setUpCreations).matches(".*\\d{10}") && !isSequential(number);
     }
 
     static String suffix(int number) {

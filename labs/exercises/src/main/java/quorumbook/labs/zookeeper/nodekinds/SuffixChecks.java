@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Prediction;
 /** Judges the learner's predictions of sequence numbers. Each must be made at the right step, and before the znode is created. */
 final class SuffixChecks {
     static final String NUMBERED_BY_HAND = "{0} was numbered by hand: the server would have given out {1}";
-    static final String NOT_TRIED = "nothing has been created since";
+    static final String NOTHING_CREATED_YET = "nothing has been created since";
 
     private SuffixChecks() {}
 
@@ -20,8 +20,8 @@ final class SuffixChecks {
         int last = Siblings.creationsAt(prediction.event()) - 1;
         Failure failure =
                 failure(prediction, "you answer when the last znode created was sequential and has been deleted");
-        if (last >= siblings.base()) {
-            String name = siblings.created(last).orElseThrow();
+        if (last >= siblings.setUpCreations()) {
+            String name = siblings.nameOfCreation(last).orElseThrow();
             if (!siblings.isSequential(last)) {
                 return failure.actual("the last one then was {0}, which is not sequential", name);
             }
@@ -38,21 +38,21 @@ final class SuffixChecks {
         Siblings siblings = Siblings.of(evidence);
         int last = Siblings.creationsAt(prediction.event()) - 1;
         Failure failure = failure(prediction, "you answer when the last znode created was a plain one");
-        if (last < siblings.base()) {
+        if (last < siblings.setUpCreations()) {
             return failure.actual("nothing had been created since the lab's own last znode, a sequential one");
         }
         return siblings.isSequential(last)
                 ? failure.actual(
                         "the last one then was {0}, a sequential one",
-                        siblings.created(last).orElseThrow())
+                        siblings.nameOfCreation(last).orElseThrow())
                 : compare(prediction, siblings, last + 1);
     }
 
     private static Verdict compare(Prediction<Long> prediction, Siblings siblings, int next) {
         Failure failure = failure(prediction, "you create a sequential znode next, after your answer");
-        Optional<String> name = siblings.created(next);
+        Optional<String> name = siblings.nameOfCreation(next);
         if (name.isEmpty()) {
-            return failure.actual(NOT_TRIED);
+            return failure.actual(NOTHING_CREATED_YET);
         }
         if (siblings.isNumberedByHand(next)) {
             return failure.actual(NUMBERED_BY_HAND, name.get(), Siblings.suffix(next));
