@@ -44,7 +44,7 @@ public final class Observers extends Exercise {
             "two-down",
             "With two servers of the data centre down, can a client of zk4 read, write, both or neither?",
             ACCESS);
-    private static final Note<String> POSSIBLE = Note.text("possible through zk4 with ");
+    private static final Note<String> POSSIBLE_ACCESS = Note.text("possible through zk4 with ");
     private static final String OUTAGE = "voters fail";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -97,12 +97,12 @@ public final class Observers extends Exercise {
         String path = trial.freshZnode("stock");
         ZooKeeper client = trial.client(cluster.client(BRANCH.get(0)).toString());
         trial.during(new Fault.Pause(followers.get(0)), () -> {
-            trial.note(POSSIBLE.of(ONE_DOWN.id()), access(client, path));
+            trial.note(POSSIBLE_ACCESS.of(ONE_DOWN.id()), access(client, path));
             trial.during(new Fault.Pause(followers.get(1)), () -> {
                 if (!Settling.await(cluster, TIMEOUT).satisfied()) {
                     throw new ClusterException("The servers have not settled after two voters were paused.");
                 }
-                trial.note(POSSIBLE.of(TWO_DOWN.id()), access(client, path));
+                trial.note(POSSIBLE_ACCESS.of(TWO_DOWN.id()), access(client, path));
             });
         });
         CleanUp.afterVerdict(trial.bench(), () -> Ensembles.awaitLeader(cluster));
@@ -158,15 +158,15 @@ public final class Observers extends Exercise {
     private static Verdict branchIsNotNeeded(Evidence evidence) {
         Members members = evidence.lastTrial().get(MembersProbe.MEMBERS);
         for (NodeId down : DATA_CENTRE) {
-            long left = members.votersAmong(
+            long remainingVoters = members.votersAmong(
                     DATA_CENTRE.stream().filter(server -> !server.equals(down)).toList());
-            if (left < members.majority()) {
+            if (remainingVoters < members.majority()) {
                 return evidence.expected("a majority of the voters is left without the branch and {0}", down)
                         .see("zk config")
                         .at(MembersProbe.MEMBERS)
                         .actual(
                                 "the voters are {0}: a majority is {1}, and {2} would be left",
-                                members.voters(), members.majority(), left);
+                                members.voters(), members.majority(), remainingVoters);
             }
         }
         return pass("the voters are {0}", members.voters());
@@ -186,12 +186,12 @@ public final class Observers extends Exercise {
     }
 
     private static Verdict predicted(
-            Evidence evidence, Question<String> question, String explained, String explanation) {
+            Evidence evidence, Question<String> question, String usualResult, String explanation) {
         Prediction<String> prediction = question.answer(evidence);
         if (evidence.lastTrial().get(Trial.END) == Trial.End.EARLY) {
             return Verdicts.skipped("answer both questions first");
         }
         return prediction.compareIfUsual(
-                evidence.phase(OUTAGE).get(POSSIBLE.of(question.id())), explained, explanation);
+                evidence.phase(OUTAGE).get(POSSIBLE_ACCESS.of(question.id())), usualResult, explanation);
     }
 }
