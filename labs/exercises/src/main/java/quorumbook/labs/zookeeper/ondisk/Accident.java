@@ -32,8 +32,8 @@ final class Accident {
     private final Bench bench;
     private final String root;
     private final Random random;
-    private final Deque<String> open = new ArrayDeque<>();
-    private int placed;
+    private final Deque<String> openOrders = new ArrayDeque<>();
+    private int ordersPlaced;
 
     Accident(Bench bench) {
         this.bench = bench;
@@ -49,17 +49,17 @@ final class Accident {
             ship(shop);
         }
         bench.cluster().restart(SERVER);
-        bench.journal().note(at -> IN_SNAPSHOT.event(at, (long) open.size()));
+        bench.journal().note(at -> IN_SNAPSHOT.event(at, (long) openOrders.size()));
         try (ZooKeeper shop = connect()) {
             place(shop, 2 + random.nextInt(3));
             ship(shop);
             try (ZooKeeper operator = connect()) {
                 place(shop, 1 + random.nextInt(3));
-                shop.setData(open.getLast(), "paid".getBytes(UTF_8), -1);
+                shop.setData(openOrders.getLast(), "paid".getBytes(UTF_8), -1);
                 ship(shop);
                 bench.note(TreeWalk.see(shop, root, bench.clock()));
                 bench.journal().note(at -> BEGUN.event(at, true));
-                for (String order : open) {
+                for (String order : openOrders) {
                     operator.delete(order, -1);
                 }
                 operator.delete(root, -1);
@@ -70,9 +70,9 @@ final class Accident {
 
     private void place(ZooKeeper shop, int orders) throws KeeperException, InterruptedException {
         for (int each = 0; each < orders; each++) {
-            placed++;
-            open.add(shop.create(
-                    root + "/order-" + placed,
+            ordersPlaced++;
+            openOrders.add(shop.create(
+                    root + "/order-" + ordersPlaced,
                     "new".getBytes(UTF_8),
                     ZooDefs.Ids.OPEN_ACL_UNSAFE,
                     CreateMode.PERSISTENT));
@@ -80,7 +80,7 @@ final class Accident {
     }
 
     private void ship(ZooKeeper shop) throws KeeperException, InterruptedException {
-        shop.delete(open.remove(), -1);
+        shop.delete(openOrders.remove(), -1);
     }
 
     /** Connects only once the server serves: a failed attempt could use up a zxid, and would fail the first request and the set-up. */

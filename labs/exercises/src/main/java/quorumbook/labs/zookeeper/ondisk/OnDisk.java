@@ -42,7 +42,7 @@ public final class OnDisk extends Exercise {
             "in-snapshot",
             "How many orders are in the newest snapshot that zk1 wrote before the accident?",
             AnswerType.number());
-    private static final Note<Boolean> RUNS = Note.flag("zk1 runs");
+    private static final Note<Boolean> SERVER_IS_RUNNING = Note.flag("zk1 runs");
 
     public OnDisk() {
         super(named("zookeeper/on-disk")
@@ -65,21 +65,21 @@ public final class OnDisk extends Exercise {
 
     /** Whether more than half of the orders are restored, which means that the log was truncated close to the right transaction. */
     private static boolean mostOrdersAreBack(Evidence evidence) {
-        List<Znode> orders = before(evidence).children();
-        List<Znode> now = evidence.since(RUNS).tree().children();
+        List<Znode> orders = treeBeforeAccident(evidence).children();
+        List<Znode> now = evidence.since(SERVER_IS_RUNNING).tree().children();
         return 2 * orders.stream().filter(now::contains).count() > orders.size();
     }
 
     private static List<Event> inspect(Bench bench) throws Exception {
         Settling.await(bench.cluster(), Duration.ofSeconds(45));
         if (bench.cluster().condition(Accident.SERVER) != Condition.RUNNING) {
-            return List.of(RUNS.event(bench.clock().instant(), false));
+            return List.of(SERVER_IS_RUNNING.event(bench.clock().instant(), false));
         }
         // Use a new client: a server restored to an earlier zxid refuses the client of an earlier check, which has seen
         // a later zxid.
         try (ZooKeeper client = new ZooKeeper(bench.cluster().connectString(), 10_000, event -> {})) {
             return List.of(
-                    RUNS.event(bench.clock().instant(), true),
+                    SERVER_IS_RUNNING.event(bench.clock().instant(), true),
                     TreeWalk.see(client, bench.given().value("orders"), bench.clock()));
         }
     }
@@ -114,7 +114,7 @@ public final class OnDisk extends Exercise {
                         .after(undone));
     }
 
-    private static Subtree before(Evidence evidence) {
+    private static Subtree treeBeforeAccident(Evidence evidence) {
         require(evidence.has(Accident.BEGUN), "the lab has not recorded the accident");
         Subtree tree = evidence.before(Accident.BEGUN).tree();
         require(!tree.children().isEmpty(), "the lab has not recorded the orders");
@@ -131,14 +131,14 @@ public final class OnDisk extends Exercise {
 
     /** Checks the oldest order, because the accident deleted it first. The snapshot contains that order too. */
     private static Verdict accidentWasUndone(Evidence evidence) {
-        if (!evidence.get(RUNS)) {
+        if (!evidence.get(SERVER_IS_RUNNING)) {
             return evidence.expected("zk1 runs with the recovered orders")
                     .see("ls zk1/version-2")
-                    .at(RUNS)
+                    .at(SERVER_IS_RUNNING)
                     .actual("zk1 does not run; start it once its log is repaired");
         }
-        Znode oldest = Collections.min(before(evidence).children(), Comparator.comparing(Znode::czxid));
-        Optional<Znode> now = evidence.since(RUNS).tree().find(oldest.path());
+        Znode oldest = Collections.min(treeBeforeAccident(evidence).children(), Comparator.comparing(Znode::czxid));
+        Optional<Znode> now = evidence.since(SERVER_IS_RUNNING).tree().find(oldest.path());
         Failure failure = evidence.expected("{0} is back, with cZxid {1}", oldest.path(), Message.hex(oldest.czxid()))
                 .at(Event.TreeSeen.class);
         if (now.isEmpty()) {
@@ -153,8 +153,8 @@ public final class OnDisk extends Exercise {
     }
 
     private static Verdict earlierWritesWereKept(Evidence evidence) {
-        Subtree before = before(evidence);
-        Subtree now = evidence.since(RUNS).tree();
+        Subtree before = treeBeforeAccident(evidence);
+        Subtree now = evidence.since(SERVER_IS_RUNNING).tree();
         List<String> different = Stream.concat(before.descendants().stream(), now.descendants().stream())
                 .filter(order -> !before.find(order.path()).equals(now.find(order.path())))
                 .map(before::name)
