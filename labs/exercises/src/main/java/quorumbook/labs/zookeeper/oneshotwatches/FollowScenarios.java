@@ -30,7 +30,7 @@ final class FollowScenarios {
     private static final int SINGLE_WRITES = 16;
 
     private final Case run;
-    private final List<String> written = new CopyOnWriteArrayList<>();
+    private final List<String> writtenValues = new CopyOnWriteArrayList<>();
     private final String path;
     private final Worker worker;
 
@@ -61,14 +61,14 @@ final class FollowScenarios {
                         run, VALUE, "before report returns, another client sets a new value", this::write));
         start();
         expectOrderedReports();
-        then(() -> burst(1));
+        runAndCheckRules(() -> burst(1));
         expectOrderedReports();
     }
 
     void nothingChanges() throws Exception {
         singleWrites();
         Polling.expectNone(run, worker);
-        run.charge(OneShotWatches.NEWEST, () -> then(() -> burst(1)));
+        run.charge(OneShotWatches.NEWEST, () -> runAndCheckRules(() -> burst(1)));
     }
 
     void bursts() throws Exception {
@@ -78,7 +78,7 @@ final class FollowScenarios {
             worker.awaitThat("the last value reported", newest(), this::newestReport);
             expectTaskRules();
         }
-        then(run::settle);
+        runAndCheckRules(run::settle);
     }
 
     void watcherRunsFirst() throws Exception {
@@ -89,11 +89,11 @@ final class FollowScenarios {
     void randomEvents(Walk walk) throws Exception {
         start();
         walk.action("another client sets a new value", () -> burst(1)).describesItself();
-        walk.alsoAtReports(VALUE).spacing(1, 2).run(WALK_STEPS, () -> then(() -> {}));
+        walk.alsoAtReports(VALUE).spacing(1, 2).run(WALK_STEPS, () -> runAndCheckRules(() -> {}));
     }
 
     /** Injects faults without the request and watch limits: a recovery may need more requests, and an old session may keep its watch. */
-    void survives(ZooKeeperFaults faults) throws Exception {
+    void survivesFaults(ZooKeeperFaults faults) throws Exception {
         faults.expose(worker);
         Recovery.attempt(run, worker, () -> {
             worker.start(Call.of("follow", path));
@@ -109,13 +109,13 @@ final class FollowScenarios {
 
     private void follow() throws Exception {
         start();
-        then(() -> burst(1));
-        then(() -> burst(1));
-        then(run::stopDisturbing);
+        runAndCheckRules(() -> burst(1));
+        runAndCheckRules(() -> burst(1));
+        runAndCheckRules(run::stopDisturbing);
     }
 
     private void start() throws Exception {
-        then(() -> {
+        runAndCheckRules(() -> {
             worker.prepare().start(Call.of("follow", path));
             if (run.hasFailed(OneShotWatches.FIRST_VALUE)) {
                 // The program may report only changes and not the first value, so make a change.
@@ -125,7 +125,7 @@ final class FollowScenarios {
         });
     }
 
-    private void then(Trial.Action action) throws Exception {
+    private void runAndCheckRules(Trial.Action action) throws Exception {
         action.run();
         awaitNewest();
         expectTaskRules();
@@ -160,7 +160,7 @@ final class FollowScenarios {
 
     private void expectFewRequests() {
         run.expect(
-                run.requests(worker).size() <= 4 * written.size() + 10,
+                run.requests(worker).size() <= 4 * writtenValues.size() + 10,
                 "you send at most 4 requests for each change, and 10 more",
                 "your program sent more than that");
     }
@@ -169,16 +169,19 @@ final class FollowScenarios {
         List<String> reports = reports();
         int position = 0;
         for (String value : reports) {
-            int found = written.indexOf(value);
+            int writeIndex = writtenValues.indexOf(value);
             run.expect(
-                    found >= 0, "you report only values of the znode", "{0} was never written", Typos.visible(value));
+                    writeIndex >= 0,
+                    "you report only values of the znode",
+                    "{0} was never written",
+                    Typos.visible(value));
             run.expect(
-                    found >= position,
+                    writeIndex >= position,
                     "you report values in the order of the writes",
                     "{0} was reported after {1}, which is newer",
                     value,
-                    written.get(position));
-            position = found;
+                    writtenValues.get(position));
+            position = writeIndex;
         }
         long reads = worker.link().requests(RequestKind.GET_DATA);
         run.expect(
@@ -216,12 +219,12 @@ final class FollowScenarios {
         String value;
         do {
             value = (100 + run.random().nextInt(900)) + "." + (10 + run.random().nextInt(90));
-        } while (written.contains(value));
-        written.add(value);
+        } while (writtenValues.contains(value));
+        writtenValues.add(value);
         return value;
     }
 
     private String newest() {
-        return written.get(written.size() - 1);
+        return writtenValues.get(writtenValues.size() - 1);
     }
 }

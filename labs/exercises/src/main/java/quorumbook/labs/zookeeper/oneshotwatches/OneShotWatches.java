@@ -59,7 +59,7 @@ public final class OneShotWatches extends Exercise {
                                         "faults and changes come in a random order",
                                         (run, walk) -> new FollowScenarios(run).randomEvents(walk))
                                 .budget(4))
-                .extended(ZooKeeperFaults.searches((run, faults) -> new FollowScenarios(run).survives(faults))));
+                .extended(ZooKeeperFaults.searches((run, faults) -> new FollowScenarios(run).survivesFaults(faults))));
     }
 
     @Override
