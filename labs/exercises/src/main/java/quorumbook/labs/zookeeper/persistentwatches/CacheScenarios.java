@@ -31,59 +31,59 @@ final class CacheScenarios {
     private static final int WALK_STEPS = 20;
 
     private final Case run;
-    private final Model site;
+    private final Model tree;
     private final Worker worker;
 
     CacheScenarios(Case run) throws Exception {
         this.run = run;
-        this.site = new Model(run, run.freshZnode("site"));
+        this.tree = new Model(run, run.freshZnode("site"));
         this.worker = run.worker("cache");
     }
 
     /** The path eu/rack10 starts with eu/rack1 but is not below it, which exposes a program that compares paths by prefix. */
     void changesAtEveryDepth() throws Exception {
         start();
-        then(() -> site.putAll("eu/rack10"));
+        runAndConverge(() -> tree.putAll("eu/rack10"));
         run.charge(PersistentWatches.NO_POLLING, () -> Polling.expectWatch(run, worker));
         for (String name : List.of("eu/rack10/db", "eu/rack10/db/disk", "eu/rack10/db/disk", "eu")) {
-            then(() -> site.putAll(name));
+            runAndConverge(() -> tree.putAll(name));
         }
-        then(() -> site.remove("eu/rack10/db/disk"));
-        then(() -> site.remove("eu/rack1"));
+        runAndConverge(() -> tree.remove("eu/rack10/db/disk"));
+        runAndConverge(() -> tree.remove("eu/rack1"));
     }
 
     void emptyAtTheStart() throws Exception {
-        then(() -> worker.call(Call.of("startCache", site.root())));
+        runAndConverge(() -> worker.call(Call.of("startCache", tree.root())));
         run.step(
                 "another client sets the value of the root",
-                () -> run.bench().zooKeeper().setData(site.root(), "on".getBytes(UTF_8), -1));
-        then(() -> site.putAll("us", "us/rack1", "us"));
-        then(site::clear);
-        then(() -> site.putAll("us"));
+                () -> run.bench().zooKeeper().setData(tree.root(), "on".getBytes(UTF_8), -1));
+        runAndConverge(() -> tree.putAll("us", "us/rack1", "us"));
+        runAndConverge(tree::clear);
+        runAndConverge(() -> tree.putAll("us"));
     }
 
     void changesBetweenReads() throws Exception {
         start();
         run.disturb(worker, deletion().beforeRequest(), update(), updateDuringReport());
-        then(() -> site.putAll("eu/rack1"));
-        then(run::stopDisturbing);
+        runAndConverge(() -> tree.putAll("eu/rack1"));
+        runAndConverge(run::stopDisturbing);
         ReportOrder.expectFixed(run, worker, CACHE);
-        then(() -> site.putAll("us"));
+        runAndConverge(() -> tree.putAll("us"));
     }
 
     void oneWatch() throws Exception {
         start();
         expectOneWatch();
-        then(() -> site.putAll("eu/rack1", "us"));
+        runAndConverge(() -> tree.putAll("eu/rack1", "us"));
         expectOneWatch();
     }
 
     void disconnectionWhileIdle() throws Exception {
         start();
-        then(() -> worker.cutOff(() -> site.recreate("eu/rack1")));
-        then(() -> worker.cutOff(() -> site.putAll("eu/rack1", "us", "us/rack2")));
-        then(() -> worker.cutOff(this::deleteRack));
-        then(() -> site.putAll("us/rack2"));
+        runAndConverge(() -> worker.cutOff(() -> tree.recreate("eu/rack1")));
+        runAndConverge(() -> worker.cutOff(() -> tree.putAll("eu/rack1", "us", "us/rack2")));
+        runAndConverge(() -> worker.cutOff(this::deleteRack));
+        runAndConverge(() -> tree.putAll("us/rack2"));
         expectOneWatch();
     }
 
@@ -95,31 +95,31 @@ final class CacheScenarios {
                 lostRequest().on(RequestKind.READ).repeated(3),
                 disconnection("this reply is lost, and znodes change before the client reconnects", () -> {
                             deleteRack();
-                            site.putAll("eu", "us");
+                            tree.putAll("eu", "us");
                         })
                         .on(RequestKind.READ));
-        then(() -> site.putAll("eu/rack2"));
-        then(run::stopDisturbing);
-        then(() -> site.putAll("eu/rack2"));
+        runAndConverge(() -> tree.putAll("eu/rack2"));
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(() -> tree.putAll("eu/rack2"));
     }
 
     void nothingChanges() throws Exception {
         start();
-        then(() -> site.putAll("us"));
+        runAndConverge(() -> tree.putAll("us"));
         Polling.expectNone(run, worker, CACHE, PersistentWatches.FOLLOWS);
-        run.charge(PersistentWatches.FOLLOWS, () -> then(() -> site.putAll("eu")));
+        run.charge(PersistentWatches.FOLLOWS, () -> runAndConverge(() -> tree.putAll("eu")));
     }
 
     /** Stops the cache. Reconnects before and after the stop, because a program may add a watcher at each reconnection. */
     void stop() throws Exception {
         start();
         if (run.hasFailed(PersistentWatches.RELOADS)) {
-            then(() -> site.putAll("us"));
+            runAndConverge(() -> tree.putAll("us"));
         } else {
-            then(() -> worker.cutOff(() -> site.putAll("us")));
+            runAndConverge(() -> worker.cutOff(() -> tree.putAll("us")));
         }
         Idle.await(worker.link());
-        worker.call(Call.of("stopCache", site.root()));
+        worker.call(Call.of("stopCache", tree.root()));
         expectNoReaction();
         run.step(
                 "the connection is lost for a moment", () -> run.during(new Fault.ClientsCut(worker.link()), () -> {}));
@@ -127,58 +127,58 @@ final class CacheScenarios {
     }
 
     void changesWhileLoading() throws Exception {
-        run.disturb(worker, update(), deletion(), change("another client creates us", () -> site.putAll("us")));
+        run.disturb(worker, update(), deletion(), change("another client creates us", () -> tree.putAll("us")));
         start();
-        then(run::stopDisturbing);
-        then(() -> site.putAll("eu"));
+        runAndConverge(run::stopDisturbing);
+        runAndConverge(() -> tree.putAll("eu"));
     }
 
     void changeDuringFirstReport() throws Exception {
         run.disturb(worker, updateDuringReport());
         start();
-        then(run::stopDisturbing);
+        runAndConverge(run::stopDisturbing);
         ReportOrder.expectFixed(run, worker, CACHE);
     }
 
     void watcherRunsFirst() throws Exception {
         run.disturb(
                 worker.prepare(),
-                earlyWatcher(worker, "another client writes eu and eu/rack1", () -> site.putAll("eu", "eu/rack1")));
+                earlyWatcher(worker, "another client writes eu and eu/rack1", () -> tree.putAll("eu", "eu/rack1")));
         start();
-        then(run::stopDisturbing);
+        runAndConverge(run::stopDisturbing);
     }
 
     void randomEvents(Walk walk) throws Exception {
         start();
-        site.declareChanges(walk, "eu", "eu/rack1", "eu/rack1/db", "eu/rack10");
+        tree.declareChanges(walk, "eu", "eu/rack1", "eu/rack1/db", "eu/rack10");
         walk.fault(worker, lostRequest().on(RequestKind.READ));
         walk.fault(worker, lostReply().on(RequestKind.READ));
-        walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.converge(worker, CACHE, site::contents));
+        walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.converge(worker, CACHE, tree::contents));
         expectOneWatch();
     }
 
-    void survives(ZooKeeperFaults faults) throws Exception {
-        site.putAll("eu");
+    void survivesFaults(ZooKeeperFaults faults) throws Exception {
+        tree.putAll("eu");
         faults.expose(worker);
         Recovery.attempt(run, worker, () -> {
-            then(() -> worker.call(Call.of("startCache", site.root())));
-            then(() -> faults.whileIdle(worker, () -> site.putAll("eu")));
+            runAndConverge(() -> worker.call(Call.of("startCache", tree.root())));
+            runAndConverge(() -> faults.whileIdle(worker, () -> tree.putAll("eu")));
             faults.end();
-            then(() -> site.putAll("eu/rack1"));
+            runAndConverge(() -> tree.putAll("eu/rack1"));
         });
     }
 
     void stopSurvives(ZooKeeperFaults faults) throws Exception {
         start();
         faults.expose(worker);
-        if (Recovery.call(run, worker, Call.of("stopCache", site.root())).isPresent()) {
+        if (Recovery.call(run, worker, Call.of("stopCache", tree.root())).isPresent()) {
             faults.end();
             expectNoReaction();
         }
     }
 
     private Disturbance update() {
-        return change("another client writes eu and eu/rack1", () -> site.putAll("eu", "eu/rack1"));
+        return change("another client writes eu and eu/rack1", () -> tree.putAll("eu", "eu/rack1"));
     }
 
     private Disturbance deletion() {
@@ -189,26 +189,26 @@ final class CacheScenarios {
     /** Deletes eu/rack1 unless {@code FOLLOWS} has failed, so that a cache that keeps deleted znodes fails only that claim. */
     private void deleteRack() throws Exception {
         if (!run.hasFailed(PersistentWatches.FOLLOWS)) {
-            site.remove("eu/rack1");
+            tree.remove("eu/rack1");
         }
     }
 
     private Disturbance updateDuringReport() {
         return ReportOrder.changeDuring(
-                run, CACHE, "before report returns, another client sets eu", () -> site.putAll("eu"));
+                run, CACHE, "before report returns, another client sets eu", () -> tree.putAll("eu"));
     }
 
     private void expectOneWatch() throws Exception {
         List<String> watched = worker.watches().stream()
-                .filter(path -> path.startsWith(site.root()))
+                .filter(path -> path.startsWith(tree.root()))
                 .toList();
         run.detail(
                 PersistentWatches.ONE_WATCH,
                 () -> run.expect(
-                        watched.equals(List.of(site.root())),
+                        watched.equals(List.of(tree.root())),
                         "the cache watches {0} and nothing below it",
                         "it watches {1}",
-                        site.root(),
+                        tree.root(),
                         watched));
     }
 
@@ -219,26 +219,26 @@ final class CacheScenarios {
             Idle.await(worker.link());
             long before = worker.link().requests(RequestKind.READ);
             Callable<Boolean> hasRead = () -> worker.link().requests(RequestKind.READ) != before;
-            site.putAll("us");
+            tree.putAll("us");
             reacted = !run.bench().patience().staysQuiet(Polling.SILENCE, hasRead);
         }
         run.expect(!reacted, "a change causes no read", "the cache read again, so its watcher is still registered");
     }
 
     private void start() throws Exception {
-        site.putAll("eu", "eu/rack1");
-        then(() -> {
-            worker.call(Call.of("startCache", site.root()));
+        tree.putAll("eu", "eu/rack1");
+        runAndConverge(() -> {
+            worker.call(Call.of("startCache", tree.root()));
             // Trigger a report, so that a cache that omits its initial load fails only the claim FOLLOWS.
             if (run.hasFailed(PersistentWatches.FOLLOWS)
                     && run.evidence().reports(CACHE).isEmpty()) {
-                site.putAll("eu", "eu/rack1");
+                tree.putAll("eu", "eu/rack1");
             }
         });
     }
 
-    private void then(Trial.Action action) throws Exception {
+    private void runAndConverge(Trial.Action action) throws Exception {
         action.run();
-        run.converge(worker, CACHE, site::contents);
+        run.converge(worker, CACHE, tree::contents);
     }
 }

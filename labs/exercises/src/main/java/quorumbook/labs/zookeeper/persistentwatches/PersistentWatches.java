@@ -61,7 +61,7 @@ public final class PersistentWatches extends Exercise {
                                         (run, walk) -> new CacheScenarios(run).randomEvents(walk))
                                 .budget(6))
                 .extended(ZooKeeperFaults.searches(
-                        (run, faults) -> new CacheScenarios(run).survives(faults),
+                        (run, faults) -> new CacheScenarios(run).survivesFaults(faults),
                         (run, faults) -> new CacheScenarios(run).stopSurvives(faults))));
     }
 
