@@ -31,7 +31,7 @@ import quorumbook.labs.workload.TreeWalk;
  */
 record AppendScenarios(NodeId leader, ZooKeeper reader) {
     /** How many requests are lost in a row: more than the usual retry limits of 3, 5, 10 and 20 attempts. */
-    private static final int LOSSES = 22;
+    private static final int LOST_REQUESTS = 22;
 
     static final String ID = "order-1";
 
@@ -56,7 +56,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
     private void emptyLog(Case run) throws Exception {
         String log = createLog(run);
         Worker client = worker(run, "client 1");
-        run.disturb(client, Disturbance.lostReply(), Disturbance.lostRequest().repeated(LOSSES));
+        run.disturb(client, Disturbance.lostReply(), Disturbance.lostRequest().repeated(LOST_REQUESTS));
         client.call(Call.of("append", log, ID));
         run.stopDisturbing();
         expectOnce(run, log, ID);
@@ -102,7 +102,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
     }
 
     /** Tests an append under these faults. An append that throws may have stored its entry, but not twice. */
-    void survives(Case run, ZooKeeperFaults faults) throws Exception {
+    void appendUnderFaults(Case run, ZooKeeperFaults faults) throws Exception {
         String log = createLog(run);
         Worker client = worker(run, "client 1");
         faults.expose(client);

@@ -28,7 +28,7 @@ final class LaggingFollowerScenario {
 
     private final Case run;
     private final Cluster cluster;
-    private final AppendScenarios initial;
+    private final AppendScenarios initialScenarios;
     private final Worker client;
     private final CompletableFuture<ClientRequest> firstWrite = new CompletableFuture<>();
     private final Halt heldWrite = new Halt();
@@ -37,8 +37,8 @@ final class LaggingFollowerScenario {
     private LaggingFollowerScenario(Case run) throws Exception {
         this.run = run;
         this.cluster = run.cluster();
-        this.initial = AppendScenarios.withCurrentLeader(run);
-        this.client = initial.worker(run, "client 1");
+        this.initialScenarios = AppendScenarios.withCurrentLeader(run);
+        this.client = initialScenarios.worker(run, "client 1");
     }
 
     static Search search() {
@@ -49,7 +49,7 @@ final class LaggingFollowerScenario {
     }
 
     private void append() throws Exception {
-        String log = initial.createLog(run);
+        String log = initialScenarios.createLog(run);
         run.disturbAlways(
                 client,
                 Disturbance.changeAt("two followers pause, so the leader cannot commit the next write yet", write -> {
@@ -95,10 +95,10 @@ final class LaggingFollowerScenario {
      */
     private void reconnectToLaggingFollower() throws Exception {
         Patience patience = run.bench().patience();
-        ClientLink link = client.link(initial.leader());
+        ClientLink link = client.link(initialScenarios.leader());
         NodeId lagging = follower(2);
         heldWrite.goOn();
-        patience.holds(MAX_LAG, () -> Ensembles.hasOutstandingRequest(cluster, initial.leader()));
+        patience.holds(MAX_LAG, () -> Ensembles.hasOutstandingRequest(cluster, initialScenarios.leader()));
         waitsForLeader = false;
         run.step(
                 "your {0} reaches the leader, which logs it",
@@ -115,6 +115,6 @@ final class LaggingFollowerScenario {
     }
 
     private NodeId follower(int index) {
-        return OutageScript.follower(cluster, initial.leader(), index);
+        return OutageScript.follower(cluster, initialScenarios.leader(), index);
     }
 }

@@ -39,16 +39,16 @@ final class OutageScript {
     static final String HEALTHY = "all servers run";
     static final String OUTAGE = "the majority is lost for a while";
 
-    static final String IN_FLIGHT = "order-3";
-    static final String DURING = "order-4";
+    static final String IN_FLIGHT_ID = "order-3";
+    static final String DURING_OUTAGE_ID = "order-4";
 
-    static final Note<Long> TOLERATED = Note.number("failures that writes survived");
-    static final Note<Boolean> READ = Note.flag("a minority answered a read");
+    static final Note<Long> TOLERATED_FAILURES = Note.number("failures that writes survived");
+    static final Note<Boolean> MINORITY_ANSWERED_READ = Note.flag("a minority answered a read");
     static final Note<Boolean> RETURNED_EARLY = Note.flag("append returned without a majority");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     /** Time for one connection attempt to fail the waiting requests. A client with one address retries at least every two seconds. */
-    private static final Duration FAILED_ATTEMPT = Duration.ofMillis(2_500);
+    private static final Duration FAILED_CONNECT_TIME = Duration.ofMillis(2_500);
 
     private final Trial trial;
     private final Cluster cluster;
@@ -85,22 +85,22 @@ final class OutageScript {
 
         trial.phase(OUTAGE);
         interruptWrites(leader, log, clients.get(0), clients.get(1));
-        NodeId next = Ensembles.awaitLeader(cluster);
+        NodeId nextLeader = Ensembles.awaitLeader(cluster);
         for (Worker client : clients) {
             client.awaitReturn();
         }
-        ZooKeeper nextReader = trial.client(cluster.client(next).toString());
+        ZooKeeper nextReader = trial.client(cluster.client(nextLeader).toString());
         trial.bench().note(readTree(nextReader, log));
         if (survivedOutage()) {
             trial.closeWorkers();
-            trial.search(new AppendScenarios(next, nextReader).search(), LaggingFollowerScenario.search());
+            trial.search(new AppendScenarios(nextLeader, nextReader).search(), LaggingFollowerScenario.search());
         }
     }
 
     private boolean survivedOutage() {
         Evidence evidence = Evidence.of(trial.bench().history()).lastTrial();
         return !evidence.get(RETURNED_EARLY)
-                && Stream.of(IN_FLIGHT, DURING)
+                && Stream.of(IN_FLIGHT_ID, DURING_OUTAGE_ID)
                         .allMatch(id -> Collections.frequency(
                                         evidence.tree().childData().values(), id)
                                 == 1);
@@ -113,9 +113,9 @@ final class OutageScript {
             // If this fails, the machine is too busy for the experiment and every check is unknown.
             client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             trial.during(new Fault.Pause(follower(leader, 1)), () -> {
-                trial.note(TOLERATED, works(() -> client.setData(path, new byte[1], -1)) ? 2L : 1L);
+                trial.note(TOLERATED_FAILURES, works(() -> client.setData(path, new byte[1], -1)) ? 2L : 1L);
                 awaitLooking(leader);
-                trial.note(READ, works(() -> client.getData(path, false, null)));
+                trial.note(MINORITY_ANSWERED_READ, works(() -> client.getData(path, false, null)));
             });
         });
     }
@@ -128,13 +128,13 @@ final class OutageScript {
         trial.during(
                 new Fault.Pause(follower(leader, 0)),
                 () -> trial.during(new Fault.Pause(follower(leader, 1)), () -> {
-                    first.start(Call.of("append", log, IN_FLIGHT));
+                    first.start(Call.of("append", log, IN_FLIGHT_ID));
                     awaitLooking(leader);
-                    second.start(Call.of("append", log, DURING));
+                    second.start(Call.of("append", log, DURING_OUTAGE_ID));
                     Callable<Boolean> returned = () -> Stream.of(first, second)
                             .anyMatch(each ->
                                     each.end().isPresent() && each.failure().isEmpty());
-                    trial.note(RETURNED_EARLY, !trial.bench().patience().staysQuiet(FAILED_ATTEMPT, returned));
+                    trial.note(RETURNED_EARLY, !trial.bench().patience().staysQuiet(FAILED_CONNECT_TIME, returned));
                 }));
     }
 

@@ -26,9 +26,9 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** Four servers lose their majority. The learner predicts what still works, and writes a client that stores each write exactly once. */
 public final class QuorumLoss extends Exercise {
-    private static final Question<Long> TOLERATED = new Question<>(
+    private static final Question<Long> TOLERANCE_QUESTION = new Question<>(
             "tolerated", "How many of four servers can fail without stopping writes?", AnswerType.number());
-    private static final Question<Boolean> READS =
+    private static final Question<Boolean> READS_QUESTION =
             new Question<>("reads", "Without a majority, do the remaining servers answer reads?", AnswerType.yesOrNo());
 
     /** No session may expire during an outage, even on a slow machine. */
@@ -46,18 +46,18 @@ public final class QuorumLoss extends Exercise {
     static final Claim WAITS = Claim.of(
                     "append-waits-for-a-majority",
                     "append returns only after a majority has the entry",
-                    QuorumLoss::waits)
+                    QuorumLoss::waitedForMajority)
             .after(WORKS);
     static final Claim STORED_ONCE = Claim.of(
                     "write-in-flight-is-stored-once",
                     "a write that the outage interrupts is stored once",
-                    e -> once(e, OutageScript.IN_FLIGHT, "was sent as the majority failed"))
+                    e -> wasStoredOnce(e, OutageScript.IN_FLIGHT_ID, "was sent as the majority failed"))
             .onFailure("append did not store an entry exactly once.")
             .after(WAITS);
     private static final Claim LATER_STORED_ONCE = Claim.of(
                     "write-during-the-outage-is-stored-once",
                     "a write that begins in the outage is stored once",
-                    e -> once(e, OutageScript.DURING, "began without a majority"))
+                    e -> wasStoredOnce(e, OutageScript.DURING_OUTAGE_ID, "began without a majority"))
             .onFailure("append did not store an entry exactly once.")
             .after(WAITS);
 
@@ -70,12 +70,12 @@ public final class QuorumLoss extends Exercise {
                                         .with("maxSessionTimeout", SESSION_MILLIS)),
                         Capability.PAUSE)
                 .given(draw -> draw.word("log", "/log-"))
-                .asks(TOLERATED, READS)
+                .asks(TOLERANCE_QUESTION, READS_QUESTION)
                 .znode("$log", "")
                 .program(2, TOLERANCE_PREDICTED, READS_PREDICTED, WORKS, WAITS, STORED_ONCE, LATER_STORED_ONCE)
                 .script(trial -> new OutageScript(trial).run())
                 .extended(ZooKeeperFaults.searches(
-                        (run, faults) -> AppendScenarios.withCurrentLeader(run).survives(run, faults))));
+                        (run, faults) -> AppendScenarios.withCurrentLeader(run).appendUnderFaults(run, faults))));
     }
 
     /** The starter code already stores an entry while all servers run, so that claim alone earns no points. */
@@ -109,8 +109,8 @@ public final class QuorumLoss extends Exercise {
     }
 
     private static Verdict toleranceWasPredicted(Evidence evidence) {
-        long tolerated = evidence.phase(OutageScript.EXPERIMENT).get(OutageScript.TOLERATED);
-        return TOLERATED
+        long tolerated = evidence.phase(OutageScript.EXPERIMENT).get(OutageScript.TOLERATED_FAILURES);
+        return TOLERANCE_QUESTION
                 .answer(evidence)
                 .compare(
                         tolerated,
@@ -119,13 +119,14 @@ public final class QuorumLoss extends Exercise {
     }
 
     private static Verdict readsWerePredicted(Evidence evidence) {
-        return READS.answer(evidence)
+        return READS_QUESTION
+                .answer(evidence)
                 .compare(
-                        evidence.phase(OutageScript.EXPERIMENT).get(OutageScript.READ),
+                        evidence.phase(OutageScript.EXPERIMENT).get(OutageScript.MINORITY_ANSWERED_READ),
                         "the read failed: a server without a leader closes all client connections");
     }
 
-    private static Verdict waits(Evidence evidence) {
+    private static Verdict waitedForMajority(Evidence evidence) {
         Evidence outage = evidence.phase(OutageScript.OUTAGE);
         return outage.get(OutageScript.RETURNED_EARLY)
                 ? outage.expected("without a majority, append(…) does not return")
@@ -136,12 +137,12 @@ public final class QuorumLoss extends Exercise {
                         Checks.casesPassed(evidence.lastTrial()));
     }
 
-    private static Verdict once(Evidence evidence, String id, String which) {
+    private static Verdict wasStoredOnce(Evidence evidence, String id, String writeDescription) {
         Evidence healed = evidence.phase(OutageScript.OUTAGE);
         int copies = Collections.frequency(healed.tree().childData().values(), id);
         return copies == 1
                 ? pass("the log has {0} once", id)
-                : healed.expected("the log has one entry for {0}, which {1}", id, which)
+                : healed.expected("the log has one entry for {0}, which {1}", id, writeDescription)
                         .at(Event.TreeSeen.class)
                         .actual("it has {0}", copies);
     }
