@@ -41,7 +41,7 @@ import quorumbook.labs.probe.MembersProbe;
 public final class Reconfig extends Exercise {
     private static final Ensemble SERVERS = Ensemble.of(3).reconfigurable(2).stopped();
     private static final NodeId LEADER = NodeId.zk(2);
-    private static final List<NodeId> GOAL = List.of(NodeId.zk(3), NodeId.zk(4), NodeId.zk(5));
+    private static final List<NodeId> TARGET_VOTERS = List.of(NodeId.zk(3), NodeId.zk(4), NodeId.zk(5));
 
     public Reconfig() {
         super(named("zookeeper/reconfig")
@@ -69,7 +69,7 @@ public final class Reconfig extends Exercise {
     }
 
     private static boolean hasItsNewRole(Evidence evidence, NodeId server) {
-        return evidence.get(MembersProbe.MEMBERS).voters().contains(server) == GOAL.contains(server);
+        return evidence.get(MembersProbe.MEMBERS).voters().contains(server) == TARGET_VOTERS.contains(server);
     }
 
     private static void setUp(Bench bench) throws Exception {
@@ -128,9 +128,9 @@ public final class Reconfig extends Exercise {
 
     private static Verdict membersWereReplaced(Evidence evidence) {
         Members members = evidence.get(MembersProbe.MEMBERS);
-        return members.equals(new Members(GOAL, List.of()))
-                ? pass("the voters are {0}", GOAL)
-                : evidence.expected("the voters are {0}, and there is no other member", GOAL)
+        return members.equals(new Members(TARGET_VOTERS, List.of()))
+                ? pass("the voters are {0}", TARGET_VOTERS)
+                : evidence.expected("the voters are {0}, and there is no other member", TARGET_VOTERS)
                         .see("zk config")
                         .at(MembersProbe.MEMBERS)
                         .actual(
@@ -145,7 +145,7 @@ public final class Reconfig extends Exercise {
         Event.Observed seen = evidence.last(Event.Observed.class);
         for (NodeSpec node : SERVERS.nodes()) {
             ServerSight server = require(seen.observation().of(node.id()), "{0} was not seen", node.id());
-            boolean isMember = GOAL.contains(node.id());
+            boolean isMember = TARGET_VOTERS.contains(node.id());
             if (isMember ? server.condition() != Condition.RUNNING : server.role() != Role.DOWN) {
                 return evidence.expected(
                                 isMember ? "{0} runs" : "{0} is stopped, so that no client stays connected to it",
@@ -156,7 +156,7 @@ public final class Reconfig extends Exercise {
             }
         }
         require(seen.observation().leader().isPresent(), "no leader was seen");
-        return pass("only {0} run", GOAL);
+        return pass("only {0} run", TARGET_VOTERS);
     }
 
     private static Verdict failureWasTolerated(Evidence evidence) {
