@@ -62,13 +62,13 @@ public final class RollingRestart extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        Judge touchedAll = PartialCredit.actedOn(SERVERS);
+        Judge actedOnAll = PartialCredit.actedOn(SERVERS);
         Judge actedOnSeveralInTurn = PartialCredit.when(RollingRestart::actedOnSeveralInTurn);
         return Optional.of(new PartialCredit()
                 .shares(3, "majority-was-kept")
                 .shares(2, "each-server-was-restarted", "one-down-at-a-time", "leader-went-last")
-                .ifSkipped("one-down-at-a-time", touchedAll.and(RollingRestart::oneDownAtATime))
-                .ifSkipped("leader-went-last", touchedAll.and(RollingRestart::leaderWentLast))
+                .ifSkipped("one-down-at-a-time", actedOnAll.and(RollingRestart::oneDownAtATime))
+                .ifSkipped("leader-went-last", actedOnAll.and(RollingRestart::leaderWentLast))
                 .revised()
                 .parts("each-server-was-restarted", SERVERS, RollingRestart::wasRestartedOnce)
                 .ifSkipped("one-down-at-a-time", actedOnSeveralInTurn.and(RollingRestart::oneDownAtATime))
@@ -160,32 +160,32 @@ public final class RollingRestart extends Exercise {
 
     @Override
     public List<Check> checks() {
-        String restarted = "each-server-was-restarted";
-        String single = "one-down-at-a-time";
-        String last = "leader-went-last";
+        String restartedId = "each-server-was-restarted";
+        String oneAtATimeId = "one-down-at-a-time";
+        String leaderLastId = "leader-went-last";
         return List.of(
                 check(
                         "leader-was-named",
                         "you named the leader before the first restart",
                         RollingRestart::leaderWasNamed),
                 check(
-                                restarted,
+                                restartedId,
                                 "each server was stopped cleanly and started again, once",
                                 RollingRestart::eachWasRestarted)
                         .onFailure("A server was not restarted cleanly exactly once.")
                         .onFailure("{0} was not restarted", "{0} has not been restarted yet."),
-                check(single, "you stopped one server at a time", RollingRestart::oneDownAtATime)
+                check(oneAtATimeId, "you stopped one server at a time", RollingRestart::oneDownAtATime)
                         .onFailure("More than one server was out of service at the same time.")
-                        .after(restarted),
-                check(last, "the leader was restarted last", RollingRestart::leaderWentLast)
+                        .after(restartedId),
+                check(leaderLastId, "the leader was restarted last", RollingRestart::leaderWentLast)
                         .onFailure("The leader was not restarted last.")
-                        .after(single),
+                        .after(oneAtATimeId),
                 check(
                                 "majority-was-kept",
                                 "each follower was back before the next server stopped",
                                 RollingRestart::majorityWasKept)
                         .onFailure("You stopped a server before the previous one was back in service.")
-                        .after(last));
+                        .after(leaderLastId));
     }
 
     private static Deadline deadline(Evidence evidence) {
@@ -240,18 +240,18 @@ public final class RollingRestart extends Exercise {
     private static Verdict leaderWentLast(Evidence evidence) {
         List<NodeId> order = evidence.actions().nodes().stream().distinct().toList();
         Elections elections = new Elections(evidence);
-        Event.Done first = evidence.actions().on(LEADER).first().orElseThrow();
-        Event.Done begin = evidence.actions().first().orElseThrow();
+        Event.Done firstLeaderAction = evidence.actions().on(LEADER).first().orElseThrow();
+        Event.Done firstAction = evidence.actions().first().orElseThrow();
         if (elections.leaders().stream()
-                .filter(led -> ElectionOrder.wasBefore(evidence, led.server(), led, begin))
-                .anyMatch(led -> !led.server().equals(LEADER))) {
+                .filter(leadership -> ElectionOrder.wasBefore(evidence, leadership.server(), leadership, firstAction))
+                .anyMatch(leadership -> !leadership.server().equals(LEADER))) {
             return unknownThen(
                     "/reset", "the servers had elected another leader by themselves: {0}", elections.describeLeaders());
         }
         return order.indexOf(LEADER) == order.size() - 1
                 ? pass("in the order {0}", order)
                 : evidence.expected("the leader, {0}, is restarted after both followers", LEADER)
-                        .at(first)
+                        .at(firstLeaderAction)
                         .needsReset()
                         .actual("the order was {0}, which can force a second election", order);
     }
@@ -269,7 +269,8 @@ public final class RollingRestart extends Exercise {
                 List<Event> rejoins = Stream.<Event>concat(
                                 evidence.events(joined).stream(),
                                 elections.leaders().stream()
-                                        .filter(led -> led.server().equals(follower)))
+                                        .filter(leadership ->
+                                                leadership.server().equals(follower)))
                         .toList();
                 require(!rejoins.isEmpty(), "the log of {0} does not say when it was back", follower);
                 return rejoins.stream().noneMatch(rejoin -> ElectionOrder.wasBefore(evidence, follower, rejoin, next))
