@@ -11,22 +11,22 @@ final class AssignScenarios extends SchedulerScenario {
 
     void firstTask() throws Exception {
         join("w1");
-        masters.start(first);
-        then(this::submit);
+        masters.start(firstMaster);
+        runAndSettle(this::submit);
         expectCommands();
-        run.charge(SchedulerAssign.NO_POLLING, () -> Polling.expectWatch(run, first));
+        run.charge(SchedulerAssign.NO_POLLING, () -> Polling.expectWatch(run, firstMaster));
     }
 
     void tasksArrive() throws Exception {
         join("w1");
-        masters.start(first);
-        then(this::submit);
-        run.disturb(first, submission(), joining("w3"));
-        then(() -> join("w2"));
-        then(this::submit);
-        then(run::stopDisturbing);
-        then(() -> finish("w1"));
-        then(this::submit);
+        masters.start(firstMaster);
+        runAndSettle(this::submit);
+        run.disturb(firstMaster, submission(), joining("w3"));
+        runAndSettle(() -> join("w2"));
+        runAndSettle(this::submit);
+        runAndSettle(run::stopDisturbing);
+        runAndSettle(() -> finish("w1"));
+        runAndSettle(this::submit);
         expectCommands();
     }
 
@@ -35,23 +35,23 @@ final class AssignScenarios extends SchedulerScenario {
         die("w1");
         submit();
         submit();
-        run.disturb(first, submission(), joining("w3"));
-        then(() -> masters.start(first));
-        then(run::stopDisturbing);
-        then(() -> join("w2"));
-        then(this::submit);
+        run.disturb(firstMaster, submission(), joining("w3"));
+        runAndSettle(() -> masters.start(firstMaster));
+        runAndSettle(run::stopDisturbing);
+        runAndSettle(() -> join("w2"));
+        runAndSettle(this::submit);
         expectCommands();
     }
 
     void nothingChanges() throws Exception {
         startWithBusyWorker();
-        Polling.expectNone(run, first);
-        then(this::submit);
+        Polling.expectNone(run, firstMaster);
+        runAndSettle(this::submit);
     }
 
     void noWorkerComes() throws Exception {
         submit();
-        Polling.expectNone(run, masters.start(first));
-        then(() -> join("w1"));
+        Polling.expectNone(run, masters.start(firstMaster));
+        runAndSettle(() -> join("w1"));
     }
 }

@@ -25,10 +25,10 @@ final class FencingScenarios extends SchedulerScenario {
         this.second = masters.add();
     }
 
-    void pauseAtWork() throws Exception {
+    void pauseDuringReassignment() throws Exception {
         startWithBusyWorker();
-        then(() -> masters.start(second));
-        run.disturb(first, pause());
+        runAndSettle(() -> masters.start(second));
+        run.disturb(firstMaster, pause());
         die("w1");
         expectFenced();
     }
@@ -36,26 +36,26 @@ final class FencingScenarios extends SchedulerScenario {
     void pauseAtTheStart() throws Exception {
         join("w2");
         submit();
-        run.disturb(first, pause().where(request -> masters.hasJoined(first)));
-        masters.start(first);
+        run.disturb(firstMaster, pause().where(request -> masters.hasJoined(firstMaster)));
+        masters.start(firstMaster);
         expectFenced();
     }
 
     void replaceWhileIdle() throws Exception {
         startWithBusyWorker();
-        then(() -> masters.start(second));
-        run.step("{0} pauses", this::replace, first.name());
+        runAndSettle(() -> masters.start(second));
+        run.step("{0} pauses", this::replace, firstMaster.name());
         masters.kill(second);
         submit();
-        masters.expectNoChange(first, requestsBeforeWaking, second);
+        masters.expectNoChange(firstMaster, requestsBeforeWaking, second);
     }
 
-    void standbyLosesItsPlace() throws Exception {
+    void standbyLosesItsZnode() throws Exception {
         startWithBusyWorker();
-        then(() -> masters.start(second));
+        runAndSettle(() -> masters.start(second));
         removeFromElection(second);
-        masters.crash(first);
-        then(this::submit);
+        masters.crash(firstMaster);
+        runAndSettle(this::submit);
         masters.expectInElection(second);
     }
 
@@ -74,28 +74,28 @@ final class FencingScenarios extends SchedulerScenario {
                                             .where(request -> request.path().startsWith(jobs.path(Jobs.ASSIGN, ""))));
                             replace();
                         },
-                        first.name())
+                        firstMaster.name())
                 .beforeRequest();
     }
 
     private void replace() throws Exception {
         replaced = true;
-        masters.ignoreFailure(first);
-        first.link().hold();
-        removeFromElection(first);
+        masters.ignoreFailure(firstMaster);
+        firstMaster.link().hold();
+        removeFromElection(firstMaster);
         if (run.requests(second).isEmpty()) {
             masters.start(second);
         }
         submit();
         awaitAssigned(() -> !masters.isRunning(second));
         masters.expectInElection(second);
-        requestsBeforeWaking = run.requests(first).size();
-        run.step("{0} wakes", this::releaseTraffic, first.name());
+        requestsBeforeWaking = run.requests(firstMaster).size();
+        run.step("{0} wakes", this::releaseTraffic, firstMaster.name());
     }
 
     private void releaseTraffic() {
         try {
-            first.link().pass();
+            firstMaster.link().pass();
         } catch (ClusterException e) {
             // The link forwards again, but throws because it has delayed nothing: the master's only request is blocked
             // in the disturbance.
@@ -116,18 +116,18 @@ final class FencingScenarios extends SchedulerScenario {
         awaitAssigned(() -> replaced);
         run.stopDisturbing();
         if (!replaced) {
-            run.step("{0} pauses", this::replace, first.name());
+            run.step("{0} pauses", this::replace, firstMaster.name());
         }
         masters.kill(second);
         join("w3");
         submit();
         run.detail(SchedulerFencing.REJOINS, this::awaitWaking);
-        masters.expectNoChange(first, requestsBeforeWaking, second);
+        masters.expectNoChange(firstMaster, requestsBeforeWaking, second);
         tracker.expectNoViolation();
         run.detail(SchedulerFencing.REJOINS, () -> {
-            masters.expectToRun(first);
-            then(second::expireSessions);
-            masters.expectInElection(first);
+            masters.expectToRun(firstMaster);
+            runAndSettle(second::expireSessions);
+            masters.expectInElection(firstMaster);
             expectRecovered();
         });
     }
@@ -135,11 +135,11 @@ final class FencingScenarios extends SchedulerScenario {
     private void awaitWaking() throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
-                () -> run.requests(first).size() > requestsBeforeWaking
-                        || first.failure().isPresent(),
+                () -> run.requests(firstMaster).size() > requestsBeforeWaking
+                        || firstMaster.failure().isPresent(),
                 Boolean::booleanValue,
                 "{1} joins the election again",
                 "no request of it has reached ZooKeeper since it woke",
-                first.name());
+                firstMaster.name());
     }
 }

@@ -36,19 +36,19 @@ final class ManualJobs implements AutoCloseable {
         return project.action(
                         "submit COUNT",
                         "submit that many tasks",
-                        (system, words) -> of(system).submit(words.get(0)))
+                        (system, arguments) -> of(system).submit(arguments.get(0)))
                 .action(
                         "add-worker NAME",
                         "add a worker",
-                        (system, words) -> of(system).addWorker(words.get(0)))
+                        (system, arguments) -> of(system).addWorker(arguments.get(0)))
                 .action(
                         "kill-worker NAME",
                         "kill that worker",
-                        (system, words) -> of(system).killWorker(words.get(0)))
+                        (system, arguments) -> of(system).killWorker(arguments.get(0)))
                 .action(
                         "tasks",
                         "count the tasks in each state",
-                        (system, words) -> of(system).countTasks());
+                        (system, arguments) -> of(system).countTasks());
     }
 
     private static ManualJobs of(RunningSystem system) throws Exception {

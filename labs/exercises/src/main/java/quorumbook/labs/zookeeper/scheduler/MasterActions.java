@@ -19,10 +19,10 @@ final class MasterActions {
     private final Walk walk;
     private final Masters masters;
     private final Set<Worker> removedByOperator = new HashSet<>();
-    private Map<Worker, MasterState> lastSeen = Map.of();
+    private Map<Worker, MasterState> previousStates = Map.of();
 
     /** A master's state at one call of {@link #expectOneWriter}. It is active if it has changed an assignment while owning these znodes. */
-    private record MasterState(List<Masters.ElectionZnode> owned, int requests, boolean isActive) {}
+    private record MasterState(List<Masters.ElectionZnode> ownedZnodes, int requests, boolean isActive) {}
 
     private interface Condition {
         boolean holdsFor(Worker master, List<Masters.ElectionZnode> election);
@@ -35,7 +35,7 @@ final class MasterActions {
     }
 
     void declare(Worker first, boolean withPauses) throws Exception {
-        lastSeen = Map.of(first, new MasterState(masters.electionZnodes(first), 0, true));
+        previousStates = Map.of(first, new MasterState(masters.electionZnodes(first), 0, true));
         walk.actionOnOneOf("{0} starts", () -> List.of(masters.nextName()), name -> start(masters.add()))
                 .when(() -> masters.running().size() < MAX_RUNNING)
                 .weight(4);
@@ -121,22 +121,22 @@ final class MasterActions {
         List<Masters.ElectionZnode> election = masters.election();
         Map<Worker, MasterState> now = new HashMap<>();
         requests.forEach((master, count) -> {
-            List<Masters.ElectionZnode> owned =
+            List<Masters.ElectionZnode> ownedZnodes =
                     election.stream().filter(znode -> znode.belongsTo(master)).toList();
-            boolean keptItsPlace =
-                    !owned.isEmpty() && owned.equals(before(master).owned());
-            if (keptItsPlace && before(master).isActive()) {
+            boolean keptItsZnodes = !ownedZnodes.isEmpty()
+                    && ownedZnodes.equals(previousState(master).ownedZnodes());
+            if (keptItsZnodes && previousState(master).isActive()) {
                 requests.forEach((other, end) ->
-                        masters.expectNoWrite(other, before(other).requests(), end, master));
+                        masters.expectNoWrite(other, previousState(other).requests(), end, master));
             }
-            boolean hasWorked = before(master).isActive()
-                    || masters.hasAssigned(master, before(master).requests(), count);
-            now.put(master, new MasterState(owned, count, keptItsPlace && hasWorked));
+            boolean hasWorked = previousState(master).isActive()
+                    || masters.hasAssigned(master, previousState(master).requests(), count);
+            now.put(master, new MasterState(ownedZnodes, count, keptItsZnodes && hasWorked));
         });
-        lastSeen = now;
+        previousStates = now;
     }
 
-    private MasterState before(Worker master) {
-        return lastSeen.getOrDefault(master, new MasterState(List.of(), 0, false));
+    private MasterState previousState(Worker master) {
+        return previousStates.getOrDefault(master, new MasterState(List.of(), 0, false));
     }
 }

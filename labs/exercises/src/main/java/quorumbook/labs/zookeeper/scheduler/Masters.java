@@ -22,7 +22,7 @@ import quorumbook.labs.text.WorkerNames;
 
 /** The scheduler's masters in one case. Each is a {@link Worker} that runs the learner's program. {@link Jobs} simulates task workers. */
 final class Masters {
-    private static final Set<String> WRITES = Set.of("create", "delete", "setData", "multi");
+    private static final Set<String> WRITE_OPERATIONS = Set.of("create", "delete", "setData", "multi");
 
     /** A master that believes that it is the active master writes within this time. */
     private static final Duration TIME_TO_WRITE = Idle.MOMENT.multipliedBy(2);
@@ -30,7 +30,7 @@ final class Masters {
     private final Case run;
     private final Jobs jobs;
     private final List<Worker> running = new CopyOnWriteArrayList<>();
-    private int count;
+    private int createdCount;
 
     record ElectionZnode(String path, long czxid, long session) {
         boolean belongsTo(Worker master) {
@@ -46,12 +46,12 @@ final class Masters {
     /** Creates another master, without starting it. */
     Worker add() throws Exception {
         String name = nextName();
-        count++;
+        createdCount++;
         return run.worker(name).prepare();
     }
 
     String nextName() {
-        return WorkerNames.translatable("master " + (count + 1));
+        return WorkerNames.translatable("master " + (createdCount + 1));
     }
 
     Worker launch(Worker master) throws Exception {
@@ -167,7 +167,7 @@ final class Masters {
         int requests = run.requests(standby).size();
         if (electionZnodes(active).isEmpty()) {
             run.expect(
-                    !hasSession(active),
+                    !areAllSessionsAlive(active),
                     "a master deletes only its own znode in election",
                     "that of {0} was deleted",
                     active.name());
@@ -204,7 +204,7 @@ final class Masters {
     }
 
     /** Tests every session of the master, because a master may have several, and any of them may have owned its election znode. */
-    private boolean hasSession(Worker master) {
+    private boolean areAllSessionsAlive(Worker master) {
         Set<Long> alive = SessionProbe.alive(run.cluster(), run.bench().clock()).alive();
         return master.link().handshakes().stream().allMatch(each -> alive.contains(each.granted()));
     }
@@ -215,7 +215,7 @@ final class Masters {
                 .limit(to)
                 .skip(from)
                 .filter(request -> request.ok()
-                        && WRITES.contains(request.operation())
+                        && WRITE_OPERATIONS.contains(request.operation())
                         && !request.details().startsWith("[get"))
                 .map(Event.Requested::path);
     }

@@ -14,14 +14,14 @@ final class OlderSessionScenario extends SchedulerScenario {
         join("w1");
         submit();
         Worker active = masters.add();
-        SlowCreate.letOvertake(run, first, active, () -> {
+        SlowCreate.letOvertake(run, firstMaster, active, () -> {
             masters.start(active);
             awaitAssigned(() -> false);
         });
-        then(() -> masters.start(first));
-        then(run::stopDisturbing);
+        runAndSettle(() -> masters.start(firstMaster));
+        runAndSettle(run::stopDisturbing);
         masters.kill(active);
         submit();
-        masters.expectNoChange(first, 0, active);
+        masters.expectNoChange(firstMaster, 0, active);
     }
 }

@@ -27,11 +27,11 @@ final class OutageScenario extends SchedulerScenario {
         }
         // Only the extended check starts two masters at once. In the ordinary check, the first master is active before
         // a second starts.
-        Search overtaking = Claim.EXTENDED
+        Search simultaneousStart = Claim.EXTENDED
                 .holdsWhen("two masters start at the same time", run -> new OlderSessionScenario(run).play())
                 .independent()
                 .addedLater();
-        return Stream.concat(Stream.of(overtaking), Stream.of(outages)).toArray(Search[]::new);
+        return Stream.concat(Stream.of(simultaneousStart), Stream.of(outages)).toArray(Search[]::new);
     }
 
     private void play() throws Exception {
@@ -40,22 +40,23 @@ final class OutageScenario extends SchedulerScenario {
         join("w2");
         submit();
         if (stage.compareTo(Stage.TAKE_OVER) < 0) {
-            onlyMaster();
+            playWithSingleMaster();
         } else {
             standbyThenActive();
         }
         expectCommands();
     }
 
-    private void onlyMaster() throws Exception {
-        faults.expose(first);
-        boolean recovered = Recovery.attempt(run, first, () -> {
-            then(() -> masters.start(first));
-            then(() -> faults.whileIdle(first, stage == Stage.ASSIGN ? this::submit : this::busyWorkerDies));
+    private void playWithSingleMaster() throws Exception {
+        faults.expose(firstMaster);
+        boolean recovered = Recovery.attempt(run, firstMaster, () -> {
+            runAndSettle(() -> masters.start(firstMaster));
+            runAndSettle(
+                    () -> faults.whileIdle(firstMaster, stage == Stage.ASSIGN ? this::submit : this::busyWorkerDies));
             expectWorking();
         });
         if (!recovered) {
-            masters.ignoreFailure(first);
+            masters.ignoreFailure(firstMaster);
             faults.end();
         }
     }
@@ -63,7 +64,7 @@ final class OutageScenario extends SchedulerScenario {
     /** The master that suffers the faults is the last one alive, so no other master can hide that it has silently stopped. */
     private void standbyThenActive() throws Exception {
         join("w3");
-        then(() -> masters.start(first));
+        runAndSettle(() -> masters.start(firstMaster));
         Worker second = masters.add();
         faults.expose(second);
         boolean recovered = Recovery.attempt(run, second, () -> {
@@ -71,10 +72,10 @@ final class OutageScenario extends SchedulerScenario {
             faults.whileIdle(second, () -> {});
             faults.awaitReconnect();
             masters.expectNoFailure();
-            masters.kill(first);
+            masters.kill(firstMaster);
             busyWorkerDies();
-            masters.expectNoChange(second, 0, first);
-            then(() -> run.step("the session of {0} expires", first::expireSessions, first.name()));
+            masters.expectNoChange(second, 0, firstMaster);
+            runAndSettle(() -> run.step("the session of {0} expires", firstMaster::expireSessions, firstMaster.name()));
             faults.whileIdle(second, () -> {});
             expectWorking();
             masters.expectInElection(second);
@@ -82,8 +83,8 @@ final class OutageScenario extends SchedulerScenario {
         if (!recovered) {
             masters.ignoreFailure(second);
             faults.end();
-            if (masters.isRunning(first)) {
-                masters.crash(first);
+            if (masters.isRunning(firstMaster)) {
+                masters.crash(firstMaster);
             }
             masters.start(masters.add());
             expectWorking();
@@ -96,8 +97,8 @@ final class OutageScenario extends SchedulerScenario {
 
     /** The new task is submitted last, because its watch event could make a master catch up on work that it had dropped. */
     private void expectWorking() throws Exception {
-        then(faults::end);
+        runAndSettle(faults::end);
         expectRecovered();
-        then(this::submit);
+        runAndSettle(this::submit);
     }
 }

@@ -12,33 +12,33 @@ final class ReassignScenarios extends SchedulerScenario {
     }
 
     void oneWorkerDies() throws Exception {
-        then(() -> die("w1"));
+        runAndSettle(() -> die("w1"));
     }
 
     void workerDies() throws Exception {
-        run.disturb(first, joining("w3").on(RequestKind.GET_CHILDREN), replacement("w2", "w4"));
-        then(() -> die("w1"));
+        run.disturb(firstMaster, joining("w3").on(RequestKind.GET_CHILDREN), replacement("w2", "w4"));
+        runAndSettle(() -> die("w1"));
         end();
     }
 
     void chosenWorkerDies() throws Exception {
-        then(() -> die("w2"));
-        run.disturb(first, replacement("w1", "w3"));
-        then(this::submit);
+        runAndSettle(() -> die("w2"));
+        run.disturb(firstMaster, replacement("w1", "w3"));
+        runAndSettle(this::submit);
         end();
     }
 
     void lastWorkerDies() throws Exception {
-        then(() -> die("w2"));
-        then(() -> die("w1"));
-        then(() -> join("w3"));
-        then(this::submit);
+        runAndSettle(() -> die("w2"));
+        runAndSettle(() -> die("w1"));
+        runAndSettle(() -> join("w3"));
+        runAndSettle(this::submit);
         end();
     }
 
     void tasksFinish() throws Exception {
         run.disturb(
-                first,
+                firstMaster,
                 Disturbance.change("worker {0} finishes its oldest task", () -> jobs.finishTask("w1"), "w1"),
                 Disturbance.change(
                         "worker {0} finishes its oldest task, and dies",
@@ -47,7 +47,7 @@ final class ReassignScenarios extends SchedulerScenario {
                             jobs.killWorker("w1");
                         },
                         "w1"));
-        then(this::submit);
+        runAndSettle(this::submit);
         end();
     }
 
@@ -63,7 +63,7 @@ final class ReassignScenarios extends SchedulerScenario {
     }
 
     private void end() throws Exception {
-        then(run::stopDisturbing);
+        runAndSettle(run::stopDisturbing);
         expectRecovered();
     }
 }

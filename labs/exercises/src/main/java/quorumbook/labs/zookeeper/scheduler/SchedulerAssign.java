@@ -9,21 +9,23 @@ import quorumbook.labs.kit.PartialCredit;
 public final class SchedulerAssign extends Exercise {
     static final Claim ASSIGNED = Claim.of("each-task-gets-one-worker", "each submitted task goes to one live worker")
             .calling(Stages.SIGNATURE);
-    private static final Claim EARLY = Claim.of(
+    private static final Claim EARLY_TASKS_ASSIGNED = Claim.of(
                     "early-tasks-are-assigned", "a task that came before any worker or master is assigned too")
             .after(ASSIGNED);
     static final Claim NO_POLLING = Claim.of("master-does-not-poll", "the master waits for watches and does not poll");
 
     public SchedulerAssign() {
         super(Stages.define(named("zookeeper/scheduler-assign"))
-                .program(1, ASSIGNED, EARLY, NO_POLLING)
+                .program(1, ASSIGNED, EARLY_TASKS_ASSIGNED, NO_POLLING)
                 .independentSearches(
                         ASSIGNED.holdsWhen(
                                         "clients submit tasks",
                                         run -> new AssignScenarios(run).firstTask(),
                                         run -> new AssignScenarios(run).tasksArrive())
                                 .budget(18),
-                        EARLY.holdsWhen("the tasks are there first", run -> new AssignScenarios(run).tasksComeFirst())
+                        EARLY_TASKS_ASSIGNED
+                                .holdsWhen(
+                                        "the tasks are there first", run -> new AssignScenarios(run).tasksComeFirst())
                                 .budget(15),
                         Stages.noPollingSearch(NO_POLLING),
                         SchedulerWalk.search(ASSIGNED, SchedulerWalk.Stage.ASSIGN))
@@ -32,7 +34,9 @@ public final class SchedulerAssign extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(
-                new PartialCredit().shares(5, ASSIGNED).shares(3, EARLY).shares(2, NO_POLLING));
+        return Optional.of(new PartialCredit()
+                .shares(5, ASSIGNED)
+                .shares(3, EARLY_TASKS_ASSIGNED)
+                .shares(2, NO_POLLING));
     }
 }

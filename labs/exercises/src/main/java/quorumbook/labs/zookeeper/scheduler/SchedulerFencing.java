@@ -16,22 +16,22 @@ public final class SchedulerFencing extends Exercise {
             .calling(Stages.SIGNATURE);
     static final Claim REJOINS =
             Claim.of("replaced-master-rejoins", "a master that lost its place in the election can take over again");
-    private static final Claim EARLIER = Stages.earlierPromises(FENCED);
+    private static final Claim EARLIER_STAGES_HOLD = Stages.earlierStagesClaim(FENCED);
 
     public SchedulerFencing() {
         super(Stages.define(named("zookeeper/scheduler-fencing"))
-                .program(2, FENCED, REJOINS, EARLIER)
+                .program(2, FENCED, REJOINS, EARLIER_STAGES_HOLD)
                 .independentSearches(
-                        pauses("an operator replaces a paused master", Loss.DELETION)
+                        pauseSearch("an operator replaces a paused master", Loss.DELETION)
                                 .budget(24),
-                        pauses("the session of a paused master expires", Loss.EXPIRY)
+                        pauseSearch("the session of a paused master expires", Loss.EXPIRY)
                                 .budget(12),
                         REJOINS.holdsWhen(
                                 "the session of a standby expires",
-                                run -> new FencingScenarios(run, Loss.EXPIRY).standbyLosesItsPlace()),
-                        Stages.repeatEarlierStages(3, EARLIER),
-                        Stages.noPollingSearch(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
-                        SchedulerWalk.search(EARLIER, SchedulerWalk.Stage.FENCING))
+                                run -> new FencingScenarios(run, Loss.EXPIRY).standbyLosesItsZnode()),
+                        Stages.repeatEarlierStages(3, EARLIER_STAGES_HOLD),
+                        Stages.noPollingSearch(EARLIER_STAGES_HOLD, run -> new TakeOverScenarios(run).nothingChanges()),
+                        SchedulerWalk.search(EARLIER_STAGES_HOLD, SchedulerWalk.Stage.FENCING))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.FENCING)));
     }
 
@@ -40,18 +40,18 @@ public final class SchedulerFencing extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(5, FENCED)
                 .shares(3, REJOINS)
-                .shares(2, EARLIER)
+                .shares(2, EARLIER_STAGES_HOLD)
                 .onlyIf(
                         "a master that was replaced while it was idle changes nothing",
                         run -> new FencingScenarios(run, Loss.DELETION).replaceWhileIdle(),
                         REJOINS,
-                        EARLIER));
+                        EARLIER_STAGES_HOLD));
     }
 
-    private static Search pauses(String phase, Loss loss) {
+    private static Search pauseSearch(String phase, Loss loss) {
         return FENCED.holdsWhen(
                         phase,
-                        run -> new FencingScenarios(run, loss).pauseAtWork(),
+                        run -> new FencingScenarios(run, loss).pauseDuringReassignment(),
                         run -> new FencingScenarios(run, loss).pauseAtTheStart())
                 .alsoTests(REJOINS);
     }

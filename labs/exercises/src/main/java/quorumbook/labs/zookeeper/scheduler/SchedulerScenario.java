@@ -17,7 +17,7 @@ abstract class SchedulerScenario {
     final Jobs jobs;
     final TaskTracker tracker;
     final Masters masters;
-    final Worker first;
+    final Worker firstMaster;
 
     SchedulerScenario(Case run) throws Exception {
         this.run = run;
@@ -25,7 +25,7 @@ abstract class SchedulerScenario {
         jobs.createLayout();
         this.tracker = TaskTracker.start(run, jobs);
         this.masters = new Masters(run, jobs);
-        this.first = masters.add();
+        this.firstMaster = masters.add();
     }
 
     /** Starts the first master. Afterwards worker w1 runs two tasks and w2 has no task, whichever way the master chooses workers. */
@@ -33,8 +33,8 @@ abstract class SchedulerScenario {
         join("w1");
         submit();
         submit();
-        then(() -> masters.start(first));
-        then(() -> join("w2"));
+        runAndSettle(() -> masters.start(firstMaster));
+        runAndSettle(() -> join("w2"));
     }
 
     final void submit() throws Exception {
@@ -65,7 +65,7 @@ abstract class SchedulerScenario {
      * Runs the action, and waits until all tasks are assigned and the masters are idle. Without this wait, the next action could wake a
      * master that has missed a watch event, and so hide that mistake.
      */
-    final void then(Trial.Action action) throws Exception {
+    final void runAndSettle(Trial.Action action) throws Exception {
         action.run();
         do {
             awaitAssigned(() -> false);
@@ -75,7 +75,7 @@ abstract class SchedulerScenario {
     }
 
     final void awaitAssigned(Callable<Boolean> mayStayUnassigned) throws Exception {
-        awaitNone(
+        awaitEmpty(
                 () -> mayStayUnassigned.call() ? List.of() : tracker.waitingTasks(),
                 "each unfinished task is assigned to a live worker",
                 "no live worker has {0}");
@@ -86,8 +86,9 @@ abstract class SchedulerScenario {
      * stage on, and only while a worker is alive, because a master may reassign tasks before it deletes a folder.
      */
     final void expectRecovered() throws Exception {
-        if (!run.hasFailed(SchedulerReassign.MOVED)) {
-            awaitNone(tracker::foldersOfDeadWorkers, "the folders of dead workers are deleted", "assign still has {0}");
+        if (!run.hasFailed(SchedulerReassign.TASKS_REASSIGNED)) {
+            awaitEmpty(
+                    tracker::foldersOfDeadWorkers, "the folders of dead workers are deleted", "assign still has {0}");
         }
         expectCommands();
     }
@@ -112,7 +113,7 @@ abstract class SchedulerScenario {
         expectNoMistake();
     }
 
-    private void awaitNone(Callable<List<String>> names, String expected, String actual) throws Exception {
+    private void awaitEmpty(Callable<List<String>> names, String expected, String actual) throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
                 () -> {

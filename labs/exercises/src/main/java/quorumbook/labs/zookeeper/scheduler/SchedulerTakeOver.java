@@ -13,11 +13,11 @@ public final class SchedulerTakeOver extends Exercise {
     private static final Claim TAKES_OVER = Claim.of(
                     "standby-takes-over", "a standby finishes what a crashed master left half done")
             .after(ONE_ACTIVE);
-    private static final Claim EARLIER = Stages.earlierPromises(ONE_ACTIVE);
+    private static final Claim EARLIER_STAGES_HOLD = Stages.earlierStagesClaim(ONE_ACTIVE);
 
     public SchedulerTakeOver() {
         super(Stages.define(named("zookeeper/scheduler-take-over"))
-                .program(3, ONE_ACTIVE, TAKES_OVER, EARLIER)
+                .program(3, ONE_ACTIVE, TAKES_OVER, EARLIER_STAGES_HOLD)
                 .independentSearches(
                         ONE_ACTIVE.holdsWhen(
                                 "several masters run",
@@ -26,11 +26,11 @@ public final class SchedulerTakeOver extends Exercise {
                         TAKES_OVER
                                 .holdsWhen(
                                         "the active master crashes",
-                                        run -> new TakeOverScenarios(run).crashAtWork(),
+                                        run -> new TakeOverScenarios(run).crashDuringReassignment(),
                                         run -> new TakeOverScenarios(run).crashWhileStandbyJoins())
                                 .budget(33),
-                        Stages.repeatEarlierStages(2, EARLIER),
-                        Stages.noPollingSearch(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
+                        Stages.repeatEarlierStages(2, EARLIER_STAGES_HOLD),
+                        Stages.noPollingSearch(EARLIER_STAGES_HOLD, run -> new TakeOverScenarios(run).nothingChanges()),
                         SchedulerWalk.search(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER)
                                 .keep(19))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.TAKE_OVER)));
@@ -40,11 +40,11 @@ public final class SchedulerTakeOver extends Exercise {
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
                 .shares(4, ONE_ACTIVE, TAKES_OVER)
-                .shares(2, EARLIER)
+                .shares(2, EARLIER_STAGES_HOLD)
                 .onlyIf(
                         "the active master owns an ephemeral child of election",
                         TakeOverScenarios::new,
                         TAKES_OVER,
-                        EARLIER));
+                        EARLIER_STAGES_HOLD));
     }
 }

@@ -23,8 +23,8 @@ final class SchedulerWalk extends SchedulerScenario {
     private final Walk walk;
     private final Stage stage;
     private final MasterActions masterActions;
-    private final List<String> alive = new ArrayList<>();
-    private int joined;
+    private final List<String> liveWorkers = new ArrayList<>();
+    private int joinedWorkerCount;
 
     private SchedulerWalk(Case run, Walk walk, Stage stage) throws Exception {
         super(run);
@@ -44,13 +44,13 @@ final class SchedulerWalk extends SchedulerScenario {
         walk.action("a client submits a task", jobs::submit).weight(3);
         declareWorkers();
         if (stage == Stage.ASSIGN || stage == Stage.REASSIGN) {
-            walk.action("{0} starts", () -> masterActions.start(first), first.name())
-                    .when(() -> !masters.isRunning(first))
+            walk.action("{0} starts", () -> masterActions.start(firstMaster), firstMaster.name())
+                    .when(() -> !masters.isRunning(firstMaster))
                     .weight(4);
         } else {
             run.step("the workers w1, w2 and w3 join, and a client submits three tasks", this::populate);
-            then(() -> masters.start(first));
-            masterActions.declare(first, stage == Stage.FENCING);
+            runAndSettle(() -> masters.start(firstMaster));
+            masterActions.declare(firstMaster, stage == Stage.FENCING);
         }
         walk.spacing(1, 2, 1, 4, 1, 10)
                 .busyWhile(() -> !tracker.waitingTasks().isEmpty() && masterActions.isWorkExpected())
@@ -66,15 +66,15 @@ final class SchedulerWalk extends SchedulerScenario {
 
     private List<String> busyWorkers() throws InterruptedException {
         tracker.catchUp();
-        return alive.stream().filter(tracker::isBusy).toList();
+        return liveWorkers.stream().filter(tracker::isBusy).toList();
     }
 
     private void declareWorkers() {
         walk.actionOnOneOf("worker {0} joins", () -> List.of(nextName()), this::addWorker)
-                .when(() -> alive.size() < MAX_LIVE_WORKERS)
+                .when(() -> liveWorkers.size() < MAX_LIVE_WORKERS)
                 .weight(4);
-        walk.actionOnOneOf("worker {0} dies", () -> alive, this::killWorker)
-                .when(() -> stage != Stage.ASSIGN || !masters.isRunning(first));
+        walk.actionOnOneOf("worker {0} dies", () -> liveWorkers, this::killWorker)
+                .when(() -> stage != Stage.ASSIGN || !masters.isRunning(firstMaster));
         walk.actionOnOneOf("worker {0} dies while it runs a task", this::busyWorkers, this::killWorker)
                 .when(() -> stage != Stage.ASSIGN)
                 .weight(2);
@@ -89,18 +89,18 @@ final class SchedulerWalk extends SchedulerScenario {
     }
 
     private String nextName() {
-        return "w" + (joined + 1);
+        return "w" + (joinedWorkerCount + 1);
     }
 
     private void addWorker(String name) throws Exception {
-        joined++;
-        alive.add(name);
+        joinedWorkerCount++;
+        liveWorkers.add(name);
         tracker.mayGoUnnoticed(name);
         jobs.addWorker(name);
     }
 
     private void killWorker(String name) throws Exception {
-        alive.remove(name);
+        liveWorkers.remove(name);
         jobs.killWorker(name);
     }
 
@@ -113,7 +113,7 @@ final class SchedulerWalk extends SchedulerScenario {
         if (masterActions.isWorkExpected()) {
             tracker.mastersAreIdle();
         }
-        if (stage != Stage.ASSIGN && !alive.isEmpty() && masterActions.isWorkExpected()) {
+        if (stage != Stage.ASSIGN && !liveWorkers.isEmpty() && masterActions.isWorkExpected()) {
             expectRecovered();
         } else {
             expectCommands();

@@ -61,7 +61,7 @@ final class Stages {
     private static final ServerSettings SETTINGS = ServerSettings.DEFAULT.with("minSessionTimeout", "10000");
 
     /** For each stage, the scenarios that later stages repeat. The random walks cover the other scenarios. */
-    private static final List<List<Search.Scenario>> REPEATED = List.of(
+    private static final List<List<Search.Scenario>> REPEATED_SCENARIOS = List.of(
             List.of(run -> new AssignScenarios(run).tasksComeFirst()),
             List.of(
                     run -> new ReassignScenarios(run).lastWorkerDies(),
@@ -91,7 +91,7 @@ final class Stages {
     }
 
     /** Depends on {@code added}, the stage's new claim, so that the solution of the previous stage earns no points. */
-    static Claim earlierPromises(Claim added) {
+    static Claim earlierStagesClaim(Claim added) {
         return Claim.of("earlier-promises-hold", "the promises of the earlier stages still hold")
                 .after(added);
     }
@@ -99,7 +99,10 @@ final class Stages {
     static Search repeatEarlierStages(int stages, Claim claim) {
         return claim.holdsWhen(
                         "cases of the earlier stages run again",
-                        REPEATED.stream().limit(stages).flatMap(List::stream).toArray(Search.Scenario[]::new))
+                        REPEATED_SCENARIOS.stream()
+                                .limit(stages)
+                                .flatMap(List::stream)
+                                .toArray(Search.Scenario[]::new))
                 .budget(9);
     }
 

@@ -14,46 +14,51 @@ final class TakeOverScenarios extends SchedulerScenario {
     TakeOverScenarios(Case run) throws Exception {
         super(run);
         startWithBusyWorker();
-        masters.expectInElection(first);
+        masters.expectInElection(firstMaster);
         this.second = masters.add();
     }
 
     void standbyWaits() throws Exception {
-        then(() -> masters.start(second));
+        runAndSettle(() -> masters.start(second));
         expectWaiting(second);
     }
 
     void standbyCrashes() throws Exception {
         Worker third = masters.add();
-        then(() -> masters.start(second));
-        then(() -> masters.start(third));
+        runAndSettle(() -> masters.start(second));
+        runAndSettle(() -> masters.start(third));
         masters.crash(second);
         expectWaiting(third);
     }
 
     /** Kills the active master first. Otherwise it could do all work before a wrong standby does, and so hide the standby's mistake. */
     private void expectWaiting(Worker standby) throws Exception {
-        masters.kill(first);
+        masters.kill(firstMaster);
         submit();
         die("w1");
-        masters.expectNoChange(standby, 0, first);
+        masters.expectNoChange(standby, 0, firstMaster);
         masters.expectNoFailure();
     }
 
-    void crashAtWork() throws Exception {
-        then(() -> masters.start(second));
-        run.disturb(first, crashAfterWrite(), crashAfterCreate(() -> join("w0")), crashAfterCreate(() -> finish("w2")));
-        then(() -> die("w1"));
-        then(() -> join("w3"));
-        then(this::submit);
+    void crashDuringReassignment() throws Exception {
+        runAndSettle(() -> masters.start(second));
+        run.disturb(
+                firstMaster,
+                crashAfterWrite(),
+                crashAfterCreate(() -> join("w0")),
+                crashAfterCreate(() -> finish("w2")));
+        runAndSettle(() -> die("w1"));
+        runAndSettle(() -> join("w3"));
+        runAndSettle(this::submit);
         expectSuccession();
     }
 
     void crashWhileStandbyJoins() throws Exception {
         run.disturb(
                 second,
-                Disturbance.change("{0} crashes, and its session ends", () -> masters.crash(first), first.name()));
-        then(() -> masters.start(second));
+                Disturbance.change(
+                        "{0} crashes, and its session ends", () -> masters.crash(firstMaster), firstMaster.name()));
+        runAndSettle(() -> masters.start(second));
         expectSuccession();
     }
 
@@ -63,7 +68,8 @@ final class TakeOverScenarios extends SchedulerScenario {
 
     /** Crashes only at writes, because a crash at a read leaves the same znodes as a crash after the preceding write. */
     private Disturbance crashAfterWrite() {
-        return Disturbance.disconnection("{0} crashes, and its session ends", () -> masters.crash(first), first.name())
+        return Disturbance.disconnection(
+                        "{0} crashes, and its session ends", () -> masters.crash(firstMaster), firstMaster.name())
                 .on(RequestKind.WRITE);
     }
 
@@ -75,24 +81,24 @@ final class TakeOverScenarios extends SchedulerScenario {
         return Disturbance.disconnection(
                         "this reply to {0} never arrives",
                         () -> {
-                            masters.kill(first);
+                            masters.kill(firstMaster);
                             meanwhile.run();
-                            run.step("the session of {0} expires", first::expireSessions, first.name());
+                            run.step("the session of {0} expires", firstMaster::expireSessions, firstMaster.name());
                         },
-                        first.name())
+                        firstMaster.name())
                 .on(RequestKind.CREATE);
     }
 
     private void expectSuccession() throws Exception {
-        then(run::stopDisturbing);
-        if (masters.isRunning(first)) {
-            then(() -> masters.crash(first));
+        runAndSettle(run::stopDisturbing);
+        if (masters.isRunning(firstMaster)) {
+            runAndSettle(() -> masters.crash(firstMaster));
         }
         expectRecovered();
-        then(this::submit);
+        runAndSettle(this::submit);
         masters.expectInElection(second);
         join("w4");
-        then(() -> die("w2"));
+        runAndSettle(() -> die("w2"));
         expectRecovered();
     }
 }

@@ -31,12 +31,12 @@ final class TaskTracker {
     private volatile Optional<Runnable> violation = Optional.empty();
 
     // Guarded by this.
-    private final Set<String> unfinished = new TreeSet<>();
+    private final Set<String> unfinishedTasks = new TreeSet<>();
     private final Set<String> liveWorkers = new HashSet<>();
-    private final Set<String> folders = new TreeSet<>();
-    private final Set<String> unnoticed = new HashSet<>();
-    private final Set<String> noticedAtNextChange = new HashSet<>();
-    private final Map<String, String> lastWorkers = new HashMap<>();
+    private final Set<String> assignFolders = new TreeSet<>();
+    private final Set<String> possiblyUnnoticedWorkers = new HashSet<>();
+    private final Set<String> workersNoticedAtNextChange = new HashSet<>();
+    private final Map<String, String> lastWorkerByTask = new HashMap<>();
 
     private TaskTracker(Case run, Jobs jobs) throws InterruptedException {
         this.run = run;
@@ -69,20 +69,20 @@ final class TaskTracker {
 
     /** Returns the unfinished tasks that no live worker runs. Empty while no worker is alive. */
     synchronized List<String> waitingTasks() {
-        return unfinished.stream()
+        return unfinishedTasks.stream()
                 .filter(task -> !liveWorkers.isEmpty() && workerOf(task).isEmpty())
                 .toList();
     }
 
     synchronized List<String> foldersOfDeadWorkers() {
-        return folders.stream()
-                .filter(worker -> !liveWorkers.contains(worker) && !unnoticed.contains(worker))
+        return assignFolders.stream()
+                .filter(worker -> !liveWorkers.contains(worker) && !possiblyUnnoticedWorkers.contains(worker))
                 .toList();
     }
 
     /** Lets this worker's folder remain for now, because a master can miss a worker that joins and dies between two requests. */
     synchronized void mayGoUnnoticed(String worker) {
-        unnoticed.add(worker);
+        possiblyUnnoticedWorkers.add(worker);
     }
 
     /**
@@ -90,15 +90,15 @@ final class TaskTracker {
      * and the master must then find all folders that exist now.
      */
     synchronized void mastersAreIdle() {
-        noticedAtNextChange.addAll(unnoticed);
+        workersNoticedAtNextChange.addAll(possiblyUnnoticedWorkers);
     }
 
     synchronized Optional<String> workerOf(String task) {
-        return Optional.ofNullable(lastWorkers.get(task)).filter(liveWorkers::contains);
+        return Optional.ofNullable(lastWorkerByTask.get(task)).filter(liveWorkers::contains);
     }
 
     synchronized boolean isBusy(String worker) {
-        return unfinished.stream().anyMatch(task -> worker.equals(lastWorkers.get(task)));
+        return unfinishedTasks.stream().anyMatch(task -> worker.equals(lastWorkerByTask.get(task)));
     }
 
     boolean sawViolation() {
@@ -132,74 +132,74 @@ final class TaskTracker {
             case Jobs.ASSIGN -> assignChanged(event, names);
             case Jobs.TASKS -> {
                 boolean isSubmission = event.getType() == EventType.NodeCreated && names.size() == 2;
-                expectOwnChange(isSubmission || jobs.caused(event), names);
-                update(unfinished, names.get(1), event);
+                expectSimulatedChange(isSubmission || jobs.caused(event), names);
+                update(unfinishedTasks, names.get(1), event);
             }
             case Jobs.WORKERS -> {
-                expectOwnChange(jobs.caused(event), names);
-                unnoticed.removeAll(noticedAtNextChange);
+                expectSimulatedChange(jobs.caused(event), names);
+                possiblyUnnoticedWorkers.removeAll(workersNoticedAtNextChange);
                 update(liveWorkers, names.get(1), event);
             }
-            case Jobs.DONE -> expectOwnChange(jobs.caused(event), names);
+            case Jobs.DONE -> expectSimulatedChange(jobs.caused(event), names);
             default -> {}
         }
     }
 
-    private void expectOwnChange(boolean isOwnChange, List<String> names) {
-        if (!isOwnChange) {
-            violated("a master only reads tasks, workers and done", "it changed {0}", String.join("/", names));
+    private void expectSimulatedChange(boolean isSimulatedChange, List<String> names) {
+        if (!isSimulatedChange) {
+            recordViolation("a master only reads tasks, workers and done", "it changed {0}", String.join("/", names));
         }
     }
 
     private void assignChanged(WatchedEvent event, List<String> names) {
         String worker = names.get(1);
         if (names.size() == 2) {
-            update(folders, worker, event);
+            update(assignFolders, worker, event);
         }
         if (!liveWorkers.contains(worker) || jobs.caused(event)) {
             return;
         }
         if (event.getType() == EventType.NodeDeleted) {
-            violated(
+            recordViolation(
                     "a live worker keeps its folder and its tasks",
                     "{0} was deleted while {1} was alive",
                     String.join("/", names),
                     worker);
         } else if (event.getType() == EventType.NodeCreated && names.size() == 3) {
-            assigned(names.get(2), worker);
+            recordAssignment(names.get(2), worker);
         }
     }
 
-    private void assigned(String task, String worker) {
-        unnoticed.remove(worker);
-        String earlier = lastWorkers.put(task, worker);
+    private void recordAssignment(String task, String worker) {
+        possiblyUnnoticedWorkers.remove(worker);
+        String previousWorker = lastWorkerByTask.put(task, worker);
         // The message names the full path, because a failure report shows the requests whose path occurs in the
         // message.
         String path = jobs.path(Jobs.ASSIGN, worker, task);
-        if (earlier == null) {
-            if (!unfinished.contains(task)) {
-                violated(
+        if (previousWorker == null) {
+            if (!unfinishedTasks.contains(task)) {
+                recordViolation(
                         "an assignment has the name of its task",
                         "{1} got {0}, and there is no such task",
                         task,
                         worker);
             }
-        } else if (!unfinished.contains(task)) {
-            violated(
+        } else if (!unfinishedTasks.contains(task)) {
+            recordViolation(
                     "no finished task runs again",
                     "your master created {0}, although {1} had finished that task",
                     path,
-                    earlier);
-        } else if (liveWorkers.contains(earlier)) {
-            violated(
+                    previousWorker);
+        } else if (liveWorkers.contains(previousWorker)) {
+            recordViolation(
                     "each task runs on one worker",
                     "your master assigned a task while {1} was running it, by creating {0}",
                     path,
-                    earlier);
+                    previousWorker);
         }
     }
 
-    private void violated(String expected, String actual, Object... arguments) {
+    private void recordViolation(String expected, String actual, Object... arguments) {
         if (violation.isEmpty()) {
             violation = Optional.of(() -> run.expect(false, expected, actual, arguments));
         }
