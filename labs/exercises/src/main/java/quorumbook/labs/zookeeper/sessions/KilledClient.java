@@ -29,15 +29,15 @@ import quorumbook.labs.kit.Trial;
 
 /** The experiment that tests the predictions: a client requests too short a timeout, creates an ephemeral znode, and stops sending. */
 final class KilledClient {
-    static final Question<Long> GRANTED =
+    static final Question<Long> TIMEOUT_QUESTION =
             new Question<>("timeout-granted", "Which session timeout does the client get, in ms?", AnswerType.millis());
-    static final Question<Long> GONE = new Question<>(
+    static final Question<Long> DELETION_QUESTION = new Question<>(
             "gone-after",
             "The client is killed. After how many ms is its ephemeral znode gone, roughly?",
             AnswerType.millis());
 
     private static final Note<Long> GRANTED_MILLIS = Note.number("granted-millis");
-    private static final Note<Long> GONE_MILLIS = Note.number("gone-after-millis");
+    private static final Note<Long> DELETED_AFTER_MILLIS = Note.number("gone-after-millis");
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final long TICK_MILLIS = 500;
 
@@ -45,9 +45,9 @@ final class KilledClient {
 
     /** The experiment runs once, when both questions have an answer. */
     static boolean isDue(History history) {
-        return history.prediction(GRANTED.id()).isPresent()
-                && history.prediction(GONE.id()).isPresent()
-                && GONE_MILLIS.in(history).isEmpty();
+        return history.prediction(TIMEOUT_QUESTION.id()).isPresent()
+                && history.prediction(DELETION_QUESTION.id()).isPresent()
+                && DELETED_AFTER_MILLIS.in(history).isEmpty();
     }
 
     static void runIfDue(Trial trial) throws InterruptedException {
@@ -80,19 +80,21 @@ final class KilledClient {
                     ZooDefs.Ids.OPEN_ACL_UNSAFE,
                     CreateMode.EPHEMERAL_SEQUENTIAL);
             long granted = client.getSessionTimeout();
-            long killed = System.nanoTime();
+            long killedAtNanos = System.nanoTime();
             links.to(NodeId.zk(1)).close();
             if (!Eventually.holds(TIMEOUT, () -> observer.exists(path, false) == null)) {
                 return false;
             }
             trial.note(GRANTED_MILLIS, granted);
-            trial.note(GONE_MILLIS, Duration.ofNanos(System.nanoTime() - killed).toMillis());
+            trial.note(
+                    DELETED_AFTER_MILLIS,
+                    Duration.ofNanos(System.nanoTime() - killedAtNanos).toMillis());
             return true;
         }
     }
 
     static Verdict timeoutWasPredicted(Evidence evidence) {
-        Prediction<Long> prediction = prediction(evidence, GRANTED);
+        Prediction<Long> prediction = prediction(evidence, TIMEOUT_QUESTION);
         long granted = evidence.get(GRANTED_MILLIS);
         return prediction.compare(
                 granted,
@@ -101,10 +103,10 @@ final class KilledClient {
                 TICK_MILLIS);
     }
 
-    static Verdict endWasPredicted(Evidence evidence) {
-        Prediction<Long> prediction = prediction(evidence, GONE);
+    static Verdict deletionWasPredicted(Evidence evidence) {
+        Prediction<Long> prediction = prediction(evidence, DELETION_QUESTION);
         long granted = evidence.get(GRANTED_MILLIS);
-        long measured = evidence.get(GONE_MILLIS);
+        long measured = evidence.get(DELETED_AFTER_MILLIS);
         // The client's last message may have been a ping a third of the timeout before the kill, so the session can
         // expire earlier.
         long least = (granted * 2 + 2) / 3;
@@ -130,10 +132,10 @@ final class KilledClient {
         Deadline deadline = Deadline.within(evidence.before(GRANTED_MILLIS), "the client is killed");
         Event.Predicted answer =
                 question.lastAnswer(evidence, deadline).orElseThrow(() -> stopWith(question.unanswered(evidence)));
-        if (!evidence.has(GONE_MILLIS) && !isDue(evidence.history())) {
+        if (!evidence.has(DELETED_AFTER_MILLIS) && !isDue(evidence.history())) {
             throw stopWith(skipped("the client is killed once both questions are answered"));
         }
-        require(evidence.has(GONE_MILLIS), "the client was not killed yet");
+        require(evidence.has(DELETED_AFTER_MILLIS), "the client was not killed yet");
         return question.read(evidence, answer);
     }
 }

@@ -28,9 +28,9 @@ final class RegisterScenarios {
     static void cut(Case run) throws Exception {
         Registration program = Registration.observe(run);
         Registration.Entry entry = program.register();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         program.cut(entry);
-        Duration rest = entry.session().timeout().minusNanos(System.nanoTime() - begun);
+        Duration rest = entry.session().timeout().minusNanos(System.nanoTime() - startNanos);
         program.expectUnchanged(entry, Polling.SILENCE.plus(rest.isNegative() ? Duration.ZERO : rest));
     }
 
@@ -75,7 +75,7 @@ final class RegisterScenarios {
      * Tests the program under these faults. Until the faults end, the znode of an old session may exist beside the znode of the new
      * session.
      */
-    static void survives(Case run, ZooKeeperFaults faults) throws Exception {
+    static void registerUnderFaults(Case run, ZooKeeperFaults faults) throws Exception {
         String folder = run.freshZnode("members");
         Worker program = run.worker("program");
         Callable<Integer> znodes =

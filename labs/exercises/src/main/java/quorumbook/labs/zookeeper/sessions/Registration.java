@@ -32,13 +32,13 @@ final class Registration {
     private static final Duration CUT_MARGIN = Duration.ofMillis(4500);
 
     /** The time that a wrong program gets to register a second time in reaction to an event. */
-    private static final Duration REACTION = Duration.ofMillis(500);
+    private static final Duration REACTION_TIME = Duration.ofMillis(500);
 
     private final Case run;
     private final Worker worker;
     private final String folder;
     private final ZooKeeper observer;
-    private final Set<String> present = new ConcurrentSkipListSet<>();
+    private final Set<String> existingPaths = new ConcurrentSkipListSet<>();
     private volatile List<String> duplicates = List.of();
 
     /** The one registered znode, and the session that owns it. */
@@ -54,17 +54,17 @@ final class Registration {
     static Registration observe(Case run) throws Exception {
         Registration program = new Registration(
                 run, run.freshZnode("members"), run.client(run.cluster().connectString()));
-        program.observer.addWatch(program.folder, program::changed, AddWatchMode.PERSISTENT_RECURSIVE);
+        program.observer.addWatch(program.folder, program::onWatchEvent, AddWatchMode.PERSISTENT_RECURSIVE);
         return program;
     }
 
-    private void changed(WatchedEvent event) {
+    private void onWatchEvent(WatchedEvent event) {
         if (event.getType() == EventType.NodeDeleted) {
-            present.remove(event.getPath());
+            existingPaths.remove(event.getPath());
         } else if (event.getType() == EventType.NodeCreated && !event.getPath().equals(folder)) {
-            present.add(event.getPath());
-            if (present.size() == 2) {
-                duplicates = present.stream().map(this::name).toList();
+            existingPaths.add(event.getPath());
+            if (existingPaths.size() == 2) {
+                duplicates = existingPaths.stream().map(this::name).toList();
             }
         }
     }
@@ -81,7 +81,7 @@ final class Registration {
         start();
         run.await(
                 Worker.CALL_TIMEOUT,
-                () -> !present.isEmpty() || worker.failure().isPresent(),
+                () -> !existingPaths.isEmpty() || worker.failure().isPresent(),
                 Boolean::booleanValue,
                 "there is one znode below the folder",
                 "there is none");
@@ -131,7 +131,7 @@ final class Registration {
     void cut(Entry entry) throws Exception {
         run.charge(SessionsAndExpiry.REGISTERED, () -> expectLongTimeout(entry.session()));
         long session = entry.session().granted();
-        int before = worker.link().handshakes().size();
+        int handshakesBeforeCut = worker.link().handshakes().size();
         Duration length = entry.session().timeout().minus(CUT_MARGIN);
         run.step(
                 "the connection is cut for {0} ms",
@@ -140,7 +140,7 @@ final class Registration {
                         () -> run.bench().patience().holds(length, () -> hasChanged(entry))),
                 length.toMillis());
         Callable<Optional<Handshake>> reconnect = () -> worker.link().handshakes().stream()
-                .skip(before)
+                .skip(handshakesBeforeCut)
                 .filter(each -> each.asked() == session)
                 .findFirst();
         run.charge(SessionsAndExpiry.SAME_SESSION, () -> {
@@ -155,7 +155,7 @@ final class Registration {
                 throw new ClusterException(
                         "The client reconnected only after its session had expired. Is the machine busy?");
             }
-            expectUnchanged(entry, REACTION);
+            expectUnchanged(entry, REACTION_TIME);
         });
     }
 
@@ -170,7 +170,7 @@ final class Registration {
     }
 
     private boolean hasChanged(Entry entry) {
-        return !duplicates.isEmpty() || !present.contains(entry.znode().path());
+        return !duplicates.isEmpty() || !existingPaths.contains(entry.znode().path());
     }
 
     void expire(Entry entry) throws Exception {
@@ -189,7 +189,7 @@ final class Registration {
 
     /** Makes the client report Expired while its old znode still exists. The exercise allows a new znode beside the old znode. */
     void renewAfterEarlyExpiry(Entry entry) throws Exception {
-        present.remove(entry.znode().path());
+        existingPaths.remove(entry.znode().path());
         EarlyExpiry.inflict(run, worker, folder);
         WatchQueue.drain(observer);
         awaitNewEntry();
@@ -201,20 +201,20 @@ final class Registration {
                 () -> worker.failure()
                         .map(end -> Message.of("there is none (the call ended: {0})", end.words()))
                         .orElse("there is none"),
-                any -> !present.isEmpty() || worker.hasExited(),
+                any -> !existingPaths.isEmpty() || worker.hasExited(),
                 "a new session has one znode within {1} s",
                 "{0}",
                 REGISTER_WITHIN.toSeconds());
-        expectNoDuplicateFor(REACTION, () -> false);
+        expectNoDuplicateFor(REACTION_TIME, () -> false);
         return expectOneEntry();
     }
 
     /** Expects that the program creates no second znode. It may give up after a lost connection, and then have no znode. */
     void expectAtMostOneEntry() throws Exception {
-        run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> !present.isEmpty() || run.wasDisturbed());
+        run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> !existingPaths.isEmpty() || run.wasDisturbed());
         run.settle();
         if (run.wasDisturbed()) {
-            expectNoDuplicateFor(ConnectionErrors.RECONNECT_DELAY.plus(REACTION), () -> false);
+            expectNoDuplicateFor(ConnectionErrors.RECONNECT_DELAY.plus(REACTION_TIME), () -> false);
         }
         run.stopDisturbing();
         expectNoDuplicate();

@@ -15,8 +15,8 @@ public final class SessionsAndExpiry extends Exercise {
             "you-foretold-the-timeout",
             "you predicted the timeout that the server grants",
             KilledClient::timeoutWasPredicted);
-    private static final Claim END_PREDICTED =
-            Claim.of("you-foretold-the-end", "you predicted when the znode goes", KilledClient::endWasPredicted);
+    private static final Claim DELETION_PREDICTED =
+            Claim.of("you-foretold-the-end", "you predicted when the znode goes", KilledClient::deletionWasPredicted);
     static final Claim REGISTERED = Claim.of(
                     "one-ephemeral-is-registered", "at its start, keepRegistered(folder) registers one ephemeral znode")
             .calling("keepRegistered(String folder)");
@@ -33,9 +33,9 @@ public final class SessionsAndExpiry extends Exercise {
         super(withHeadlines(named("zookeeper/sessions"))
                 .revision(2)
                 .given(draw -> draw.word("members", "/members-").number("asked", 300, 600))
-                .asks(KilledClient.GRANTED, KilledClient.GONE)
+                .asks(KilledClient.TIMEOUT_QUESTION, KilledClient.DELETION_QUESTION)
                 .znode("$members", "")
-                .program(1, TIMEOUT_PREDICTED, END_PREDICTED, REGISTERED, SAME_SESSION, RENEWED, NEVER_TWO)
+                .program(1, TIMEOUT_PREDICTED, DELETION_PREDICTED, REGISTERED, SAME_SESSION, RENEWED, NEVER_TWO)
                 .script(KilledClient::runIfDue)
                 .independentSearches(
                         REGISTERED.holdsWhen("your program registers", RegisterScenarios::start),
@@ -60,7 +60,7 @@ public final class SessionsAndExpiry extends Exercise {
                                 .budget(6)
                                 .startedEarly()
                                 .addedLater())
-                .extended(ZooKeeperFaults.searches(RegisterScenarios::survives)));
+                .extended(ZooKeeperFaults.searches(RegisterScenarios::registerUnderFaults)));
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class SessionsAndExpiry extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(5, SAME_SESSION, RENEWED)
                 .shares(3, REGISTERED, NEVER_TWO)
-                .shares(2, TIMEOUT_PREDICTED, END_PREDICTED)
+                .shares(2, TIMEOUT_PREDICTED, DELETION_PREDICTED)
                 .onlyWith(NEVER_TWO, REGISTERED, SAME_SESSION, RENEWED));
     }
 

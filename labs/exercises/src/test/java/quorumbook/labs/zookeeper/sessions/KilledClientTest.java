@@ -22,13 +22,13 @@ class KilledClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"1000", "1000 ms", "1s", "1.0 seconds", " 1000MS "})
     void aTimeCanBeSaidInManyWays(String answer) {
-        assertThat(KilledClient.GONE.type().parse(given, answer)).contains(1000L);
+        assertThat(KilledClient.DELETION_QUESTION.type().parse(given, answer)).contains(1000L);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "at once", "-1", "1 h", "12345678"})
     void whatIsNoTimeIsNone(String answer) {
-        assertThat(KilledClient.GONE.type().parse(given, answer)).isEmpty();
+        assertThat(KilledClient.DELETION_QUESTION.type().parse(given, answer)).isEmpty();
     }
 
     @ParameterizedTest
