@@ -15,25 +15,25 @@ import quorumbook.labs.probe.SessionProbe;
 
 /** The scenarios for the learner's store and load. Most use small documents, because a server keeps large writes in memory. */
 final class DocumentScenarios {
-    private static final int LARGEST = 3_000_000;
+    private static final int LARGEST_BYTES = 3_000_000;
 
     /** A document of this length needs two chunks or more, and its last chunk is not full with the usual chunk sizes. */
-    private static final int LARGE = 1_050_001;
+    private static final int LARGE_BYTES = 1_050_001;
 
-    private static final int SMALL = 20_000;
-    private static final long MAX_STORED = 7_000_000;
+    private static final int SMALL_BYTES = 20_000;
+    private static final long MAX_STORED_BYTES = 7_000_000;
 
     /** How often the document is replaced during one load. Each attempt of a load takes two reads or more. */
     private static final int REPLACEMENTS = 22;
 
     /** Time for deletions that store has not waited for. */
-    private static final Duration CLEAN_UP = Duration.ofSeconds(2);
+    private static final Duration CLEAN_UP_TIMEOUT = Duration.ofSeconds(2);
 
     private DocumentScenarios() {}
 
-    static void inTurn(Case run) throws Exception {
+    static void storeAndLoadInTurn(Case run) throws Exception {
         Documents documents = new Documents(run);
-        for (int length : List.of(LARGEST, LARGE, 0, 1)) {
+        for (int length : List.of(LARGEST_BYTES, LARGE_BYTES, 0, 1)) {
             run.step("the writer stores {0} bytes", () -> documents.store(length), length);
             documents.load();
         }
@@ -42,14 +42,14 @@ final class DocumentScenarios {
     /** A load changes nothing, so a single case can run a load after every write of a store. */
     static void storePaused(Case run) throws Exception {
         Documents documents = new Documents(run);
-        documents.store(LARGE);
+        documents.store(LARGE_BYTES);
         documents.reader().prepare();
-        for (int length : List.of(LARGE, SMALL, LARGE)) {
+        for (int length : List.of(LARGE_BYTES, SMALL_BYTES, LARGE_BYTES)) {
             run.disturbAlways(
                     documents.writer(),
                     Disturbance.change("writer pauses here, and reader loads", documents::loadDuringPause)
                             .on(RequestKind.WRITE)
-                            .where(sampled()));
+                            .where(sampleOfWrites()));
             documents.store(length);
             run.stopDisturbing();
             documents.load();
@@ -57,7 +57,7 @@ final class DocumentScenarios {
     }
 
     /** Selects only some writes, because a program with small chunks sends many, and a load after each write would take too long. */
-    private static Predicate<ClientRequest> sampled() {
+    private static Predicate<ClientRequest> sampleOfWrites() {
         Map<String, Integer> counts = new ConcurrentHashMap<>();
         return request -> {
             int count = counts.merge(request.operation(), 1, Integer::sum);
@@ -68,25 +68,26 @@ final class DocumentScenarios {
     /** The second store exposes a program that alternates between two sets of chunk names, or that retains only one old version. */
     static void replacedTwice(Case run) throws Exception {
         Documents documents = new Documents(run);
-        documents.store(LARGE);
+        documents.store(LARGE_BYTES);
         loadWith(run, documents, Disturbance.change("reader pauses here, and writer stores twice", () -> {
             long began = System.nanoTime();
-            documents.storeDuringPause(SMALL);
+            documents.storeDuringPause(SMALL_BYTES);
             // Each store may take the whole pause, and after two slow stores the paused reader would lose its
             // connection.
-            if (System.nanoTime() - began < Documents.PAUSE.toNanos() / 2) {
-                documents.storeDuringPause(LARGE);
+            if (System.nanoTime() - began < Documents.TIMEOUT_DURING_PAUSE.toNanos() / 2) {
+                documents.storeDuringPause(LARGE_BYTES);
             }
         }));
     }
 
     static void replacedOften(Case run) throws Exception {
         Documents documents = new Documents(run);
-        documents.store(SMALL);
+        documents.store(SMALL_BYTES);
         loadWith(
                 run,
                 documents,
-                Disturbance.change("reader pauses here, and writer stores", () -> documents.storeDuringPause(SMALL))
+                Disturbance.change(
+                                "reader pauses here, and writer stores", () -> documents.storeDuringPause(SMALL_BYTES))
                         .on(RequestKind.GET_DATA)
                         .repeated(REPLACEMENTS));
     }
@@ -98,27 +99,27 @@ final class DocumentScenarios {
         documents.load();
     }
 
-    static void bothPaused(Case run) throws Exception {
+    static void loadOverlapsStore(Case run) throws Exception {
         Documents documents = new Documents(run);
-        documents.store(LARGE);
-        documents.loadAndStoreAtOnce(SMALL);
+        documents.store(LARGE_BYTES);
+        documents.loadAndStoreAtOnce(SMALL_BYTES);
     }
 
     /** If store throws, the old or the new document may be current. Leftover chunks must not become part of the next document. */
-    static void storeSurvives(Case run, ZooKeeperFaults faults) throws Exception {
+    static void storeUnderFaults(Case run, ZooKeeperFaults faults) throws Exception {
         Documents documents = new Documents(run);
-        documents.store(SMALL);
+        documents.store(SMALL_BYTES);
         faults.expose(documents.writer());
         for (int store = 0; store < 2; store++) {
-            Recovery.attempt(run, documents.writer(), () -> documents.store(SMALL));
+            Recovery.attempt(run, documents.writer(), () -> documents.store(SMALL_BYTES));
             faults.end();
             documents.loadOldOrNew();
         }
     }
 
-    static void loadSurvives(Case run, ZooKeeperFaults faults) throws Exception {
+    static void loadUnderFaults(Case run, ZooKeeperFaults faults) throws Exception {
         Documents documents = new Documents(run);
-        documents.store(SMALL);
+        documents.store(SMALL_BYTES);
         faults.expose(documents.reader());
         Recovery.attempt(run, documents.reader(), documents::load);
     }
@@ -127,21 +128,21 @@ final class DocumentScenarios {
     static void manyStores(Case run) throws Exception {
         Documents documents = new Documents(run);
         long before = treeSize(run);
-        for (int length : List.of(LARGE, LARGE, LARGE, LARGEST, LARGEST)) {
+        for (int length : List.of(LARGE_BYTES, LARGE_BYTES, LARGE_BYTES, LARGEST_BYTES, LARGEST_BYTES)) {
             documents.store(length);
         }
         run.await(
-                CLEAN_UP,
+                CLEAN_UP_TIMEOUT,
                 () -> treeSize(run) - before,
-                bytes -> bytes <= MAX_STORED,
+                bytes -> bytes <= MAX_STORED_BYTES,
                 "at most {1} bytes are left in the tree",
                 "{0} bytes are left, and the server keeps them all in its memory",
-                MAX_STORED);
+                MAX_STORED_BYTES);
     }
 
     static void oneStore(Case run) throws Exception {
         Documents documents = new Documents(run);
-        documents.store(SMALL);
+        documents.store(SMALL_BYTES);
         run.expect(
                 documents.writer().link().requests(RequestKind.WRITE) > 0,
                 "store writes a document to the tree",

@@ -16,7 +16,7 @@ import quorumbook.labs.kit.Znodes;
 /** The writer and the reader of one case. Both workers generate or hash documents in their own code, so a history holds only digests. */
 final class Documents {
     /** The timeout for one client's call while the other client is paused. After 6.7 s, the paused client would drop its connection. */
-    static final Duration PAUSE = Duration.ofSeconds(5);
+    static final Duration TIMEOUT_DURING_PAUSE = Duration.ofSeconds(5);
 
     private static final String DROP_PADDING = """
             int end = loaded == null ? 0 : loaded.length;
@@ -33,7 +33,7 @@ final class Documents {
     private final Call load;
 
     /** The digests of the documents that a load may return now, oldest first. */
-    private final List<String> allowed = new CopyOnWriteArrayList<>();
+    private final List<String> allowedDigests = new CopyOnWriteArrayList<>();
 
     Documents(Case run) throws Exception {
         this.run = run;
@@ -62,16 +62,16 @@ final class Documents {
 
     void store(int length) throws Exception {
         call(writer, nextStore(length), Worker.CALL_TIMEOUT);
-        forgetOlder();
+        allowOnlyNewestDocument();
     }
 
     void storeDuringPause(int length) throws Exception {
-        call(writer, nextStore(length), PAUSE);
+        call(writer, nextStore(length), TIMEOUT_DURING_PAUSE);
     }
 
     void load() throws Exception {
         expectWhole(call(reader, load, Worker.CALL_TIMEOUT));
-        forgetOlder();
+        allowOnlyNewestDocument();
     }
 
     /** Loads after a store whose outcome may be unknown, so both the old and the new document stay allowed. */
@@ -80,14 +80,14 @@ final class Documents {
     }
 
     void loadDuringPause() throws Exception {
-        expectWhole(call(reader, load, PAUSE));
+        expectWhole(call(reader, load, TIMEOUT_DURING_PAUSE));
     }
 
     void loadAndStoreAtOnce(int length) throws Exception {
         run.interleave(reader, load, writer, nextStore(length));
         expectWhole(reader.awaitReturn());
         writer.awaitReturn();
-        forgetOlder();
+        allowOnlyNewestDocument();
     }
 
     /** The result is a length and a digest, unless load returned null. */
@@ -100,18 +100,18 @@ final class Documents {
         return Message.of("{0} bytes with SHA-256 {1}", length, digest);
     }
 
-    private void forgetOlder() {
-        allowed.subList(0, allowed.size() - 1).clear();
+    private void allowOnlyNewestDocument() {
+        allowedDigests.subList(0, allowedDigests.size() - 1).clear();
     }
 
     private void expectWhole(String loaded) {
         run.expect(
-                allowed.contains(loaded),
-                allowed.size() == 1
+                allowedDigests.contains(loaded),
+                allowedDigests.size() == 1
                         ? "load returns the last one: {0}"
                         : "load returns the old document ({0}) or a new one, whole",
                 "it returned {1}",
-                allowed.get(0),
+                allowedDigests.get(0),
                 loaded);
     }
 
@@ -144,7 +144,7 @@ final class Documents {
         if (ignoresPadding && length > 0 && document[length - 1] == 0) {
             return nextStore(length);
         }
-        allowed.add(describe(
+        allowedDigests.add(describe(
                 Integer.toString(length),
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(document), 0, 4)));
         // The numbers are passed as strings, because calls that differ only in their string literals are compiled only

@@ -15,7 +15,7 @@ final class PacketLimit {
     static final int BYTES = 0xfffff;
 
     static final String CONNECTION_LOSS = "connection-loss";
-    static final Note<Long> LARGEST = Note.number("largest value");
+    static final Note<Long> LARGEST_VALUE_BYTES = Note.number("largest value");
     static final Note<String> RESULT_BEYOND_LIMIT = Note.text("result of one byte more");
 
     /** The bytes for the request's id and type, for the lengths of path and value, and for the version. */
@@ -29,7 +29,7 @@ final class PacketLimit {
         ZooKeeper client = trial.closeAtEnd(new ZooKeeper(trial.cluster().connectString(), 10_000, event -> {}));
         int largest = BYTES - SET_DATA_OVERHEAD - path.length();
         client.setData(path, new byte[largest], -1);
-        trial.note(LARGEST, (long) largest);
+        trial.note(LARGEST_VALUE_BYTES, (long) largest);
         // A value of that size cannot be read, so overwrite it.
         client.setData(path, new byte[0], -1);
         try {

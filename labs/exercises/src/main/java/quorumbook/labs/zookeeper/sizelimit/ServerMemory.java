@@ -10,7 +10,7 @@ import quorumbook.labs.kit.Trial;
 /** Frees the memory in which a ZooKeeper server still caches the deleted chunks of the learner's large documents. */
 final class ServerMemory {
     /** A server keeps its last 500 writes and its last 400 replies to getData in memory, whatever their size. */
-    private static final int KEPT_BY_THE_SERVER = 500;
+    private static final int SERVER_CACHE_ENTRIES = 500;
 
     private ServerMemory() {}
 
@@ -19,18 +19,18 @@ final class ServerMemory {
         ZooKeeper client = trial.bench().zooKeeper();
         try {
             String path = trial.freshZnode("doc");
-            for (int number = 0; number < KEPT_BY_THE_SERVER; number++) {
+            for (int number = 0; number < SERVER_CACHE_ENTRIES; number++) {
                 String child = path + "/" + number;
                 client.create(
                         child,
                         new byte[0],
                         ZooDefs.Ids.OPEN_ACL_UNSAFE,
                         CreateMode.PERSISTENT,
-                        (code, asked, context, name) -> {},
+                        (code, requestedPath, context, name) -> {},
                         null);
-                client.getData(child, false, (code, asked, context, data, stat) -> {}, null);
+                client.getData(child, false, (code, requestedPath, context, data, stat) -> {}, null);
             }
-            ZKUtil.deleteRecursive(client, path, KEPT_BY_THE_SERVER);
+            ZKUtil.deleteRecursive(client, path, SERVER_CACHE_ENTRIES);
         } catch (KeeperException e) {
             // The verdict does not depend on this, and /reset removes what is left.
         }

@@ -56,14 +56,15 @@ public final class SizeLimit extends Exercise {
                     trial.closeAtEnd(() -> ServerMemory.free(trial));
                 })
                 .independentSearches(
-                        LOADED.holdsWhen("documents are stored and loaded in turn", DocumentScenarios::inTurn),
+                        LOADED.holdsWhen(
+                                "documents are stored and loaded in turn", DocumentScenarios::storeAndLoadInTurn),
                         WHOLE_DURING_STORE.holdsWhen("store is paused after a write", DocumentScenarios::storePaused),
                         WHOLE_IF_REPLACED
                                 .holdsWhen("the document is replaced during a load", DocumentScenarios::replacedTwice)
                                 .budget(7)
                                 .parallelism(PARALLELISM),
                         WHOLE_IF_REPLACED
-                                .holdsWhen("load and store overlap", DocumentScenarios::bothPaused)
+                                .holdsWhen("load and store overlap", DocumentScenarios::loadOverlapsStore)
                                 .parallelism(PARALLELISM),
                         WHOLE_IF_REPLACED
                                 .holdsWhen("the document is replaced again and again", DocumentScenarios::replacedOften)
@@ -71,7 +72,8 @@ public final class SizeLimit extends Exercise {
                         CLEANS_UP
                                 .holdsWhen("five documents were stored", DocumentScenarios::manyStores)
                                 .parallelism(1))
-                .extended(ZooKeeperFaults.searches(DocumentScenarios::storeSurvives, DocumentScenarios::loadSurvives)));
+                .extended(ZooKeeperFaults.searches(
+                        DocumentScenarios::storeUnderFaults, DocumentScenarios::loadUnderFaults)));
     }
 
     @Override
@@ -112,7 +114,7 @@ public final class SizeLimit extends Exercise {
     }
 
     private static Verdict largestWasPredicted(Evidence evidence) {
-        long largest = evidence.get(PacketLimit.LARGEST);
+        long largest = evidence.get(PacketLimit.LARGEST_VALUE_BYTES);
         return LARGEST_VALUE
                 .answer(evidence)
                 .compare(largest, "{0} bytes were written, and one more was too many", largest);
