@@ -22,18 +22,18 @@ import quorumbook.labs.observe.Role;
 
 /** Judges how the learner grew an ensemble from three servers to five: whether each step was safe, and whether the result is right. */
 final class GrowthChecks {
-    static final Note<Long> LOST = Note.number("acknowledged writes lost");
+    static final Note<Long> LOST_WRITES = Note.number("acknowledged writes lost");
 
     private GrowthChecks() {}
 
     static Verdict neverSplit(Evidence evidence) {
         return firstSplit(evidence).orElseGet(() -> {
-            requireAllStarts(evidence);
+            requireEveryStartRecorded(evidence);
             return pass("after each step, any two quorums had a server in common");
         });
     }
 
-    private static void requireAllStarts(Evidence evidence) {
+    private static void requireEveryStartRecorded(Evidence evidence) {
         List<String> serving =
                 ServerLists.withRole(evidence.last(Event.Observed.class).observation(), Role.values());
         require(
@@ -59,14 +59,14 @@ final class GrowthChecks {
 
     private static String describe(ServerLists.Quorum quorum) {
         return Message.of(
-                "{0} (a majority of the {1} that {2} lists)", quorum.servers(), quorum.listed(), quorum.leader());
+                "{0} (a majority of the {1} that {2} lists)", quorum.servers(), quorum.listSize(), quorum.leader());
     }
 
     static Verdict hasGrown(Evidence evidence) {
-        requireAllStarts(evidence);
+        requireEveryStartRecorded(evidence);
         ServerLists lists = ServerLists.after(evidence);
         for (String server : lists.byServer().keySet()) {
-            if (!lists.of(server).equals(ServerLists.ALL)) {
+            if (!lists.of(server).equals(ServerLists.ALL_SERVERS)) {
                 return evidence.expected("{0} runs with a list of all five servers", server)
                         .see("zk conf {0}", server)
                         .actual("the list that it read at its last start is {0}", lists.of(server));
@@ -74,7 +74,7 @@ final class GrowthChecks {
         }
         Elections elections = new Elections(evidence);
         List<String> serving = ServerLists.withRole(elections.requireSettled(), Role.LEADER, Role.FOLLOWER);
-        List<String> missing = new ArrayList<>(ServerLists.ALL);
+        List<String> missing = new ArrayList<>(ServerLists.ALL_SERVERS);
         missing.removeAll(serving);
         return missing.isEmpty()
                 ? pass("the voters are {0}", serving)
@@ -87,12 +87,12 @@ final class GrowthChecks {
     }
 
     static Verdict nothingWasLost(Evidence evidence) {
-        long lost = evidence.get(LOST);
+        long lost = evidence.get(LOST_WRITES);
         require(evidence.get(Load.WRITES) > 0, "the lab's client has not written anything yet");
         return lost == 0
                 ? pass("each server has all {0} confirmed writes", evidence.get(Load.WRITES))
                 : evidence.expected("each server has every confirmed write to {0}", evidence.given("counter"))
-                        .at(LOST)
+                        .at(LOST_WRITES)
                         .needsReset()
                         .actual("writes lost: {0}. That happens when servers that all lack them elect a leader", lost);
     }
@@ -101,7 +101,8 @@ final class GrowthChecks {
         Set<NodeId> halted = new TreeSet<>();
         Set<NodeId> isolated = new TreeSet<>();
         for (Event.Done action : evidence.actions()
-                .where(done -> ServerLists.OLD.contains(Actions.node(done).toString()))
+                .where(done ->
+                        ServerLists.ORIGINAL_SERVERS.contains(Actions.node(done).toString()))
                 .all()) {
             // An isolation is tracked separately, because it remains in effect after a restart.
             Set<NodeId> affected =

@@ -20,23 +20,23 @@ import quorumbook.labs.observe.Role;
  */
 record ServerLists(Map<String, List<String>> byServer) {
     /** The server list in a server's configuration file, recorded before each start. The list applies only if that start succeeds. */
-    static final Note<List<String>> IN_FILE = Note.words("server list of ", " ");
+    static final Note<List<String>> LIST_IN_CONFIG_FILE = Note.words("server list of ", " ");
 
-    static final List<String> OLD = List.of("zk1", "zk2", "zk3");
-    static final List<String> ALL = List.of("zk1", "zk2", "zk3", "zk4", "zk5");
+    static final List<String> ORIGINAL_SERVERS = List.of("zk1", "zk2", "zk3");
+    static final List<String> ALL_SERVERS = List.of("zk1", "zk2", "zk3", "zk4", "zk5");
 
     /** A possible quorum: the servers that would work under one leader, including it, and the size of that leader's server list. */
-    record Quorum(List<String> servers, String leader, int listed) {}
+    record Quorum(List<String> servers, String leader, int listSize) {}
 
     /** The lists after all actions in the evidence. A paused or isolated server still counts, because it can continue at any time. */
     static ServerLists after(Evidence evidence) {
         Map<String, List<String>> lists = new TreeMap<>();
-        OLD.forEach(server -> lists.put(server, OLD));
+        ORIGINAL_SERVERS.forEach(server -> lists.put(server, ORIGINAL_SERVERS));
         for (Event.Done action : evidence.actions().all()) {
             String server = Actions.node(action).toString();
             switch (Actions.verb(action)) {
                 case STARTED, RESTARTED ->
-                    lists.put(server, evidence.before(action).get(IN_FILE.of(server)));
+                    lists.put(server, evidence.before(action).get(LIST_IN_CONFIG_FILE.of(server)));
                 case STOPPED, KILLED -> lists.remove(server);
                 default -> {}
             }
@@ -50,7 +50,7 @@ record ServerLists(Map<String, List<String>> byServer) {
 
     /** Two quorums without a common server, if some split of the network into two sides leaves a quorum on each side. */
     Optional<List<Quorum>> disjointQuorums() {
-        return IntStream.range(0, 1 << ALL.size())
+        return IntStream.range(0, 1 << ALL_SERVERS.size())
                 .mapToObj(cut -> Stream.of(cut, ~cut)
                         .flatMap(bits -> quorumAmong(side(bits)).stream())
                         .toList())
@@ -59,8 +59,8 @@ record ServerLists(Map<String, List<String>> byServer) {
     }
 
     private static List<String> side(int bits) {
-        return ALL.stream()
-                .filter(server -> (bits & (1 << ALL.indexOf(server))) != 0)
+        return ALL_SERVERS.stream()
+                .filter(server -> (bits & (1 << ALL_SERVERS.indexOf(server))) != 0)
                 .toList();
     }
 
@@ -85,14 +85,15 @@ record ServerLists(Map<String, List<String>> byServer) {
     }
 
     /** Whether each leader has its quorum, and no other server can join a leader or elect one. There may be two leaders. */
-    boolean haveSettled(Observation seen) {
-        List<String> leaders = withRole(seen, Role.LEADER);
-        List<String> serving = withRole(seen, Role.LEADER, Role.FOLLOWER);
-        List<String> looking = withRole(seen, Role.LOOKING);
+    boolean haveSettled(Observation observation) {
+        List<String> leaders = withRole(observation, Role.LEADER);
+        List<String> serving = withRole(observation, Role.LEADER, Role.FOLLOWER);
+        List<String> looking = withRole(observation, Role.LOOKING);
         List<String> electing = looking.stream()
                 .filter(server -> isMajorityFor(server, looking))
                 .toList();
-        return serving.size() + looking.size() == withRole(seen, Role.values()).size()
+        return serving.size() + looking.size()
+                        == withRole(observation, Role.values()).size()
                 && leaders.stream().allMatch(leader -> quorumOf(leader, serving).isPresent())
                 && (leaders.size() < 2 || disjointQuorums().isPresent())
                 && serving.stream().allMatch(server -> listsAny(server, leaders))
@@ -104,8 +105,8 @@ record ServerLists(Map<String, List<String>> byServer) {
         return others.stream().anyMatch(of(server)::contains);
     }
 
-    static List<String> withRole(Observation seen, Role... roles) {
-        return seen.servers().stream()
+    static List<String> withRole(Observation observation, Role... roles) {
+        return observation.servers().stream()
                 .filter(server -> server.condition() == Condition.RUNNING)
                 .filter(server -> List.of(roles).contains(server.role()))
                 .map(server -> server.node().toString())

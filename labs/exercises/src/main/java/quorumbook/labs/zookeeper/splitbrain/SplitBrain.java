@@ -60,29 +60,29 @@ public final class SplitBrain extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        Judge addedOne = PartialCredit.actedOn(List.of(NodeId.zk(1), LEADER, NodeId.zk(3), NodeId.zk(4)));
+        Judge addedServer = PartialCredit.actedOn(List.of(NodeId.zk(1), LEADER, NodeId.zk(3), NodeId.zk(4)));
         return Optional.of(new PartialCredit()
                 .shares(3, "five-servers-vote")
                 .harmless(3, "never-two-quorums")
                 .shares(2, "no-write-was-lost", "one-down-at-a-time")
-                .ifSkipped("no-write-was-lost", addedOne.and(GrowthChecks::nothingWasLost))
+                .ifSkipped("no-write-was-lost", addedServer.and(GrowthChecks::nothingWasLost))
                 .revised()
-                .onlyAfter("never-two-quorums", addedOne::passes, "you have not added a server to the ensemble")
+                .onlyAfter("never-two-quorums", addedServer::passes, "you have not added a server to the ensemble")
                 .onlyAfter(
                         "no-write-was-lost",
                         e -> GrowthChecks.firstSplit(e).isEmpty(),
                         "a network failure at the wrong moment would have lost writes")
                 .parts(
                         "five-servers-vote",
-                        ServerLists.ALL,
-                        (e, server) -> addedOne.passes(e)
-                                && ServerLists.after(e).of(server).equals(ServerLists.ALL)));
+                        ServerLists.ALL_SERVERS,
+                        (e, server) -> addedServer.passes(e)
+                                && ServerLists.after(e).of(server).equals(ServerLists.ALL_SERVERS)));
     }
 
     private static void setUp(Bench bench) throws Exception {
         Cluster cluster = bench.cluster();
-        List<NodeId> old = List.of(NodeId.zk(1), LEADER, NodeId.zk(3));
-        for (NodeId server : old) {
+        List<NodeId> originalServers = List.of(NodeId.zk(1), LEADER, NodeId.zk(3));
+        for (NodeId server : originalServers) {
             Stream.of("server.4", "server.5").forEach(new ServerConfig(bench, server)::unset);
         }
         // The same leader in every attempt, because a submission names its servers.
@@ -94,7 +94,10 @@ public final class SplitBrain extends Exercise {
             client.zooKeeper().create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         Counter counter = new Counter(
-                old.stream().map(server -> cluster.client(server).toString()).collect(Collectors.joining(",")), path);
+                originalServers.stream()
+                        .map(server -> cluster.client(server).toString())
+                        .collect(Collectors.joining(",")),
+                path);
         bench.runInBackground(counter);
         Load.start(bench, counter, counter::write);
     }
@@ -108,11 +111,11 @@ public final class SplitBrain extends Exercise {
     @Override
     public void supply(Bench bench, NodeId server) {
         ServerConfig config = new ServerConfig(bench, server);
-        String own = "server." + server.number();
-        if (!config.get(own).orElse("").contains(";")) {
+        String ownKey = "server." + server.number();
+        if (!config.get(ownKey).orElse("").contains(";")) {
             throw new ClusterException(Message.of(
                     "{0} needs its own line with its client address: {1}",
-                    server, "/config " + server + " " + own + "={" + server + "};{" + server + ".client}"));
+                    server, "/config " + server + " " + ownKey + "={" + server + "};{" + server + ".client}"));
         }
         List<String> listed = new ArrayList<>();
         for (String key : new TreeSet<>(
@@ -127,7 +130,7 @@ public final class SplitBrain extends Exercise {
                 listed.add(peer);
             }
         }
-        bench.journal().note(at -> ServerLists.IN_FILE.of(server).event(at, listed));
+        bench.journal().note(at -> ServerLists.LIST_IN_CONFIG_FILE.of(server).event(at, listed));
     }
 
     @Override
@@ -155,7 +158,7 @@ public final class SplitBrain extends Exercise {
         List<Event> seen = new ArrayList<>(Load.of(bench).totals(now));
         seen.add(new Event.Observed(now, settled.value()));
         seen.add(EnsembleProbe.SETTLED.event(now, settled.satisfied()));
-        seen.add(GrowthChecks.LOST.event(now, lost));
+        seen.add(GrowthChecks.LOST_WRITES.event(now, lost));
         return seen;
     }
 
@@ -178,20 +181,20 @@ public final class SplitBrain extends Exercise {
                         "five-servers-vote", "all five servers serve, and each lists all five", GrowthChecks::hasGrown)
                 .onFailure("Not all five servers are in service.")
                 .onFailure("{0} runs with a list of all five servers", "A server runs with the wrong list of servers.");
-        Check kept = check("no-write-was-lost", "no confirmed write was lost", GrowthChecks::nothingWasLost)
+        Check noWriteLost = check("no-write-was-lost", "no confirmed write was lost", GrowthChecks::nothingWasLost)
                 .onFailure("Confirmed writes were lost.")
                 .after(grown);
         return List.of(
                 safety("never-two-quorums", "two separate quorums were never possible", GrowthChecks::neverSplit)
                         .onFailure("At one point, two separate quorums were possible."),
                 grown,
-                kept,
+                noWriteLost,
                 check(
                                 "one-down-at-a-time",
                                 "at most one of zk1, zk2 and zk3 was down at a time",
                                 e -> GrowthChecks.firstOutage(e)
                                         .orElseGet(() -> pass("two of them ran after each step")))
                         .onFailure("More than one of zk1, zk2 and zk3 was out of service at the same time.")
-                        .after(kept));
+                        .after(noWriteLost));
     }
 }

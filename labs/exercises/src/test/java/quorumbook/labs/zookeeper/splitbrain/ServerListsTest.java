@@ -61,7 +61,9 @@ class ServerListsTest {
     private static ServerLists lists(String lengths) {
         Map<String, List<String>> lists = new TreeMap<>();
         for (String length : lengths.split(" ", -1)) {
-            lists.put(ServerLists.ALL.get(lists.size()), ServerLists.ALL.subList(0, Integer.parseInt(length)));
+            lists.put(
+                    ServerLists.ALL_SERVERS.get(lists.size()),
+                    ServerLists.ALL_SERVERS.subList(0, Integer.parseInt(length)));
         }
         return new ServerLists(lists);
     }
