@@ -37,7 +37,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient
     /** A request that is outstanding in this many consecutive polls waits for the leader, because local reads are answered sooner. */
     private static final int POLLS_IN_A_ROW = 4;
 
-    static ReadScenarios in(Trial trial) throws Exception {
+    static ReadScenarios prepare(Trial trial) throws Exception {
         Cluster cluster = trial.cluster();
         Ensembles.repair(cluster);
         NodeId leader = Ensembles.awaitLeader(cluster);
@@ -141,7 +141,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient
     }
 
     /** The first call gives the program an old value, which it must not return when a later read fails. */
-    void survives(Case run, ZooKeeperFaults faults) throws Exception {
+    void readUnderFaults(Case run, ZooKeeperFaults faults) throws Exception {
         String path = run.freshZnode("price", "10");
         Worker reader = reader(run);
         reader.expect(read(path), "10");

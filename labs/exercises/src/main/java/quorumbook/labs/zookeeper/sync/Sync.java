@@ -41,7 +41,7 @@ public final class Sync extends Exercise {
                 })
                 .znode("$price", "10")
                 .program(1, WORKS, NEVER_STALE, NO_WRITE)
-                .script(trial -> trial.share(ReadScenarios.in(trial)))
+                .script(trial -> trial.share(ReadScenarios.prepare(trial)))
                 .independentSearches(
                         WORKS.holdsWhen(
                                         "the follower is up to date",
@@ -56,7 +56,7 @@ public final class Sync extends Exercise {
                                 .alsoTests(NO_WRITE)
                                 .parallelism(1))
                 .extended(ZooKeeperFaults.searches(
-                        (run, faults) -> run.shared(ReadScenarios.class).survives(run, faults))));
+                        (run, faults) -> run.shared(ReadScenarios.class).readUnderFaults(run, faults))));
     }
 
     @Override
@@ -69,6 +69,6 @@ public final class Sync extends Exercise {
                         "readLatest returns a znode's text",
                         run -> run.shared(ReadScenarios.class).plainText(run),
                         NO_WRITE)
-                .beforeSearches(trial -> trial.share(ReadScenarios.in(trial))));
+                .beforeSearches(trial -> trial.share(ReadScenarios.prepare(trial))));
     }
 }
