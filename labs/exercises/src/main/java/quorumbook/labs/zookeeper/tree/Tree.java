@@ -15,7 +15,7 @@ import quorumbook.labs.kit.TreeChecks;
 /** The learner edits a tree of znodes. The root's czxid proves that the learner did not delete the whole tree and rebuild it. */
 public final class Tree extends Exercise {
     private static final Note<Long> ROOT_CZXID = Note.number("root-czxid");
-    private static final String OLD = "$root/$old";
+    private static final String OLD_BRANCH = "$root/$old";
     private static final String STOCK = "$root/$stock";
     private static final String APPLES = STOCK + "/$apples";
     private static final String PEARS = STOCK + "/$pears";
@@ -32,8 +32,8 @@ public final class Tree extends Exercise {
                         .number("crates", 10, 99)
                         .with("crates", "%s crates"::formatted))
                 .znode("$root", "open", ROOT_CZXID)
-                .znode(OLD + "/2019", "")
-                .znode(OLD + "/2020/january", "")
+                .znode(OLD_BRANCH + "/2019", "")
+                .znode(OLD_BRANCH + "/2020/january", "")
                 .inspectTree("$root"));
     }
 
@@ -76,26 +76,26 @@ public final class Tree extends Exercise {
 
     @Override
     public List<Check> checks() {
-        String kept = "root-was-kept";
-        String shape = "tree-has-its-znodes";
+        String rootKeptId = "root-was-kept";
+        String shapeId = "tree-has-its-znodes";
         return List.of(
                 safety(
-                                kept,
+                                rootKeptId,
                                 "the lab's znode is still the one that the lab created",
                                 TreeChecks.kept("$root", ROOT_CZXID))
                         .onFailure("The znode that the lab created was deleted."),
-                check("old-branch-is-gone", "the old branch is gone, with all below it", TreeChecks.absent(OLD))
+                check("old-branch-is-gone", "the old branch is gone, with all below it", TreeChecks.absent(OLD_BRANCH))
                         .onFailure("The old branch is still there.")
-                        .after(kept),
+                        .after(rootKeptId),
                 check(
-                                shape,
+                                shapeId,
                                 "apart from the old branch, the tree has exactly the znodes of the table",
-                                TreeChecks.exactly(List.of("$root", STOCK, APPLES, PEARS), OLD))
+                                TreeChecks.exactly(List.of("$root", STOCK, APPLES, PEARS), OLD_BRANCH))
                         .onFailure("The znodes in the tree differ from the table.")
                         .onFailure("missing: {0}", "A znode from the table is missing.")
                         .onFailure("not asked for: {0}", "The tree has a znode that is not in the table.")
                         .onFailure("there is {0} instead of {1}: {2}", "The name of a znode has a typo.")
-                        .after(kept),
+                        .after(rootKeptId),
                 check(
                                 "values-are-exact",
                                 "every znode holds its value, byte for byte",
@@ -103,18 +103,18 @@ public final class Tree extends Exercise {
                                         "$root", "open", STOCK, "$crates", APPLES, "$applecount", PEARS, "$pearcount"))
                         .onFailure("A znode does not hold the value from the table.")
                         .onFailure("it holds {0}; {1}", "The value of a znode has a typo.")
-                        .after(shape),
+                        .after(shapeId),
                 check(
                                 "stock-was-set-later",
                                 "the value of the stock was set after it was created",
                                 TreeChecks.updated(STOCK))
                         .onFailure("The value of the stock has not been set since it was created.")
-                        .after(shape),
+                        .after(shapeId),
                 check(
                                 "znodes-are-persistent",
                                 "every znode of the tree stays when its session ends",
                                 TreeChecks.allPersistent())
                         .onFailure("A znode of the tree is ephemeral.")
-                        .after(shape));
+                        .after(shapeId));
     }
 }
