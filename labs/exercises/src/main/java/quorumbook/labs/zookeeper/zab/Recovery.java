@@ -18,8 +18,8 @@ import quorumbook.labs.observe.Zxid;
 /** Reads the transaction logs after the learner's two writes, and restarts two different majorities from the same data files. */
 final class Recovery {
     static final NodeId LEADER = NodeId.zk(3);
-    static final String MAJORITY = "majority";
-    static final String ALONE = "alone";
+    static final String MAJORITY_ZNODE = "majority";
+    static final String LEADER_ONLY_ZNODE = "alone";
     static final String WITHOUT_LEADER = "only zk1 and zk2 come back";
     static final String WITH_LEADER = "only zk2 and zk3 come back";
     static final Note<List<String>> LOGGED_BY = Note.words("servers that logged ", " ");
@@ -27,15 +27,15 @@ final class Recovery {
     static final Note<List<String>> CHILDREN = Note.words("znodes on zk2 after the recovery", " ");
 
     /** This server has logged neither of the learner's two writes, so any such write that it serves has come from the new leader. */
-    private static final NodeId BEHIND = NodeId.zk(2);
+    private static final NodeId LAGGING_SERVER = NodeId.zk(2);
 
-    private static final List<NodeId> SERVERS = List.of(NodeId.zk(1), BEHIND, LEADER);
+    private static final List<NodeId> SERVERS = List.of(NodeId.zk(1), LAGGING_SERVER, LEADER);
 
     private Recovery() {}
 
     static void readLogs(Trial trial) {
         Cluster cluster = trial.cluster();
-        for (String name : List.of(MAJORITY, ALONE)) {
+        for (String name : List.of(MAJORITY_ZNODE, LEADER_ONLY_ZNODE)) {
             String path = trial.given("ledger") + "/" + name;
             trial.note(LOGGED_BY.of(name), names(SERVERS.stream().filter(server -> hasLogged(cluster, server, path))));
         }
@@ -64,12 +64,12 @@ final class Recovery {
         recover(trial, LEADER);
     }
 
-    private static void recover(Trial trial, NodeId ahead) throws Exception {
+    private static void recover(Trial trial, NodeId upToDateServer) throws Exception {
         Cluster cluster = trial.cluster();
-        try (AutoCloseable one = startTemporarily(cluster, ahead);
-                AutoCloseable other = startTemporarily(cluster, BEHIND)) {
+        try (AutoCloseable one = startTemporarily(cluster, upToDateServer);
+                AutoCloseable other = startTemporarily(cluster, LAGGING_SERVER)) {
             Ensembles.awaitLeader(cluster);
-            try (ZooKeeper client = trial.client(cluster.client(BEHIND).toString())) {
+            try (ZooKeeper client = trial.client(cluster.client(LAGGING_SERVER).toString())) {
                 trial.note(
                         CHILDREN,
                         client.getChildren(trial.given("ledger"), false).stream()

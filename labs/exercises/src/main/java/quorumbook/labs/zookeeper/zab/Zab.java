@@ -34,39 +34,42 @@ public final class Zab extends Exercise {
     private static final ServerSettings SETTINGS =
             ServerSettings.DEFAULT.with("syncLimit", Duration.ofDays(1).dividedBy(Timeouts.ZOOKEEPER_TICK));
 
-    private static final Question<Boolean> MAJORITY_WITHOUT_LEADER = new Question<>(
+    private static final Question<Boolean> MAJORITY_WRITE_WITHOUT_LEADER = new Question<>(
             "majority-without-zk3", "Only zk1 and zk2 come back. Does the znode majority exist?", AnswerType.yesOrNo());
-    private static final Question<Boolean> ALONE_WITHOUT_LEADER = new Question<>(
+    private static final Question<Boolean> LEADER_ONLY_WRITE_WITHOUT_LEADER = new Question<>(
             "alone-without-zk3", "Only zk1 and zk2 come back. Does the znode alone exist?", AnswerType.yesOrNo());
-    private static final Question<Boolean> ALONE_WITH_LEADER = new Question<>(
+    private static final Question<Boolean> LEADER_ONLY_WRITE_WITH_LEADER = new Question<>(
             "alone-with-zk3", "Only zk2 and zk3 come back. Does the znode alone exist?", AnswerType.yesOrNo());
 
-    private static final Check ON_A_MAJORITY = check(
+    private static final Check LOGGED_BY_MAJORITY = check(
                     "majority-logged-one-write",
                     "only zk1 and zk3 have logged the znode majority",
-                    e -> isLoggedBy(e, Recovery.MAJORITY, List.of("zk1", "zk3")))
+                    e -> isLoggedBy(e, Recovery.MAJORITY_ZNODE, List.of("zk1", "zk3")))
             .onFailure("The znode majority is not in the logs of exactly zk1 and zk3.");
-    private static final Check ON_THE_LEADER = check(
+    private static final Check LOGGED_BY_LEADER_ONLY = check(
                     "only-the-leader-logged-one-write",
                     "only zk3 has logged the znode alone",
-                    e -> isLoggedBy(e, Recovery.ALONE, List.of("zk3")))
+                    e -> isLoggedBy(e, Recovery.LEADER_ONLY_ZNODE, List.of("zk3")))
             .onFailure("The znode alone is missing from the log of zk3, or is in another log too.");
     private static final Check DOWN = check(
                     "servers-are-down", "all servers are down, with their files as they wrote them", Zab::areDown)
             .onFailure("Some servers are still running or paused.")
             .onFailure("each log has all that its server has logged", "The files of a server were changed.")
-            .after(ON_THE_LEADER);
+            .after(LOGGED_BY_LEADER_ONLY);
 
     public Zab() {
         super(named("zookeeper/zab")
                 .on(Ensemble.of(3).stopped().with(SETTINGS), Capability.KILL, Capability.PAUSE)
                 .given(draw -> draw.word("ledger", "/ledger-"))
                 .setUp(Zab::setUp)
-                .asks(MAJORITY_WITHOUT_LEADER, ALONE_WITHOUT_LEADER, ALONE_WITH_LEADER)
+                .asks(MAJORITY_WRITE_WITHOUT_LEADER, LEADER_ONLY_WRITE_WITHOUT_LEADER, LEADER_ONLY_WRITE_WITH_LEADER)
                 .experiment(
                         Recovery::run,
-                        Precondition.holds(Recovery::readLogs, ON_A_MAJORITY, ON_THE_LEADER, DOWN),
-                        Precondition.answered(MAJORITY_WITHOUT_LEADER, ALONE_WITHOUT_LEADER, ALONE_WITH_LEADER)));
+                        Precondition.holds(Recovery::readLogs, LOGGED_BY_MAJORITY, LOGGED_BY_LEADER_ONLY, DOWN),
+                        Precondition.answered(
+                                MAJORITY_WRITE_WITHOUT_LEADER,
+                                LEADER_ONLY_WRITE_WITHOUT_LEADER,
+                                LEADER_ONLY_WRITE_WITH_LEADER)));
     }
 
     @Override
@@ -77,9 +80,9 @@ public final class Zab extends Exercise {
                 .independent("servers-are-down")
                 .onlyWith("servers-are-down", "majority-logged-one-write", "only-the-leader-logged-one-write")
                 .revised()
-                .predicts("recoveries-were-predicted", MAJORITY_WITHOUT_LEADER, true)
-                .predicts("recoveries-were-predicted", ALONE_WITHOUT_LEADER, false)
-                .predicts("recoveries-were-predicted", ALONE_WITH_LEADER, true));
+                .predicts("recoveries-were-predicted", MAJORITY_WRITE_WITHOUT_LEADER, true)
+                .predicts("recoveries-were-predicted", LEADER_ONLY_WRITE_WITHOUT_LEADER, false)
+                .predicts("recoveries-were-predicted", LEADER_ONLY_WRITE_WITH_LEADER, true));
     }
 
     private static void setUp(Bench bench) throws Exception {
@@ -96,8 +99,8 @@ public final class Zab extends Exercise {
     @Override
     public List<Check> checks() {
         return List.of(
-                ON_A_MAJORITY,
-                ON_THE_LEADER,
+                LOGGED_BY_MAJORITY,
+                LOGGED_BY_LEADER_ONLY,
                 DOWN,
                 check("recoveries-were-predicted", "you predicted which writes survive", Zab::werePredicted));
     }
@@ -136,24 +139,27 @@ public final class Zab extends Exercise {
     }
 
     private static Verdict werePredicted(Evidence evidence) {
-        Prediction<Boolean> majority = MAJORITY_WITHOUT_LEADER.answer(evidence);
-        Prediction<Boolean> dropped = ALONE_WITHOUT_LEADER.answer(evidence);
-        Prediction<Boolean> adopted = ALONE_WITH_LEADER.answer(evidence);
-        List<String> without = evidence.phase(Recovery.WITHOUT_LEADER).get(Recovery.CHILDREN);
-        List<String> with = evidence.phase(Recovery.WITH_LEADER).get(Recovery.CHILDREN);
+        Prediction<Boolean> majority = MAJORITY_WRITE_WITHOUT_LEADER.answer(evidence);
+        Prediction<Boolean> dropped = LEADER_ONLY_WRITE_WITHOUT_LEADER.answer(evidence);
+        Prediction<Boolean> adopted = LEADER_ONLY_WRITE_WITH_LEADER.answer(evidence);
+        List<String> znodesWithoutLeader =
+                evidence.phase(Recovery.WITHOUT_LEADER).get(Recovery.CHILDREN);
+        List<String> znodesWithLeader = evidence.phase(Recovery.WITH_LEADER).get(Recovery.CHILDREN);
         return Verdicts.firstFailure(
                 () -> majority.compareIfUsual(
-                        without.contains(Recovery.MAJORITY),
+                        znodesWithoutLeader.contains(Recovery.MAJORITY_ZNODE),
                         true,
                         "it exists: zk1 won with the higher zxid, and sent the write to zk2"),
                 () -> dropped.compareIfUsual(
-                        without.contains(Recovery.ALONE),
+                        znodesWithoutLeader.contains(Recovery.LEADER_ONLY_ZNODE),
                         false,
                         "it does not exist: neither zk1 nor zk2 had logged it"),
                 () -> adopted.compareIfUsual(
-                        with.contains(Recovery.ALONE),
+                        znodesWithLeader.contains(Recovery.LEADER_ONLY_ZNODE),
                         true,
                         "it exists: zk3 won with the higher zxid, and committed its whole log"),
-                () -> pass("without zk3 the znodes are {0}; with zk3 they are {1}", without, with));
+                () -> pass(
+                        "without zk3 the znodes are {0}; with zk3 they are {1}",
+                        znodesWithoutLeader, znodesWithLeader));
     }
 }
