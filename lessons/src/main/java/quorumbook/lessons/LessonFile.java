@@ -29,23 +29,24 @@ record LessonFile(Map<String, Entry> frontMatter, List<Piece> pieces) {
 
     static LessonFile of(List<String> lines) {
         Map<String, Entry> frontMatter = new LinkedHashMap<>();
-        int body = 0;
+        int bodyStart = 0;
         if (!lines.isEmpty() && lines.get(0).stripTrailing().equals(FRONT_MATTER_DELIMITER)) {
-            body = 1;
-            while (body < lines.size() && !lines.get(body).stripTrailing().equals(FRONT_MATTER_DELIMITER)) {
-                entry(lines.get(body), body + 1, frontMatter);
-                body++;
+            bodyStart = 1;
+            while (bodyStart < lines.size()
+                    && !lines.get(bodyStart).stripTrailing().equals(FRONT_MATTER_DELIMITER)) {
+                parseEntry(lines.get(bodyStart), bodyStart + 1, frontMatter);
+                bodyStart++;
             }
-            body++;
+            bodyStart++;
         }
-        return new LessonFile(frontMatter, pieces(lines, body));
+        return new LessonFile(frontMatter, pieces(lines, bodyStart));
     }
 
     Optional<String> title() {
         return Optional.ofNullable(frontMatter.get("title")).map(Entry::value).filter(title -> !title.isBlank());
     }
 
-    private static void entry(String line, int number, Map<String, Entry> entries) {
+    private static void parseEntry(String line, int number, Map<String, Entry> entries) {
         if (line.isBlank() || line.startsWith("#")) {
             return;
         }

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Finds the mistakes in one lesson's file: in its front matter, fenced blocks, placeholders and prose. */
 final class LessonLint {
-    private static final List<String> FRONT_MATTER = List.of("title", "cluster");
+    private static final List<String> FRONT_MATTER_KEYS = List.of("title", "cluster");
 
     private final Path file;
     private final List<String> lines;
@@ -49,8 +49,8 @@ final class LessonLint {
                         "'" + entry.value() + "' is no cluster",
                         "zookeeper or kafka, and optionally a number of servers up to 5: zookeeper 3");
             }
-            if (!FRONT_MATTER.contains(key)) {
-                error(entry.line(), "'" + key + "' means nothing in the front matter", "known: " + FRONT_MATTER);
+            if (!FRONT_MATTER_KEYS.contains(key)) {
+                error(entry.line(), "'" + key + "' means nothing in the front matter", "known: " + FRONT_MATTER_KEYS);
             }
         });
     }
@@ -173,7 +173,7 @@ final class LessonLint {
         }
     }
 
-    private void error(int line, String what, String instead) {
-        problems.add(Problem.error(file, line, what, instead));
+    private void error(int line, String description, String correction) {
+        problems.add(Problem.error(file, line, description, correction));
     }
 }

@@ -6,10 +6,10 @@ import java.nio.file.Path;
  * A mistake in a lesson's file, with its location and a suggested correction for the author.
  *
  * @param line counted from 1
- * @param what describes the mistake
- * @param instead the suggested correction
+ * @param description describes the mistake
+ * @param correction the suggested correction
  */
-public record Problem(Severity severity, Path file, int line, String what, String instead) {
+public record Problem(Severity severity, Path file, int line, String description, String correction) {
     /** The command that the author should run after the correction. */
     public static final String LINT_COMMAND = "mvn -q -pl lessons test";
 
@@ -19,19 +19,19 @@ public record Problem(Severity severity, Path file, int line, String what, Strin
         WARNING
     }
 
-    static Problem error(Path file, int line, String what, String instead) {
-        return new Problem(Severity.ERROR, file, line, what, instead);
+    static Problem error(Path file, int line, String description, String correction) {
+        return new Problem(Severity.ERROR, file, line, description, correction);
     }
 
-    static Problem warning(Path file, int line, String what, String instead) {
-        return new Problem(Severity.WARNING, file, line, what, instead);
+    static Problem warning(Path file, int line, String description, String correction) {
+        return new Problem(Severity.WARNING, file, line, description, correction);
     }
 
     /** Formats the problem like a compiler's message, so that an editor can jump to its line. */
     @Override
     public String toString() {
         String word = severity == Severity.ERROR ? "error" : "warning";
-        return file + ":" + line + ": " + word + ": " + what + "\n    instead  " + instead + "\n    then     "
+        return file + ":" + line + ": " + word + ": " + description + "\n    instead  " + correction + "\n    then     "
                 + LINT_COMMAND;
     }
 }

@@ -23,16 +23,16 @@ final class ProseLint extends AbstractVisitor {
 
     private final Path file;
     private final Node document;
-    private final Set<Integer> fencesSeen;
+    private final Set<Integer> unmatchedFenceLines;
     private final List<Problem> problems = new ArrayList<>();
     private final TextContentRenderer plainText = TextContentRenderer.builder().build();
 
     ProseLint(Path file, List<String> lines, LessonFile lessonFile) {
         this.file = file;
-        this.fencesSeen = new TreeSet<>();
+        this.unmatchedFenceLines = new TreeSet<>();
         for (LessonFile.Piece piece : lessonFile.pieces()) {
             if (piece instanceof LessonFile.Fence) {
-                fencesSeen.add(piece.line());
+                unmatchedFenceLines.add(piece.line());
             }
         }
         Parser parser = Parser.builder()
@@ -44,7 +44,7 @@ final class ProseLint extends AbstractVisitor {
 
     void addTo(List<Problem> all) {
         document.accept(this);
-        for (int line : fencesSeen) {
+        for (int line : unmatchedFenceLines) {
             all.add(Problem.error(
                     file,
                     line,
@@ -57,7 +57,7 @@ final class ProseLint extends AbstractVisitor {
     @Override
     public void visit(FencedCodeBlock fence) {
         int line = line(fence);
-        if (!fencesSeen.remove(line) && fence.getInfo().strip().contains(" ")) {
+        if (!unmatchedFenceLines.remove(line) && fence.getInfo().strip().contains(" ")) {
             problems.add(Problem.error(
                     file,
                     line,

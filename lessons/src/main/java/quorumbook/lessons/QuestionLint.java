@@ -11,8 +11,9 @@ final class QuestionLint {
     private static final int MAX_CODE_LINES = 10;
     private static final int MAX_CODE_COLUMNS = 76;
     private static final int MAX_PERCENT_LONGER = 20;
-    private static final int UNNOTICED_CHARACTERS = 8;
-    private static final Pattern POSITION = Pattern.compile("(?i)\\b(all|none|both) of (the above|these)\\b");
+    private static final int TOLERATED_EXTRA_CHARACTERS = 8;
+    private static final Pattern REFERS_TO_OTHER_OPTIONS =
+            Pattern.compile("(?i)\\b(all|none|both) of (the above|these)\\b");
 
     private final Path file;
     private final Question question;
@@ -50,22 +51,25 @@ final class QuestionLint {
         if (options.stream().map(Question.Option::explanation).distinct().count() < options.size()) {
             warning("has the same explanation twice", "say for each option why it is right or wrong");
         }
-        if (options.stream().anyMatch(option -> POSITION.matcher(option.text()).find())) {
+        if (options.stream()
+                .anyMatch(
+                        option -> REFERS_TO_OTHER_OPTIONS.matcher(option.text()).find())) {
             warning("has an option that refers to the others, but they are shuffled", "an option that stands alone");
         }
     }
 
     private void checkLengthOfRightOption() {
-        int right = 0;
+        int rightLength = 0;
         int longestWrong = 0;
         for (Question.Option option : question.options()) {
             if (option.isRight()) {
-                right = option.text().length();
+                rightLength = option.text().length();
             } else {
                 longestWrong = Math.max(longestWrong, option.text().length());
             }
         }
-        if (right - longestWrong > Math.max(UNNOTICED_CHARACTERS, longestWrong * MAX_PERCENT_LONGER / 100)) {
+        if (rightLength - longestWrong
+                > Math.max(TOLERATED_EXTRA_CHARACTERS, longestWrong * MAX_PERCENT_LONGER / 100)) {
             warning(
                     "can be guessed, because the right option is much longer than the others",
                     "options of like length");
@@ -82,11 +86,13 @@ final class QuestionLint {
         }
     }
 
-    private void error(String what, String instead) {
-        problems.add(Problem.error(file, question.line(), "question '" + question.id() + "' " + what, instead));
+    private void error(String description, String correction) {
+        problems.add(
+                Problem.error(file, question.line(), "question '" + question.id() + "' " + description, correction));
     }
 
-    private void warning(String what, String instead) {
-        problems.add(Problem.warning(file, question.line(), "question '" + question.id() + "' " + what, instead));
+    private void warning(String description, String correction) {
+        problems.add(
+                Problem.warning(file, question.line(), "question '" + question.id() + "' " + description, correction));
     }
 }

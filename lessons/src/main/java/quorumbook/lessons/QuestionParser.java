@@ -65,15 +65,15 @@ final class QuestionParser {
             error(-1, "this question asks nothing", "write the question above its options");
         }
         int count = question.options().size();
-        long right =
+        long rightCount =
                 question.options().stream().filter(Question.Option::isRight).count();
         if (count < 2 || count > Question.MAX_OPTIONS) {
             error(
                     -1,
                     "a question needs 2 to %d options, and this one has %d".formatted(Question.MAX_OPTIONS, count),
                     "begin each option with '- [ ] ' at the left margin, and the right one with '- [x] '");
-        } else if (right != 1) {
-            error(-1, right + " options are marked as right", "mark exactly one with '- [x] '");
+        } else if (rightCount != 1) {
+            error(-1, rightCount + " options are marked as right", "mark exactly one with '- [x] '");
         }
     }
 
@@ -120,11 +120,11 @@ final class QuestionParser {
         StringBuilder text = new StringBuilder(first.group(2));
         StringBuilder explanation = new StringBuilder();
         for (String line : lines.subList(from + 1, to)) {
-            String words = line.strip();
-            if (words.startsWith(">") || !explanation.isEmpty()) {
-                explanation.append(' ').append(words.replaceFirst("^> *", ""));
+            String strippedLine = line.strip();
+            if (strippedLine.startsWith(">") || !explanation.isEmpty()) {
+                explanation.append(' ').append(strippedLine.replaceFirst("^> *", ""));
             } else {
-                text.append(' ').append(words);
+                text.append(' ').append(strippedLine);
             }
         }
         Question.Option option =
@@ -142,7 +142,7 @@ final class QuestionParser {
     }
 
     /** Reports a problem at the line with this index in the block. The index -1 is the opening fence. */
-    private void error(int index, String what, String instead) {
-        problems.add(Problem.error(file, fence.line() + 1 + index, what, instead));
+    private void error(int index, String description, String correction) {
+        problems.add(Problem.error(file, fence.line() + 1 + index, description, correction));
     }
 }

@@ -30,7 +30,7 @@ public enum Section {
         Map<Section, Integer> numbers = new EnumMap<>(Section.class);
         for (int number = 0; number < headings.size(); number++) {
             for (Section section : values()) {
-                if (section.beginsWith(headings.get(number).group(2))) {
+                if (section.matchesTitle(headings.get(number).group(2))) {
                     numbers.putIfAbsent(section, number);
                 }
             }
@@ -47,7 +47,7 @@ public enum Section {
     }
 
     /** A title may continue after the heading, as in "Your turn: a lock". Only {@link #LINES_TO_TRY} needs an exact match. */
-    private boolean beginsWith(String title) {
+    private boolean matchesTitle(String title) {
         return this == LINES_TO_TRY ? title.equals(heading) : title.startsWith(heading);
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * @param showsAnswers whether {@code /answer} is enabled
  * @param lines for each lesson, the line of the file that lists it
  * @param core the lessons of the short path through the course; empty if there is none
- * @param newer the {@link #generation} of each lesson that was added to the course later
+ * @param generations the {@link #generation} of each lesson that was added to the course later
  */
 public record Syllabus(
         List<Track> tracks,
@@ -24,7 +24,7 @@ public record Syllabus(
         boolean showsAnswers,
         Map<LessonId, Integer> lines,
         Set<LessonId> core,
-        Map<LessonId, Integer> newer) {
+        Map<LessonId, Integer> generations) {
     /** The Java release of the sandbox's default image. */
     static final int DEFAULT_JAVA_LEVEL = 17;
 
@@ -75,7 +75,7 @@ public record Syllabus(
         tracks = List.copyOf(tracks);
         lines = Map.copyOf(lines);
         core = Set.copyOf(core);
-        newer = Map.copyOf(newer);
+        generations = Map.copyOf(generations);
         if (tracks.isEmpty()) {
             throw new LessonException(FILE + " lists no lesson; list at least one");
         }
@@ -112,18 +112,19 @@ public record Syllabus(
     }
 
     /**
-     * Adds a chapter's opening if this is its first lesson that {@code isTaken} accepts, and its closing if this is the last such lesson.
+     * Adds a chapter's opening if this is its first lesson that {@code isIncluded} accepts, and its closing if this is the last such lesson.
      * The added prose does not shift a learner's saved position in the lesson.
      */
-    public Lesson withChapterText(Lesson lesson, Predicate<LessonId> isTaken) {
+    public Lesson withChapterText(Lesson lesson, Predicate<LessonId> isIncluded) {
         List<Block> blocks = new ArrayList<>(lesson.blocks());
         for (Chapter chapter : chapters()) {
-            List<LessonId> taken = chapter.lessons().stream().filter(isTaken).toList();
-            int index = taken.indexOf(lesson.id());
+            List<LessonId> includedLessons =
+                    chapter.lessons().stream().filter(isIncluded).toList();
+            int index = includedLessons.indexOf(lesson.id());
             if (index == 0) {
                 chapter.opening().ifPresent(text -> blocks.add(0, new Block.Prose(text, 1)));
             }
-            if (index >= 0 && index == taken.size() - 1) {
+            if (index >= 0 && index == includedLessons.size() - 1) {
                 chapter.closing().ifPresent(text -> blocks.add(new Block.Prose(text, 1)));
             }
         }
@@ -144,12 +145,12 @@ public record Syllabus(
 
     /** Returns the following lesson. Empty for the last lesson, and for a lesson that is not listed. */
     public Optional<LessonId> next(LessonId id) {
-        return at(lessons().indexOf(id), 1);
+        return neighbour(lessons().indexOf(id), 1);
     }
 
     /** Returns the preceding lesson. Empty for the first lesson, and for a lesson that is not listed. */
     public Optional<LessonId> previous(LessonId id) {
-        return at(lessons().indexOf(id), -1);
+        return neighbour(lessons().indexOf(id), -1);
     }
 
     /** Finds a lesson by its id ({@code zookeeper/tree}), its name ({@code tree}) or an unambiguous prefix of either. */
@@ -171,7 +172,7 @@ public record Syllabus(
 
     /** 0 for the course's original lessons, and higher for each later addition. {@link #find} prefers the lowest generation. */
     public int generation(LessonId id) {
-        return newer.getOrDefault(id, 0);
+        return generations.getOrDefault(id, 0);
     }
 
     /** The text to type for the lesson: its name, or its full id if the name would find a lesson of another track. */
@@ -186,7 +187,7 @@ public record Syllabus(
                 .toList();
     }
 
-    private Optional<LessonId> at(int index, int step) {
+    private Optional<LessonId> neighbour(int index, int step) {
         List<LessonId> lessons = lessons();
         boolean exists = index >= 0 && index + step >= 0 && index + step < lessons.size();
         return exists ? Optional.of(lessons.get(index + step)) : Optional.empty();

@@ -62,7 +62,7 @@ final class SyllabusReader {
                 javaLevel,
                 Optional.ofNullable(settings.get("answers")).map(this::flag).orElse(true),
                 lines,
-                listed(list(settings.get("core"))),
+                listedLessons(list(settings.get("core"))),
                 generations(settings.get("newer")));
     }
 
@@ -73,7 +73,7 @@ final class SyllabusReader {
         for (int index = 0; index < items.size(); index++) {
             Node item = items.get(index);
             boolean isList = item instanceof SequenceNode;
-            for (LessonId id : listed(isList ? list(item) : List.of(item))) {
+            for (LessonId id : listedLessons(isList ? list(item) : List.of(item))) {
                 generations.put(id, isList ? index + 1 : 1);
             }
         }
@@ -81,7 +81,7 @@ final class SyllabusReader {
     }
 
     /** Parses full lesson ids, each of which must be listed in a track. */
-    private Set<LessonId> listed(List<Node> ids) {
+    private Set<LessonId> listedLessons(List<Node> ids) {
         return ids.stream()
                 .map(node -> LessonId.parse(text(node))
                         .filter(lines::containsKey)
@@ -93,11 +93,11 @@ final class SyllabusReader {
 
     private Syllabus.Track track(Node node) {
         Map<String, Node> track = mapping(node, "a track", List.of("name", "title", "lessons", "chapters"));
-        Node named = Optional.ofNullable(track.get("name"))
+        Node nameNode = Optional.ofNullable(track.get("name"))
                 .orElseThrow(() -> error(node.getStartMark(), "this track has no name; add 'name: TRACK'"));
-        String name = text(named);
+        String name = text(nameNode);
         if (!LessonId.isWord(name)) {
-            throw notAName(named);
+            throw invalidNameError(nameNode);
         }
         List<Syllabus.Chapter> chapters = chapters(name, track);
         if (chapters.isEmpty()) {
@@ -182,8 +182,8 @@ final class SyllabusReader {
     /** Parses a name within the track, or the full id of a lesson of another track. */
     private LessonId lesson(String track, Node node) {
         String text = text(node);
-        LessonId id =
-                LessonId.parse(text.contains("/") ? text : track + "/" + text).orElseThrow(() -> notAName(node));
+        LessonId id = LessonId.parse(text.contains("/") ? text : track + "/" + text)
+                .orElseThrow(() -> invalidNameError(node));
         if (lines.putIfAbsent(id, line(node.getStartMark())) != null) {
             throw error(node.getStartMark(), id + " is listed twice; list it once");
         }
@@ -209,15 +209,15 @@ final class SyllabusReader {
     }
 
     private Map<String, Node> mapping(Node node, String what, List<String> keys) {
-        String known = what + " has the keys " + String.join(", ", keys);
+        String allowedKeysHint = what + " has the keys " + String.join(", ", keys);
         if (!(node instanceof MappingNode mapping)) {
-            throw error(node.getStartMark(), "expected 'key: value' here; " + known);
+            throw error(node.getStartMark(), "expected 'key: value' here; " + allowedKeysHint);
         }
         Map<String, Node> values = new HashMap<>();
         for (NodeTuple entry : mapping.getValue()) {
             String key = text(entry.getKeyNode());
             if (!keys.contains(key)) {
-                throw error(entry.getKeyNode().getStartMark(), "unknown key '" + key + "'; " + known);
+                throw error(entry.getKeyNode().getStartMark(), "unknown key '" + key + "'; " + allowedKeysHint);
             }
             if (values.put(key, entry.getValueNode()) != null) {
                 throw error(entry.getKeyNode().getStartMark(), "'" + key + "' is given twice; keep one");
@@ -244,7 +244,7 @@ final class SyllabusReader {
         throw error(node.getStartMark(), "expected a single value here; put it in quotation marks if it contains ': '");
     }
 
-    private LessonException notAName(Node node) {
+    private LessonException invalidNameError(Node node) {
         return error(
                 node.getStartMark(),
                 "'" + text(node)

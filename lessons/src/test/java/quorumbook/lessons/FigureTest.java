@@ -123,7 +123,7 @@ class FigureTest {
         assertThat(lesson.blocks()).singleElement().isInstanceOf(Block.Prose.class);
         assertThat(FolderLint.of(folder)).singleElement().satisfies(problem -> {
             assertThat(problem.line()).isEqualTo(line);
-            assertThat(problem.what()).contains(what);
+            assertThat(problem.description()).contains(what);
         });
     }
 }

@@ -27,8 +27,8 @@ class LintTest {
     void suggestsTheNearestKindOfBlock() {
         assertThat(ofTree(TITLE + "```zk rnu\nls /\n```\n")).singleElement().satisfies(problem -> {
             assertThat(problem.line()).isEqualTo(4);
-            assertThat(problem.what()).isEqualTo("'zk rnu' is no kind of block");
-            assertThat(problem.instead()).startsWith("zk run");
+            assertThat(problem.description()).isEqualTo("'zk rnu' is no kind of block");
+            assertThat(problem.correction()).startsWith("zk run");
         });
     }
 
@@ -80,7 +80,7 @@ class LintTest {
     @Test
     void refusesAPlaceholderThatIsNotClosed() {
         assertThat(ofTree(TITLE + "Good ${app}.\nBad ${app and ${}.\n"))
-                .extracting(Problem::line, Problem::what)
+                .extracting(Problem::line, Problem::description)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple(
                                 5, "the placeholder at column 5 is not closed or not named"),
@@ -115,7 +115,7 @@ class LintTest {
     void warnsOfWordsThatBelittleButNotOfLongSentences() {
         assertThat(ofTree(TITLE + "word ".repeat(26) + "end.\n\nYou just type it.\n"))
                 .allMatch(problem -> problem.severity() == Problem.Severity.WARNING)
-                .extracting(Problem::what)
+                .extracting(Problem::description)
                 .containsExactly("'just' tells who is stuck that it is easy");
     }
 
@@ -125,7 +125,7 @@ class LintTest {
 
         assertThat(FolderLint.of(temp)).singleElement().satisfies(problem -> {
             assertThat(problem.file()).isEqualTo(temp.resolve("zookeeper/orphan.md"));
-            assertThat(problem.instead()).isEqualTo("add '- orphan' to the lessons of track 'zookeeper'");
+            assertThat(problem.correction()).isEqualTo("add '- orphan' to the lessons of track 'zookeeper'");
         });
     }
 
@@ -138,8 +138,8 @@ class LintTest {
 
         assertThat(FolderLint.of(temp).get(0)).satisfies(problem -> {
             assertThat(problem.line()).isEqualTo(5);
-            assertThat(problem.what()).startsWith("zookeeper/node-kind is listed, but ");
-            assertThat(problem.instead()).isEqualTo("the nearest that exists: zookeeper/node-kinds.md");
+            assertThat(problem.description()).startsWith("zookeeper/node-kind is listed, but ");
+            assertThat(problem.correction()).isEqualTo("the nearest that exists: zookeeper/node-kinds.md");
         });
     }
 
@@ -149,7 +149,7 @@ class LintTest {
 
         assertThat(FolderLint.of(temp))
                 .singleElement()
-                .extracting(Problem::what)
+                .extracting(Problem::description)
                 .asString()
                 .contains("syllabus.yaml:1");
     }
@@ -159,7 +159,7 @@ class LintTest {
     }
 
     private List<String> whats(String text) {
-        return ofTree(text).stream().map(Problem::what).toList();
+        return ofTree(text).stream().map(Problem::description).toList();
     }
 
     private static Path ours() {

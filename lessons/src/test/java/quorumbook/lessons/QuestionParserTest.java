@@ -89,7 +89,7 @@ class QuestionParserTest {
             """)
     void theLintSaysWhatIsWrongAndWhere(String right, String wrong, int line, String message) {
         assertThat(problems(LESSON.replace(right, wrong))).anySatisfy(problem -> {
-            assertThat(problem.what()).contains(message);
+            assertThat(problem.description()).contains(message);
             assertThat(problem.line()).isEqualTo(line);
         });
     }

@@ -135,8 +135,8 @@ final class CourseLint {
         }
         Lint.ofLesson(own.file(id)).stream()
                 .filter(problem -> problem.severity() == Problem.Severity.ERROR)
-                .forEach(problem ->
-                        error(problem.file(), problem.line(), "%s. Try: %s", problem.what(), problem.instead()));
+                .forEach(problem -> error(
+                        problem.file(), problem.line(), "%s. Try: %s", problem.description(), problem.correction()));
         Lesson lesson = own.read(id);
         Optional<Lab> lab = course.lab(id).or(() -> Catalogue.find(LabId.of(id.toString())));
         Optional<Lab> misnamed = course.labs().stream()
