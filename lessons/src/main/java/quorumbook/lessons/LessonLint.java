@@ -79,7 +79,8 @@ final class LessonLint {
         } else if (FenceInfo.isFigure(fence)) {
             FenceInfo.figure(fence)
                     .mistakes()
-                    .forEach(mistake -> error(fence.line() + mistake.line(), mistake.what(), mistake.instead()));
+                    .forEach(mistake ->
+                            error(fence.line() + mistake.line(), mistake.description(), mistake.correction()));
         }
     }
 

@@ -121,7 +121,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
 
     /** The same figure with every text replaced. */
     public Figure withTexts(UnaryOperator<String> replace) {
-        return new Replacement(replace, replace, replace, replace).in(this);
+        return new Replacement(replace, replace, replace, replace).applyTo(this);
     }
 
     /** Translates the title, the captions and all labels that contain words. Paths and the cells of logs stay unchanged. */
@@ -129,7 +129,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
         UnaryOperator<String> label = text -> WORD.matcher(text).find() ? translate.apply(text) : text;
         UnaryOperator<String> keep = UnaryOperator.identity();
         return new Replacement(translate, label, kind == Kind.TREE ? keep : label, kind == Kind.LOGS ? keep : label)
-                .in(this);
+                .applyTo(this);
     }
 
     /** Returns all distinct texts of the figure. */
@@ -154,21 +154,24 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
             UnaryOperator<String> label,
             UnaryOperator<String> name,
             UnaryOperator<String> item) {
-        Figure in(Figure figure) {
+        Figure applyTo(Figure figure) {
             return new Figure(
-                    figure.kind, sentence.apply(figure.title), in(figure.start), each(figure.frames, this::in));
+                    figure.kind,
+                    sentence.apply(figure.title),
+                    applyTo(figure.start),
+                    each(figure.frames, this::applyTo));
         }
 
-        private Frame in(Frame frame) {
+        private Frame applyTo(Frame frame) {
             return new Frame(
                     frame.caption.isEmpty() ? "" : sentence.apply(frame.caption),
-                    each(frame.rows, this::in),
+                    each(frame.rows, this::applyTo),
                     each(frame.marks, old -> new Mark(label.apply(old.label), old.at, old.isNew)),
                     each(frame.groups, old -> new Group(label.apply(old.label), old.rows, old.isNew)),
                     each(frame.events, old -> new Event(old.type, old.lane, old.to, label.apply(old.label))));
         }
 
-        private Row in(Row row) {
+        private Row applyTo(Row row) {
             return new Row(
                     name.apply(row.name),
                     label.apply(row.status),

@@ -4,19 +4,19 @@ package quorumbook.lessons.figure;
 final class FigureMistake extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final String instead;
+    private final String correction;
 
-    FigureMistake(String what, String instead) {
+    FigureMistake(String what, String correction) {
         super(what);
-        this.instead = instead;
+        this.correction = correction;
     }
 
-    String instead() {
-        return instead;
+    String correction() {
+        return correction;
     }
 
     /** Returns the text, or throws if it is longer than {@code length}. A placeholder counts as five characters. */
-    static String atMost(int length, String what, String text) throws FigureMistake {
+    static String requireAtMost(int length, String what, String text) throws FigureMistake {
         int actual = text.replaceAll("\\$\\{\\w+}", "value").length();
         if (actual > length) {
             throw new FigureMistake(
@@ -26,11 +26,11 @@ final class FigureMistake extends Exception {
         return text;
     }
 
-    static void atMost(int most, String what, int count) throws FigureMistake {
-        if (count > most) {
+    static void requireAtMost(int maxCount, String what, int count) throws FigureMistake {
+        if (count > maxCount) {
             throw new FigureMistake(
                     "a figure has no room for %d %s".formatted(count, what),
-                    "at most %d; leave some out, or draw two figures".formatted(most));
+                    "at most %d; leave some out, or draw two figures".formatted(maxCount));
         }
     }
 }

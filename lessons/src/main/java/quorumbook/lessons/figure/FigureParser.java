@@ -14,7 +14,7 @@ public final class FigureParser {
     private static final int MIN_STEPS = 2;
     private static final int MAX_STEPS = 9;
 
-    private final Statements statements;
+    private final StatementParser statements;
     private final List<Scene> scenes = new ArrayList<>(List.of(new Scene("")));
     private final List<Mistake> mistakes = new ArrayList<>();
     private String title = "";
@@ -23,10 +23,10 @@ public final class FigureParser {
     public record Result(Optional<Figure> figure, List<Mistake> mistakes) {}
 
     /** @param line 0 is the line that opens the fence */
-    public record Mistake(int line, String what, String instead) {}
+    public record Mistake(int line, String description, String correction) {}
 
     private FigureParser(Figure.Kind kind) {
-        this.statements = new Statements(kind);
+        this.statements = new StatementParser(kind);
     }
 
     public static Result parse(String kindWord, String text) {
@@ -37,9 +37,11 @@ public final class FigureParser {
         }
         List<String> kinds =
                 Stream.of(Figure.Kind.values()).map(Figure.Kind::word).toList();
-        String what = kindWord.isEmpty() ? "the figure has no kind" : "'" + kindWord + "' is not a kind of figure";
+        String description =
+                kindWord.isEmpty() ? "the figure has no kind" : "'" + kindWord + "' is not a kind of figure";
         return new Result(
-                Optional.empty(), List.of(new Mistake(0, what, "```figure and one of: " + String.join(", ", kinds))));
+                Optional.empty(),
+                List.of(new Mistake(0, description, "```figure and one of: " + String.join(", ", kinds))));
     }
 
     private Result parse(Figure.Kind kind, List<String> lines) {
@@ -47,7 +49,7 @@ public final class FigureParser {
             try {
                 read(lines.get(index).replace('\t', ' ').stripTrailing());
             } catch (FigureMistake mistake) {
-                mistakes.add(new Mistake(index + 1, String.valueOf(mistake.getMessage()), mistake.instead()));
+                mistakes.add(new Mistake(index + 1, String.valueOf(mistake.getMessage()), mistake.correction()));
             }
         }
         int steps = scenes.size() - 1;

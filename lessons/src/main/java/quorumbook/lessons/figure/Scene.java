@@ -59,8 +59,8 @@ final class Scene {
                         .toList());
     }
 
-    private static List<Integer> indexes(List<String> some, List<String> names) {
-        return some.stream().map(names::indexOf).distinct().sorted().toList();
+    private static List<Integer> indexes(List<String> selectedNames, List<String> names) {
+        return selectedNames.stream().map(names::indexOf).distinct().sorted().toList();
     }
 
     private Row row(String name, Scene before) {
@@ -71,10 +71,10 @@ final class Scene {
                     ? new Row(name, "", Role.ORDINARY, List.of(), Change.ABSENT)
                     : new Row(name, old.status(), old.role(), old.items(), Change.REMOVED);
         }
-        List<Item> known = old == null ? List.of() : old.items();
+        List<Item> oldItems = old == null ? List.of() : old.items();
         List<Item> items = now.items().stream()
                 .map(item -> new Item(
-                        item.text(), item.shape(), item.from(), item.to(), item.epoch(), !known.contains(item)))
+                        item.text(), item.shape(), item.from(), item.to(), item.epoch(), !oldItems.contains(item)))
                 .toList();
         return new Row(name, now.status(), now.role(), items, old == null ? Change.ADDED : change(old, now));
     }

@@ -1,6 +1,6 @@
 package quorumbook.lessons.figure;
 
-import static quorumbook.lessons.figure.FigureMistake.atMost;
+import static quorumbook.lessons.figure.FigureMistake.requireAtMost;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,20 +19,20 @@ import quorumbook.lessons.figure.Figure.Role;
 import quorumbook.lessons.figure.Figure.Row;
 
 /** Parses the lines of a figure that change its state, and applies them to a {@link Scene}. */
-final class Statements {
+final class StatementParser {
     private static final Pattern REMOVE = Pattern.compile("remove +([^:]+)");
     private static final Pattern MARK = Pattern.compile("mark +(.+?) *: *([^:]*)");
     private static final Pattern GROUP = Pattern.compile("group +([^\\[]+?) *: *([^:]+)");
     private static final Pattern MESSAGE = Pattern.compile("([^:\\[]+?) +-([>x]) +([^:]+?) *(?:: *(.*))?");
     private static final Pattern ROW = Pattern.compile("([^:,\\[\\]]+?) *(?:\\[([^]]*)])? *(?:: *(.*))?");
     private static final Pattern PATH = Pattern.compile("/|(/[^/]+)+");
-    private static final int LABEL_LENGTH = 48;
+    private static final int MAX_LABEL_LENGTH = 48;
 
     private final Kind kind;
     private final Set<String> names = new LinkedHashSet<>();
-    private int events;
+    private int eventCount;
 
-    Statements(Kind kind) {
+    StatementParser(Kind kind) {
         this.kind = kind;
     }
 
@@ -65,8 +65,9 @@ final class Statements {
         } else if (mark.matches()) {
             mark(mark.group(1), mark.group(2), scene);
         } else if (group.matches() && isGroup(group, scene)) {
-            scene.groups.put(atMost(LABEL_LENGTH, "label", group.group(1)), requireRows(group.group(2), scene));
-            atMost(4, "groups", scene.groups.size());
+            scene.groups.put(
+                    requireAtMost(MAX_LABEL_LENGTH, "label", group.group(1)), requireRows(group.group(2), scene));
+            requireAtMost(4, "groups", scene.groups.size());
         } else if (message.matches()) {
             message(message, scene);
         } else if (row.matches()) {
@@ -104,12 +105,12 @@ final class Statements {
         if (kind != Kind.LOGS && kind != Kind.TIMELINE) {
             throw new FigureMistake("only logs and timeline figures have marks", "a status: NAME [status]");
         }
-        int last = kind == Kind.LOGS ? Contents.MAX_CELLS : Contents.LAST_TIME;
+        int last = kind == Kind.LOGS ? RowContentParser.MAX_CELLS : RowContentParser.MAX_TIME;
         if (!at.matches("\\d{1,4}") || Integer.parseInt(at) > last) {
             throw new FigureMistake("'" + at + "' is not a place for a mark", "a whole number from 0 to " + last);
         }
-        scene.marks.put(atMost(LABEL_LENGTH, "label", label), Integer.parseInt(at));
-        atMost(4, "marks", scene.marks.size());
+        scene.marks.put(requireAtMost(MAX_LABEL_LENGTH, "label", label), Integer.parseInt(at));
+        requireAtMost(4, "marks", scene.marks.size());
     }
 
     private void message(Matcher message, Scene scene) throws FigureMistake {
@@ -128,9 +129,9 @@ final class Statements {
     }
 
     private void event(Scene.NamedEvent event, Scene scene) throws FigureMistake {
-        atMost(LABEL_LENGTH, "label", event.label());
+        requireAtMost(MAX_LABEL_LENGTH, "label", event.label());
         scene.events.add(event);
-        atMost(16, "messages and notes", ++events);
+        requireAtMost(16, "messages and notes", ++eventCount);
     }
 
     private void row(Matcher line, Scene scene) throws FigureMistake {
@@ -144,8 +145,8 @@ final class Statements {
         Row old = existingOrAdded(name, scene);
         String status = line.group(2) == null
                 ? old.status()
-                : atMost(40, "status", line.group(2).strip());
-        List<Item> items = content == null || isNote ? old.items() : Contents.parse(kind, content);
+                : requireAtMost(40, "status", line.group(2).strip());
+        List<Item> items = content == null || isNote ? old.items() : RowContentParser.parse(kind, content);
         scene.rows.put(name, new Row(name, status, role(name, status), items, Change.NONE));
         if (kind == Kind.LANES && !isNew && !status.equals(old.status())) {
             scene.events.add(new Scene.NamedEvent(Event.Type.STATUS, name, List.of(), status));
@@ -161,7 +162,7 @@ final class Statements {
                 throw new FigureMistake("'" + name + "' is not the path of a znode", "a path such as /workers/a");
             }
             int slash = name.lastIndexOf('/');
-            atMost(40, "name", name.substring(slash + 1));
+            requireAtMost(40, "name", name.substring(slash + 1));
             if (slash > 0) {
                 existingOrAdded(name.substring(0, slash), scene);
             }
@@ -169,10 +170,10 @@ final class Statements {
             throw new FigureMistake(
                     "'" + name + "' is not a name", "a message has spaces around its arrow: a -> b: label");
         } else {
-            atMost(24, "name", name);
+            requireAtMost(24, "name", name);
         }
         if (names.add(name)) {
-            atMost(maxRows(), kind == Kind.LANES ? "lanes" : "rows", names.size());
+            requireAtMost(maxRows(), kind == Kind.LANES ? "lanes" : "rows", names.size());
         }
         return scene.rows.computeIfAbsent(name, any -> new Row(name, "", Role.ORDINARY, List.of(), Change.NONE));
     }
