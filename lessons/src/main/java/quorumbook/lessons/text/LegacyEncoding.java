@@ -19,12 +19,12 @@ final class LegacyEncoding {
     private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
     /** The encodings accepted from the library. It also reports single-byte code pages, even for lists of Chinese or French names. */
-    private static final Set<String> TRUSTED = Set.of("GB18030", "BIG5", "SHIFT_JIS", "EUC-JP", "EUC-KR");
+    private static final Set<String> TRUSTED_ENCODINGS = Set.of("GB18030", "BIG5", "SHIFT_JIS", "EUC-JP", "EUC-KR");
 
     /** Western text rarely has four non-ASCII bytes in a row. It is kept from the library, which sometimes mistakes it for Korean. */
     private static final Pattern TWO_WIDE_CHARACTERS = Pattern.compile("[\\x80-\\xff&&[^\\xa0]]{4}");
 
-    private static final int ENOUGH_FOR_DETECTION = 6;
+    private static final int MIN_MATCHES_FOR_DETECTION = 6;
     private static final int FIRST_RARE_GB2312_ROW = 0xd8;
     private static final Pattern NON_ASCII = Pattern.compile("\\P{ASCII}+");
 
@@ -37,7 +37,7 @@ final class LegacyEncoding {
             return Optional.empty();
         }
         Optional<DecodedText> chinese = DecodedText.decodeStrictly(bytes, GB18030);
-        return detected(bytes)
+        return decodeWithDetector(bytes)
                 .or(() -> chinese.filter(decoded -> looksChinese(decoded.text())))
                 .or(() -> DecodedText.decodeStrictly(bytes, WINDOWS_1252))
                 .or(() -> chinese);
@@ -45,7 +45,7 @@ final class LegacyEncoding {
 
     /** Windows writes the names in a zip in its OEM code page, which in Western Europe is 850 and not 1252. */
     static Charset ofFileNames(byte[] names) {
-        return detected(names)
+        return decodeWithDetector(names)
                 .or(() -> DecodedText.decodeStrictly(names, GB18030).filter(decoded -> looksChinese(decoded.text())))
                 .map(DecodedText::encoding)
                 .orElseGet(() -> Charset.forName("IBM850"));
@@ -58,25 +58,25 @@ final class LegacyEncoding {
         return valid >= 8 * invalid;
     }
 
-    private static Optional<DecodedText> detected(byte[] bytes) {
+    private static Optional<DecodedText> decodeWithDetector(byte[] bytes) {
         String raw = new String(bytes, StandardCharsets.ISO_8859_1);
-        if (TWO_WIDE_CHARACTERS.matcher(raw).results().count() < ENOUGH_FOR_DETECTION) {
+        if (TWO_WIDE_CHARACTERS.matcher(raw).results().count() < MIN_MATCHES_FOR_DETECTION) {
             return Optional.empty();
         }
         UniversalDetector detector = new UniversalDetector();
         detector.handleData(bytes);
         detector.dataEnd();
         return Optional.ofNullable(detector.getDetectedCharset())
-                .filter(TRUSTED::contains)
+                .filter(TRUSTED_ENCODINGS::contains)
                 .flatMap(name -> DecodedText.decodeStrictly(bytes, Charset.forName(name)));
     }
 
     /** Western text is often valid GB18030 too, but then yields single rare characters in the middle of Latin words. */
     private static boolean looksChinese(String text) {
-        CharsetEncoder common = GB2312.newEncoder();
+        CharsetEncoder gb2312Encoder = GB2312.newEncoder();
         int balance = 0;
         for (MatchResult run : NON_ASCII.matcher(text).results().toList()) {
-            boolean isChinese = run.group().chars().anyMatch(each -> common.canEncode((char) each))
+            boolean isChinese = run.group().chars().anyMatch(each -> gb2312Encoder.canEncode((char) each))
                     && !isPartOfLatinWord(text, run);
             balance += isChinese ? run.group().length() : -run.group().length();
         }

@@ -19,7 +19,7 @@ public final class NotTextException extends CharacterCodingException {
     }
 
     /** The problem as a sentence about the named file. */
-    public String about(String file) {
+    public String messageAbout(String file) {
         return problem(file, MessageFormat::format) + ".";
     }
 

@@ -119,7 +119,7 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
         try {
             return LimitedInput.read(file, DecodedText.MAX_FILE_BYTES);
         } catch (NotTextException e) {
-            throw new CourseException(e.about(file.toString()), e);
+            throw new CourseException(e.messageAbout(file.toString()), e);
         }
     }
 

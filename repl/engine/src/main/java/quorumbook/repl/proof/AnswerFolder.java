@@ -196,7 +196,7 @@ public record AnswerFolder(Path root, CourseContent content) {
         try {
             return SavedText.read(file);
         } catch (NotTextException e) {
-            throw new ProofException(e.about(file.toString()), e);
+            throw new ProofException(e.messageAbout(file.toString()), e);
         } catch (IOException e) {
             throw new ProofException("Cannot read %s (%s).".formatted(file, e), e);
         }

@@ -36,7 +36,7 @@ public record YamlValue(String file, int line, Node node) {
             }
             return new YamlValue(name, lineOf(root.get()), root.get());
         } catch (NotTextException e) {
-            throw new RubricException(e.about(name));
+            throw new RubricException(e.messageAbout(name));
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             throw new RubricException(name + ":" + line + ": this is not YAML: " + e.getProblem());
