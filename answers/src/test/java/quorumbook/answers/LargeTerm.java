@@ -185,7 +185,7 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
     }
 
     @Override
-    public <T> T during(String step, Work<T> work) throws IOException {
+    public <T> T runStep(String step, Work<T> work) throws IOException {
         return work.run((done, all) -> {});
     }
 

@@ -26,15 +26,16 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
     /** @throws GradeRequest.UnclearException if the teacher has to name the assignment */
     List<String> exercises(SiteDownload download) {
         if (request.assignments().isEmpty()) {
-            return request.named();
+            return request.namedExercises();
         }
-        List<Assignment> chosen =
-                request.isNamedByTeacher() && downloads.size() == 1 ? named(download) : detected(download);
+        List<Assignment> chosen = request.isNamedByTeacher() && downloads.size() == 1
+                ? chooseAmongNamed(download)
+                : detectAssignments(download);
         List<String> all =
                 chosen.stream().flatMap(each -> each.exercises().stream()).toList();
-        boolean isNamed = request.isNamedByTeacher() && !Collections.disjoint(all, request.named());
+        boolean isNamed = request.isNamedByTeacher() && !Collections.disjoint(all, request.namedExercises());
         return isNamed
-                ? request.named().stream()
+                ? request.namedExercises().stream()
                         .filter(id -> all.contains(id) || term().with(id).isEmpty())
                         .toList()
                 : all;
@@ -44,11 +45,11 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
      * Chooses among the assignments that the teacher named. An assignment that already has another download is assumed to be named only for
      * export.
      */
-    private List<Assignment> named(SiteDownload download) {
+    private List<Assignment> chooseAmongNamed(SiteDownload download) {
         List<Assignment> named = request.assignments();
         Optional<Assignment> exact = download.byExactName(term());
         if (exact.isPresent() && !named.contains(exact.get())) {
-            throw unclear(Message.of(
+            throw unclearAssignmentError(Message.of(
                     "{0} looks like the download of {1}, which this command does not grade. If it is not, rename it after its assignment.",
                     download.path(), exact.get().name()));
         }
@@ -63,27 +64,29 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                 .toList();
     }
 
-    private List<Assignment> detected(SiteDownload download) {
-        Optional<Assignment> only = Optional.of(request.assignments().get(0))
+    private List<Assignment> detectAssignments(SiteDownload download) {
+        Optional<Assignment> onlyAssignment = Optional.of(request.assignments().get(0))
                 .filter(first -> request.assignments().size() == 1)
                 .filter(first -> downloads.size() == 1
                         || downloads.stream()
                                 .allMatch(each ->
                                         each.lastThatMostHaveWorkFor(term()).equals(Optional.of(first))));
         List<Assignment> candidates = request.isNamedByTeacher() ? term().assignments() : request.assignments();
-        List<Assignment> known = earlierAssignments(download);
+        List<Assignment> earlierChoice = earlierAssignments(download);
         return download.byName(term())
                 .map(List::of)
-                .or(() -> Optional.of(known).filter(any -> !known.isEmpty() && !request.isNamedByTeacher()))
-                .or(() -> only.or(() -> download.byContent(candidates, term()))
-                        .or(() -> nextWeek(download))
+                .or(() -> Optional.of(earlierChoice)
+                        .filter(any -> !earlierChoice.isEmpty() && !request.isNamedByTeacher()))
+                .or(() -> onlyAssignment
+                        .or(() -> download.byContent(candidates, term()))
+                        .or(() -> nextAssignmentWithoutDownload(download))
                         .map(List::of))
-                .orElseThrow(() -> unclear(
+                .orElseThrow(() -> unclearAssignmentError(
                         Message.of("It is not clear which assignment {0} was downloaded from.", download.path())));
     }
 
     /** Returns the first assignment without a download, if it is also the last assignment for which most uploads contain work. */
-    private Optional<Assignment> nextWeek(SiteDownload download) {
+    private Optional<Assignment> nextAssignmentWithoutDownload(SiteDownload download) {
         return term().assignments().stream()
                 .filter(each -> !hasOtherDownload(each, download))
                 .findFirst()
@@ -91,7 +94,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                 .filter(each -> download.lastThatMostHaveWorkFor(term()).equals(Optional.of(each)));
     }
 
-    private List<Import> ofSameAssignment(SiteDownload download) {
+    private List<Import> importsOfSameAssignment(SiteDownload download) {
         Set<String> participants = download.worksheets().values().stream()
                 .flatMap(each -> each.participants().stream())
                 .collect(Collectors.toSet());
@@ -99,13 +102,13 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
     }
 
     private List<Assignment> earlierAssignments(SiteDownload download) {
-        return term().with(ofSameAssignment(download).stream()
+        return term().with(importsOfSameAssignment(download).stream()
                 .flatMap(each -> scopes.named(each).stream())
                 .toList());
     }
 
     private boolean hasOtherDownload(Assignment assignment, SiteDownload download) {
-        List<Import> same = ofSameAssignment(download);
+        List<Import> same = importsOfSameAssignment(download);
         return scopes.imports().counting().stream()
                 .filter(each -> each.kind() == Import.Kind.DOWNLOAD || each.kind() == Import.Kind.EARLIER_RELEASE)
                 .anyMatch(each ->
@@ -137,7 +140,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
         return warnings;
     }
 
-    private GradeRequest.UnclearException unclear(String why) {
+    private GradeRequest.UnclearException unclearAssignmentError(String why) {
         Map<List<Path>, Assignment> runs = new LinkedHashMap<>();
         for (SiteDownload each : downloads) {
             runs.put(

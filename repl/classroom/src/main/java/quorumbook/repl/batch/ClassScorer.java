@@ -34,10 +34,10 @@ import quorumbook.repl.runtime.JavaLevelNotes;
 
 /** Computes the points of a class, for {@code grade} and for its web page. After a new mark, only that learner is scored again. */
 final class ClassScorer {
-    private final GradeClass group;
+    private final GradeClass gradeClass;
 
     private final Store store;
-    private final List<String> named;
+    private final List<String> namedExercises;
     private final List<String> notices = new ArrayList<>();
     private final List<AttemptResult> results;
     private final Entries entries;
@@ -46,46 +46,51 @@ final class ClassScorer {
     private final List<String> findingsOfGrader;
     private final Map<String, ServedReport.Uncounted> uncounted = new HashMap<>();
     private final Map<String, Entry> rows = new LinkedHashMap<>();
-    private Overrides applied = Overrides.none();
+    private Overrides appliedOverrides = Overrides.none();
     private GradebookFormat.Exercises exercises;
 
     /** @param noticesOfRun the notices for the teacher about the command's options and about the receipts */
-    ClassScorer(GradeClass group, Verdicts verdicts, Store store, List<String> noticesOfRun, GradeListener.Step step)
+    ClassScorer(
+            GradeClass gradeClass, Verdicts verdicts, Store store, List<String> noticesOfRun, GradeListener.Step step)
             throws IOException {
-        this.group = group;
+        this.gradeClass = gradeClass;
         this.store = store;
-        GradeRequest request = group.request();
+        GradeRequest request = gradeClass.request();
         Rubric rubric = request.rubric();
-        named = group.work().scopes().everNamed();
+        namedExercises = gradeClass.work().scopes().everNamed();
         notices.addAll(noticesOfRun);
-        notices.addAll(group.fileRemarks());
-        group.matching().map(Matching::problems).ifPresent(notices::addAll);
-        List<AttemptResult> latest = group.handIns()
+        notices.addAll(gradeClass.fileRemarks());
+        gradeClass.matching().map(Matching::problems).ifPresent(notices::addAll);
+        List<AttemptResult> latest = gradeClass
+                .handIns()
                 .latest()
-                .filter(each -> group.isMember(each.learner()))
+                .filter(each -> gradeClass.isMember(each.learner()))
                 .flatMap(each -> verdicts.of(each).stream())
                 .toList();
-        results = request.term().equals(Term.NONE) ? latest : namedOnly(latest, named, notices);
+        results = request.term().equals(Term.NONE) ? latest : namedOnly(latest, namedExercises, notices);
         entries = new Entries(
                 results,
-                group.people(),
-                new Scoring(rubric, request.term(), own -> group.handIns().best(own, rubric, verdicts)));
+                gradeClass.people(),
+                new Scoring(rubric, request.term(), own -> gradeClass.handIns().best(own, rubric, verdicts)));
         ClassGrades unmarked = entries.withoutMarks();
         remarksOfRun = Stream.concat(
-                        group.matching().map(Matching::remarks).orElse(List.of()).stream(), Remarks.of(group).stream())
+                        gradeClass.matching().map(Matching::remarks).orElse(List.of()).stream(),
+                        Remarks.of(gradeClass).stream())
                 .toList();
         findingsOfGrader = new ArrayList<>(MixedPoints.remarks(
                 unmarked.results().stream().map(Scored::result).toList()));
-        findingsOfGrader.addAll(newerJava(unmarked));
+        findingsOfGrader.addAll(newerJavaRemarks(unmarked));
         step.next("comparing the programs");
-        review = new SubmissionReview(unmarked, new StoredAttempts(store, request.content()), rubric, group.handIns());
+        review = new SubmissionReview(
+                unmarked, new StoredAttempts(store, request.content()), rubric, gradeClass.handIns());
         unmarked.entries().forEach(entry -> rows.put(entry.key(), entry.map(review::withNotes)));
-        group.uncounted().forEach(each -> addUncounted(each, verdicts));
+        gradeClass.uncountedHandIns().forEach(each -> addUncounted(each, verdicts));
         exercises = exercises(List.of());
     }
 
     private void addUncounted(HandIn handIn, Verdicts verdicts) {
-        Optional<Scored> counted = group.people()
+        Optional<Scored> counted = gradeClass
+                .people()
                 .owner(handIn.learner())
                 .map(person -> rows.get(person.key()))
                 .map(row -> row.results().get(handIn.exercise()));
@@ -95,7 +100,7 @@ final class ClassScorer {
             uncounted.put(
                     shown.attempt(),
                     new ServedReport.Uncounted(
-                            group.request().rubric().scored(result.get()),
+                            gradeClass.request().rubric().scored(result.get()),
                             handIn.source().name()));
             if (shown.nothingHandedIn()) {
                 review.mark(shown, SubmissionMark.OTHER_UPLOAD);
@@ -105,17 +110,17 @@ final class ClassScorer {
 
     /** Applies the overrides. Also stores, for each new mark, which work it was given for. */
     ClassScores score(Overrides overrides) throws IOException {
-        for (String learner : overrides.learnersChangedSince(applied)) {
+        for (String learner : overrides.learnersChangedSince(appliedOverrides)) {
             rows.computeIfPresent(
                     learner, (key, row) -> entries.of(row.person(), overrides).map(review::withNotes));
         }
-        if (!overrides.exercises().equals(applied.exercises())) {
+        if (!overrides.exercises().equals(appliedOverrides.exercises())) {
             exercises = exercises(overrides.exercises());
         }
-        applied = overrides;
-        overrides.saveMemory(exercises.assigned(), group.request().rubric(), store);
+        appliedOverrides = overrides;
+        overrides.saveMemory(exercises.assigned(), gradeClass.request().rubric(), store);
 
-        ClassGrades grades = new ClassGrades(List.copyOf(rows.values()), group.roster());
+        ClassGrades grades = new ClassGrades(List.copyOf(rows.values()), gradeClass.roster());
         Set<String> assigned = Set.copyOf(exercises.assigned());
         List<Scored> shown =
                 grades.results(each -> assigned.contains(each.result().exercise()) || each.needsReview());
@@ -124,17 +129,17 @@ final class ClassScorer {
                 .filter(each -> each.is(Adjustment.Flag.CHANGED))
                 .map(ClassScorer::describeChange)
                 .toList();
-        GradeClass current = group.with(overrides);
-        List<String> focus = ClassScores.focus(current, exercises);
+        GradeClass current = gradeClass.with(overrides);
+        List<String> exercisesOfRun = ClassScores.exercisesOfRun(current, exercises);
         List<HandIn> unreadable =
-                group.handIns().unreadable().filter(current::isUnmarked).toList();
-        List<String> allNotices = notices(current, focus, unreadable);
+                gradeClass.handIns().unreadable().filter(current::isUnmarked).toList();
+        List<String> allNotices = notices(current, exercisesOfRun, unreadable);
         boolean needsManualReview = current.hasUnmatched()
                 || shown.stream().anyMatch(Scored::needsReview)
                 || !changed.isEmpty()
                 || !unreadable.isEmpty()
-                || !group.work().withAmbiguousTimes().isEmpty();
-        List<String> findings = Stream.of(changed, findingsOfGrader, review.remarks(marked, focus))
+                || !gradeClass.work().withAmbiguousTimes().isEmpty();
+        List<String> findings = Stream.of(changed, findingsOfGrader, review.remarks(marked, exercisesOfRun))
                 .flatMap(List::stream)
                 .toList();
         List<String> remarks = Stream.of(
@@ -157,9 +162,9 @@ final class ClassScorer {
     }
 
     /** {@code unreadable} has the unreadable uploads without a mark. They are reported even if an earlier version is graded instead. */
-    private List<String> notices(GradeClass current, List<String> focus, List<HandIn> unreadable) {
+    private List<String> notices(GradeClass current, List<String> exercisesOfRun, List<HandIn> unreadable) {
         List<String> all = new ArrayList<>(current.overrides().remarks());
-        all.addAll(new ImportNotices(current, focus).all());
+        all.addAll(new ImportNotices(current, exercisesOfRun).all());
         all.addAll(notices);
         for (String id : current.overrides().exercises()) {
             if (!exercises.assigned().contains(id)) {
@@ -167,7 +172,7 @@ final class ClassScorer {
             }
         }
         unreadable.stream()
-                .filter(each -> group.handIns().isReplacedByEarlierText(each))
+                .filter(each -> gradeClass.handIns().isReplacedByEarlierText(each))
                 .forEach(each -> all.add(Message.of(
                         "The last upload of {1} cannot be graded, so an earlier version of {0} counts. To confirm that, mark it with --web. The reason: {2}",
                         each.exercise(),
@@ -188,10 +193,11 @@ final class ClassScorer {
     }
 
     /** Used with {@code --term}: drops results outside the named exercises, so that an earlier run without it changes no total. */
-    private static List<AttemptResult> namedOnly(List<AttemptResult> stored, List<String> named, List<String> notes) {
+    private static List<AttemptResult> namedOnly(
+            List<AttemptResult> stored, List<String> namedExercises, List<String> notes) {
         List<String> others = stored.stream()
-                .filter(each ->
-                        !named.contains(each.exercise()) && !each.submitted().isEmpty())
+                .filter(each -> !namedExercises.contains(each.exercise())
+                        && !each.submitted().isEmpty())
                 .map(AttemptResult::exercise)
                 .distinct()
                 .sorted()
@@ -201,15 +207,17 @@ final class ClassScorer {
                     "A run without --term has also graded {0}. To include that work, name it with --assignment or --exercise.",
                     Remarks.joinAbbreviated(others)));
         }
-        return stored.stream().filter(each -> named.contains(each.exercise())).toList();
+        return stored.stream()
+                .filter(each -> namedExercises.contains(each.exercise()))
+                .toList();
     }
 
     private GradebookFormat.Exercises exercises(List<String> marked) {
-        GradeRequest request = group.request();
-        Set<String> listed = new HashSet<>(named);
+        GradeRequest request = gradeClass.request();
+        Set<String> listed = new HashSet<>(namedExercises);
         listed.addAll(request.rubric().listed());
         listed.addAll(marked);
-        List<String> downloaded = group.downloaded();
+        List<String> downloaded = gradeClass.downloadedExercises();
         Set<String> shown = AssignedExercises.among(results, listed);
         List<String> assigned = Stream.concat(request.content().exerciseIds().stream(), shown.stream())
                 .filter(shown::contains)
@@ -217,10 +225,10 @@ final class ClassScorer {
                 .toList();
         return new GradebookFormat.Exercises(
                 assigned,
-                request.named().isEmpty()
+                request.namedExercises().isEmpty()
                         ? assigned
                         : assigned.stream()
-                                .filter(id -> request.named().contains(id) || downloaded.contains(id))
+                                .filter(id -> request.namedExercises().contains(id) || downloaded.contains(id))
                                 .toList(),
                 request.term().assignments().stream()
                         .filter(each -> shown.containsAll(each.exercises()))
@@ -228,7 +236,7 @@ final class ClassScorer {
                         .toList());
     }
 
-    private static List<String> newerJava(ClassGrades grades) {
+    private static List<String> newerJavaRemarks(ClassGrades grades) {
         List<String> remarks = new ArrayList<>();
         for (Scored each : grades.results()) {
             AttemptResult result = each.result();

@@ -16,7 +16,7 @@ import quorumbook.repl.grading.term.Assignment;
 /**
  * The points of a class, from the results of this run and of earlier runs.
  *
- * @param shown the results of the assigned exercises, and any other results whose points are open
+ * @param shownResults the results of the assigned exercises, and any other results whose points are open
  * @param notices what the teacher has to do about the files, the imports and the roster
  * @param findings what the teacher should read among this run's results
  * @param remarks the remarks of the class report, without those about marks to check again, which the report lists separately
@@ -25,9 +25,9 @@ import quorumbook.repl.grading.term.Assignment;
  * @param needsManualReview whether points are open, or a submission is unmatched, unreadable or changed since its mark
  */
 public record ClassScores(
-        GradeClass group,
+        GradeClass gradeClass,
         ClassGrades grades,
-        List<Scored> shown,
+        List<Scored> shownResults,
         GradebookFormat.Exercises exercises,
         List<String> notices,
         List<String> findings,
@@ -36,11 +36,11 @@ public record ClassScores(
         Map<String, ServedReport.Uncounted> uncounted,
         boolean needsManualReview,
         PointChanges changes) {
-    ClassScores with(PointChanges others) {
+    ClassScores with(PointChanges newChanges) {
         return new ClassScores(
-                group,
+                gradeClass,
                 grades,
-                shown,
+                shownResults,
                 exercises,
                 notices,
                 findings,
@@ -48,36 +48,38 @@ public record ClassScores(
                 marks,
                 uncounted,
                 needsManualReview,
-                others);
+                newChanges);
     }
 
     /** Returns {@link #exercises}, with its {@code current} list narrowed to the exercises that are exported to a course site. */
-    GradebookFormat.Exercises forSites() {
-        return forSites(group, exercises);
+    GradebookFormat.Exercises exercisesForSites() {
+        return exercisesForSites(gradeClass, exercises);
     }
 
-    private static GradebookFormat.Exercises forSites(GradeClass group, GradebookFormat.Exercises exercises) {
-        List<Assignment> exported = group.forSites().assignments();
+    private static GradebookFormat.Exercises exercisesForSites(
+            GradeClass gradeClass, GradebookFormat.Exercises exercises) {
+        List<Assignment> exported = gradeClass.siteSelection().assignments();
         List<String> current = exercises.current().stream()
-                .filter(id -> group.request().term().with(id).stream().allMatch(exported::contains))
+                .filter(id -> gradeClass.request().term().with(id).stream().allMatch(exported::contains))
                 .toList();
         return new GradebookFormat.Exercises(exercises.assigned(), current, exercises.assignments());
     }
 
     /** The exercises that this run is about: those of its downloads or, without such downloads, all exercises that it exports. */
-    public List<String> focus() {
-        return focus(group, exercises);
+    public List<String> exercisesOfRun() {
+        return exercisesOfRun(gradeClass, exercises);
     }
 
-    static List<String> focus(GradeClass group, GradebookFormat.Exercises exercises) {
-        List<String> current = forSites(group, exercises).current();
-        List<String> downloaded =
-                current.stream().filter(group.downloaded()::contains).toList();
+    static List<String> exercisesOfRun(GradeClass gradeClass, GradebookFormat.Exercises exercises) {
+        List<String> current = exercisesForSites(gradeClass, exercises).current();
+        List<String> downloaded = current.stream()
+                .filter(gradeClass.downloadedExercises()::contains)
+                .toList();
         return downloaded.isEmpty() ? current : downloaded;
     }
 
     public GradeRequest request() {
-        return group.request();
+        return gradeClass.request();
     }
 
     public List<String> allRemarks() {

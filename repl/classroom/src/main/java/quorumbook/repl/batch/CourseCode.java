@@ -19,15 +19,15 @@ record CourseCode(CourseContent content, LessonId exercise) {
      * Returns the starter code, the model answer of the project's previous stage, and the lesson's examples. An example of another lesson
      * is included if a submission contains it, because {@code /submit} includes the helper methods that a program uses.
      */
-    Stream<String> base(Collection<String> submissions) {
+    Stream<String> providedCode(Collection<String> submissions) {
         Stream<String> start = Stream.of(
                         content.starter(content.firstStage(exercise)),
                         content.stageBefore(exercise).flatMap(content::answer))
                 .flatMap(Optional::stream);
-        Stream<String> borrowed = content.syllabus().lessons().stream()
+        Stream<String> otherLessonsExamples = content.syllabus().lessons().stream()
                 .flatMap(this::examples)
                 .filter(example -> submissions.stream().anyMatch(text -> text.contains(example)));
-        return Stream.of(start, examples(exercise), borrowed)
+        return Stream.of(start, examples(exercise), otherLessonsExamples)
                 .flatMap(code -> code)
                 .distinct();
     }

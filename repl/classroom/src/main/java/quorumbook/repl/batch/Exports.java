@@ -39,39 +39,39 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
     }
 
     /** Throws if a gradebook lacks the student ids that it needs. Called before judging, so that the teacher does not wait in vain. */
-    static void requireIds(GradeClass group) {
-        for (GradebookFormat format : group.request().formats().gradebooks()) {
-            List<Roster> worksheets = group.work().moodleWeeks().stream()
+    static void requireIds(GradeClass gradeClass) {
+        for (GradebookFormat format : gradeClass.request().formats().gradebooks()) {
+            List<Roster> worksheets = gradeClass.work().moodleWeeks().stream()
                     .flatMap(each -> each.worksheet().stream())
                     .toList();
             Optional<String> refusal = format.name().equals(MOODLE) && !worksheets.isEmpty()
                     ? MoodleWorksheet.refusal(worksheets.get(0))
-                    : refusal(format, group);
+                    : refusal(format, gradeClass);
             if (refusal.isPresent()) {
                 throw new IllegalArgumentException(refusal.get());
             }
         }
     }
 
-    private static Optional<String> refusal(GradebookFormat format, GradeClass group) {
+    private static Optional<String> refusal(GradebookFormat format, GradeClass gradeClass) {
         return format.refusal(
-                roster(format, group),
-                group.people().all().stream().map(Person::identity).toList());
+                roster(format, gradeClass),
+                gradeClass.people().all().stream().map(Person::identity).toList());
     }
 
     /** For Moodle, only the teacher's own roster is used, because students from a worksheet get their grades through worksheets. */
-    private static Optional<Roster> roster(GradebookFormat format, GradeClass group) {
-        return format.name().equals(MOODLE) ? group.request().roster() : group.roster();
+    private static Optional<Roster> roster(GradebookFormat format, GradeClass gradeClass) {
+        return format.name().equals(MOODLE) ? gradeClass.request().roster() : gradeClass.roster();
     }
 
-    List<String> wanted() {
+    List<String> wantedFormats() {
         return names().stream()
                 .filter(name -> isWanted(name, request) && canWrite(name))
                 .toList();
     }
 
     /** Returns a warning for each file of an earlier run that cannot be rewritten. */
-    List<String> outdated() {
+    List<String> outdatedFileWarnings() {
         return names().stream()
                 .filter(name -> Leftovers.wasWritten(request.out().resolve(name)) && !canWrite(name))
                 .flatMap(name -> Stream.of("gradebook.csv", "gradebook.xlsx", "worksheet.csv")
@@ -90,11 +90,11 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
             return request.formats().names().contains(name)
                     && gradebook(name).filter(GradebookFormat::isForASite).isEmpty();
         }
-        boolean hasWorksheets =
-                name.equals(MOODLE) && !new SiteFiles(scores).worksheetWeeks().isEmpty();
+        boolean hasWorksheets = name.equals(MOODLE)
+                && !new SiteFiles(scores).assignmentsWithWorksheet().isEmpty();
         return hasWorksheets
                 || gradebook(name)
-                        .flatMap(format -> refusal(format, scores.group()))
+                        .flatMap(format -> refusal(format, scores.gradeClass()))
                         .isEmpty();
     }
 
@@ -126,9 +126,9 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
         SiteFiles site = new SiteFiles(scores);
         List<SiteFile> files = new ArrayList<>(format.name().equals(MOODLE) ? site.writeWorksheets(folder) : List.of());
         Optional<SiteFile> worksheet =
-                SiteFiles.covering(scores.focus(), files).stream().reduce((earlier, later) -> later);
-        if (refusal(format, scores.group()).isEmpty()) {
-            files.addAll(site.writeGradebooks(format, folder, roster(format, scores.group())));
+                SiteFiles.covering(scores.exercisesOfRun(), files).stream().reduce((earlier, later) -> later);
+        if (refusal(format, scores.gradeClass()).isEmpty()) {
+            files.addAll(site.writeGradebooks(format, folder, roster(format, scores.gradeClass())));
         }
         List<Path> paths = new ArrayList<>(files.stream().map(SiteFile::path).toList());
         Path main = folder.resolve(worksheet.isPresent() ? "worksheet.csv" : "gradebook.csv");

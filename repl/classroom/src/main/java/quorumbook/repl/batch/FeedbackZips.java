@@ -31,19 +31,19 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
         Map<String, Entry> rows = scores.rows();
         List<Path> written = new ArrayList<>();
         Optional<Path> current = Optional.empty();
-        for (MoodleWeek week : files.moodleWeeks()) {
-            List<String> exercises = files.exercises(week);
+        for (MoodleWeek moodleAssignment : files.moodleWeeks()) {
+            List<String> exercises = files.exercises(moodleAssignment);
             List<String> withoutOwnPage = new ArrayList<>();
             List<MoodleFeedback.Page> pages = new ArrayList<>();
-            recipients(week, rows)
-                    .forEach((number, entries) ->
-                            page(number, entries, exercises, withoutOwnPage).ifPresent(pages::add));
+            recipients(moodleAssignment, rows)
+                    .forEach((moodleId, entries) ->
+                            page(moodleId, entries, exercises, withoutOwnPage).ifPresent(pages::add));
             if (pages.isEmpty()) {
                 continue;
             }
-            Path zip = MoodleFeedback.write(path(out, files.fileName(week)), pages);
+            Path zip = MoodleFeedback.write(path(out, files.fileName(moodleAssignment)), pages);
             written.add(zip);
-            if (!Collections.disjoint(exercises, scores.focus())) {
+            if (!Collections.disjoint(exercises, scores.exercisesOfRun())) {
                 current = Optional.of(zip);
                 if (!withoutOwnPage.isEmpty()) {
                     warnings.accept(Message.of(
@@ -67,59 +67,62 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
     }
 
     /** Returns the recipients by their number in Moodle. They include students who have a mark but no upload. */
-    private Map<String, List<Entry>> recipients(MoodleWeek week, Map<String, Entry> rows) {
-        GradeClass group = scores.group();
+    private Map<String, List<Entry>> recipients(MoodleWeek moodleAssignment, Map<String, Entry> rows) {
+        GradeClass gradeClass = scores.gradeClass();
         Map<String, List<Entry>> recipients = new TreeMap<>();
-        week.recipients()
-                .forEach((number, keys) -> recipients.put(
-                        number,
+        moodleAssignment
+                .recipients()
+                .forEach((moodleId, keys) -> recipients.put(
+                        moodleId,
                         keys.stream()
-                                .flatMap(
-                                        key -> group.people().owner(key).map(person -> rows.get(person.key())).stream())
+                                .flatMap(key ->
+                                        gradeClass.people().owner(key).map(person -> rows.get(person.key())).stream())
                                 .toList()));
-        if (!week.hasGroups()) {
-            week.rows()
-                    .forEach((number, row) -> group.person(row)
+        if (!moodleAssignment.hasGroups()) {
+            moodleAssignment
+                    .rows()
+                    .forEach((moodleId, row) -> gradeClass
+                            .person(row)
                             .map(person -> rows.get(person.key()))
-                            .ifPresent(entry -> recipients.put(number, List.of(entry))));
+                            .ifPresent(entry -> recipients.put(moodleId, List.of(entry))));
         }
         return recipients;
     }
 
     /** If a group's members differ in points or comments, the shared page has only the verdicts, to hide their marks and lateness. */
     private Optional<MoodleFeedback.Page> page(
-            String number, List<Entry> members, List<String> exercises, List<String> withoutOwnPage) {
+            String moodleId, List<Entry> members, List<String> exercises, List<String> withoutOwnPage) {
         List<Entry> graded = members.stream()
                 .filter(entry -> entry.of(exercises)
                         .anyMatch(each -> !entry.absent().contains(each.result().exercise())))
                 .toList();
-        boolean differ = graded.stream()
+        boolean membersDiffer = graded.stream()
                         .map(each -> summary(each.of(exercises)))
                         .distinct()
                         .count()
                 > 1;
-        if (differ || number.isEmpty()) {
+        if (membersDiffer || moodleId.isEmpty()) {
             graded.forEach(each -> withoutOwnPage.add(each.name()));
         }
-        if (graded.isEmpty() || number.isEmpty()) {
+        if (graded.isEmpty() || moodleId.isEmpty()) {
             return Optional.empty();
         }
         Entry first = graded.get(0);
         List<Scored> results = first.of(exercises)
-                .map(each -> differ ? scores.request().rubric().scored(each.result()) : each)
+                .map(each -> membersDiffer ? scores.request().rubric().scored(each.result()) : each)
                 .toList();
         String name = graded.stream().map(Entry::name).collect(Collectors.joining(", "));
 
         return Optional.of(new MoodleFeedback.Page(
                 first.name(),
-                number,
+                moodleId,
                 PageVersion.of(
                         name
                                 + info.assignments().stream()
                                         .filter(each -> !Collections.disjoint(each.exercises(), exercises))
                                         .toList(),
                         results),
-                () -> ReportPages.handOut(results, info.naming(first.key(), name), attempts::stored)));
+                () -> ReportPages.handOut(results, info.naming(first.key(), name), attempts::details)));
     }
 
     private static String summary(Stream<Scored> results) {

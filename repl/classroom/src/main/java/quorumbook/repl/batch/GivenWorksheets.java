@@ -38,13 +38,13 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
     }
 
     /** Maps each worksheet that belongs to none of these downloads to its exercises. A worksheet used as a roster may have none. */
-    Map<Path, List<String>> without(List<SiteDownload> downloads, Scopes scopes) {
+    Map<Path, List<String>> exercisesOfWorksheetsWithoutDownload(List<SiteDownload> downloads, Scopes scopes) {
         Map<Path, Roster> others = new LinkedHashMap<>(byPath);
         downloads.forEach(each -> others.keySet().removeAll(each.worksheets().keySet()));
         boolean isForExport = Exports.isWanted(Exports.MOODLE, request);
         boolean hasDownloadWithoutWorksheet = downloads.stream()
                 .anyMatch(each -> each.isFromMoodle() && each.worksheets().isEmpty());
-        Map<Path, List<String>> found = new LinkedHashMap<>();
+        Map<Path, List<String>> exercisesByWorksheet = new LinkedHashMap<>();
         others.forEach((file, worksheet) -> {
             if (hasDownloadWithoutWorksheet && isForExport) {
                 throw new IllegalArgumentException(Message.of(
@@ -62,15 +62,15 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
                                         .toList(),
                                 request.assignments().get(request.assignments().size() - 1)));
             }
-            found.put(file, exercises.orElse(List.of()));
+            exercisesByWorksheet.put(file, exercises.orElse(List.of()));
         });
-        return found;
+        return exercisesByWorksheet;
     }
 
     /** The exercises of the only named assignment, else of the assignment in the file's name, else of the only due assignment. */
     private Optional<List<String>> exercisesOf(Path worksheet) {
         if (request.assignments().size() <= 1) {
-            return Optional.of(request.named());
+            return Optional.of(request.namedExercises());
         }
         List<Assignment> due = request.assignments().stream()
                 .filter(each -> request.isDue(each, each.due()))

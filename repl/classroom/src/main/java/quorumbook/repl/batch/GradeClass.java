@@ -37,20 +37,20 @@ import quorumbook.repl.grading.term.Term;
 /**
  * The class that is graded: its members, their hand-ins, and the teacher's overrides.
  *
- * @param added the imports that this command adds
+ * @param addedImports the imports that this command adds
  * @param fileRemarks what was guessed, left out or not applied in the roster and the term's file
  */
 public record GradeClass(
         GradeRequest request,
         ClassWork work,
-        List<Import> added,
+        List<Import> addedImports,
         People people,
         LastingIds ids,
         HandIns handIns,
         Overrides overrides,
         List<String> fileRemarks) {
     /** @throws IllegalArgumentException for a mistake in the teacher's files. Nothing is written. */
-    static GradeClass read(GradeRequest request, GradeInput input, Imports imports, List<Import> added)
+    static GradeClass read(GradeRequest request, GradeInput input, Imports imports, List<Import> addedImports)
             throws IOException {
         ClassWork work = new ClassWork(
                 new Scopes(imports, request.term(), request.content().exerciseIds()), request.roster());
@@ -65,18 +65,18 @@ public record GradeClass(
         List<String> remarks = new ArrayList<>(problems);
         people.matching().ifPresent(each -> remarks.addAll(each.roster().remarks()));
         remarks.addAll(request.term().remarksWith(deadlines.unused()));
-        GradeClass group = new GradeClass(
+        GradeClass gradeClass = new GradeClass(
                 request,
                 work,
-                added,
+                addedImports,
                 people,
                 new LastingIds(people),
                 new HandIns(work.handIns(), deadlines),
                 readOverrides(request, people),
                 remarks);
-        work.moodleWeeks().forEach(group::grantExtensions);
-        request.gradescope().ifPresent(group::grantExtensions);
-        return group;
+        work.moodleWeeks().forEach(gradeClass::grantExtensions);
+        request.gradescope().ifPresent(gradeClass::grantExtensions);
+        return gradeClass;
     }
 
     private static People people(GradeRequest request, GradeInput input, ClassWork work) throws IOException {
@@ -98,9 +98,9 @@ public record GradeClass(
         return People.of(work.learners(stored).and(new Learners(withoutWork, Map.of())), keys, roster);
     }
 
-    private void grantExtensions(MoodleWeek week) {
-        for (Assignment assignment : request.term().with(week.exercises())) {
-            for (MoodleRow row : week.rows().values()) {
+    private void grantExtensions(MoodleWeek moodleAssignment) {
+        for (Assignment assignment : request.term().with(moodleAssignment.exercises())) {
+            for (MoodleRow row : moodleAssignment.rows().values()) {
                 row.ownDue()
                         .in(assignment.due().getZone())
                         .ifPresent(due -> person(row)
@@ -122,8 +122,8 @@ public record GradeClass(
         return Overrides.in(request.out(), people, request.content().exerciseIds(), request.rubric());
     }
 
-    GradeClass with(Overrides others) {
-        return new GradeClass(request, work, added, people, ids, handIns, others, fileRemarks);
+    GradeClass with(Overrides newOverrides) {
+        return new GradeClass(request, work, addedImports, people, ids, handIns, newOverrides, fileRemarks);
     }
 
     /** The teacher's roster together with the students of Moodle's worksheets. */
@@ -139,16 +139,17 @@ public record GradeClass(
         return work.participants().student(row.cells().participant()).flatMap(people::of);
     }
 
-    SiteSelection forSites() {
-        return new SiteSelection(request, downloaded(), handIns.deadlines());
+    SiteSelection siteSelection() {
+        return new SiteSelection(request, downloadedExercises(), handIns.deadlines());
     }
 
     /** The exercises of this command's downloads and worksheets, without those that the teacher has not named. */
-    List<String> downloaded() {
-        return added.stream()
+    List<String> downloadedExercises() {
+        return addedImports.stream()
                 .filter(each -> each.kind() == Import.Kind.DOWNLOAD || each.kind() == Import.Kind.WORKSHEET)
                 .flatMap(each -> work.scopes().named(each).stream())
-                .filter(id -> !request.isNamedByTeacher() || request.wanted().contains(id))
+                .filter(id ->
+                        !request.isNamedByTeacher() || request.wantedExercises().contains(id))
                 .distinct()
                 .toList();
     }
@@ -166,7 +167,7 @@ public record GradeClass(
     }
 
     /** The members' hand-ins that earn no points, such as drafts, where the member has no text that counts for that exercise. */
-    List<HandIn> uncounted() {
+    List<HandIn> uncountedHandIns() {
         return work.uncounted().stream()
                 .filter(each -> people.owner(each.learner())
                         .filter(person -> person.keys().stream()
@@ -180,13 +181,13 @@ public record GradeClass(
     /** The hand-ins whose text needs a verdict. */
     List<HandIn> toJudge() {
         Set<String> course = Set.copyOf(request.content().exerciseIds());
-        return Stream.concat(handIns.candidates(), uncounted().stream())
+        return Stream.concat(handIns.candidates(), uncountedHandIns().stream())
                 .filter(each -> course.contains(each.exercise()) && isMember(each.learner()))
                 .toList();
     }
 
     boolean isAdded(Import source) {
-        return added.stream().anyMatch(each -> each.number() == source.number());
+        return addedImports.stream().anyMatch(each -> each.number() == source.number());
     }
 
     /** False for a learner who was removed from the class. */

@@ -33,7 +33,7 @@ public record GradeInput(
 
     /** Applies the command's withdrawals and additions, with the current content of its worksheets. Returns the added imports. */
     List<Import> applyTo(Imports imports, GradeRequest request) throws IOException {
-        request.withdrawn().forEach(imports::withdraw);
+        request.withdrawnImports().forEach(imports::withdraw);
         List<Import> added = new ArrayList<>();
         for (Addition each : additions) {
             added.add(each.addTo(imports, request.term()));

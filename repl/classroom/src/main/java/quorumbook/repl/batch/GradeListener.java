@@ -8,7 +8,7 @@ import quorumbook.repl.grading.store.Progress;
 public interface GradeListener {
     interface Step extends Progress {
         /** Begins the next named sub-step of this step, and returns the receiver of the sub-step's progress. */
-        default Progress next(String part) {
+        default Progress next(String subStep) {
             return this;
         }
     }
@@ -18,7 +18,7 @@ public interface GradeListener {
     }
 
     /** Runs a step. The listener may show the step's name and progress if it takes long. */
-    <T> T during(String step, Work<T> work) throws IOException;
+    <T> T runStep(String step, Work<T> work) throws IOException;
 
     /** Receives a description of the command's changes to the imports, before anything is judged. */
     void imported(List<String> sentences);

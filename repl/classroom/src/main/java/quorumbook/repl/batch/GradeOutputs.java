@@ -54,7 +54,7 @@ public final class GradeOutputs {
      * @param warnings what the teacher has to do about the files
      * @param isComplete false if a file could not be written
      */
-    public record Written(List<Path> files, List<String> steps, List<String> warnings, boolean isComplete) {}
+    public record WriteResult(List<Path> files, List<String> steps, List<String> warnings, boolean isComplete) {}
 
     record Download(String name, byte[] content) {}
 
@@ -72,7 +72,7 @@ public final class GradeOutputs {
             path = out.resolve(name);
         }
 
-        synchronized Optional<Path> renew(Supplier<ClassScores> currentScores, Writer writer) {
+        synchronized Optional<Path> writeIfOutdated(Supplier<ClassScores> currentScores, Writer writer) {
             ClassScores scores = currentScores.get();
             if (!written.equals(Optional.of(scores))
                     || file.filter(Files::notExists).isPresent()) {
@@ -89,32 +89,32 @@ public final class GradeOutputs {
     GradeOutputs(Path out, StoredAttempts attempts) {
         this.out = out;
         this.attempts = attempts;
-        pages = new ReportPages(out, attempts::stored, knownMistakes(attempts.content()), failures);
+        pages = new ReportPages(out, attempts::details, knownMistakes(attempts.content()), failures);
     }
 
-    Written write(Supplier<ClassScores> currentScores, GradeListener.Step step) {
+    WriteResult write(Supplier<ClassScores> currentScores, GradeListener.Step step) {
         List<Path> exported = new ArrayList<>();
         // The exports are written first, so that the class report can warn of a failed export.
-        for (String format : exports(currentScores.get()).wanted()) {
+        for (String format : exports(currentScores.get()).wantedFormats()) {
             step.next(Message.of("writing the format {0}", format));
             export(format, currentScores)
                     .filter(any -> !siteFiles.containsKey(format))
                     .ifPresent(exported::add);
         }
         step.next("writing the tables");
-        output(MoodleFeedback.FILE).renew(currentScores, this::writeMoodleFeedback);
+        output(MoodleFeedback.FILE).writeIfOutdated(currentScores, this::writeMoodleFeedback);
         output(VerdictTable.FILE)
-                .renew(
+                .writeIfOutdated(
                         currentScores,
                         scores -> Optional.of(VerdictTable.write(
                                 out,
                                 scores.grades().results().stream()
                                         .map(Scored::result)
                                         .toList())));
-        output(Remarks.FILE).renew(currentScores, this::writeRemarks);
+        output(Remarks.FILE).writeIfOutdated(currentScores, this::writeRemarks);
         writePages(currentScores, step.next("writing the pages"));
         ClassScores scores = currentScores.get();
-        return new Written(
+        return new WriteResult(
                 exported,
                 fromAdvice(scores, SiteAdvice::steps),
                 Stream.concat(warnings(scores).stream(), siteWarnings(scores).stream())
@@ -143,8 +143,8 @@ public final class GradeOutputs {
                 .toList();
     }
 
-    List<String> changedWeeks(ClassScores scores) {
-        return fromAdvice(scores, each -> each.changed(scores.changes().exercises()));
+    List<String> describeChangedExports(ClassScores scores) {
+        return fromAdvice(scores, each -> each.describeChanges(scores.changes().exercises()));
     }
 
     /** The files of the assignments whose points have changed, each as {@code FORMAT/NAME}. */
@@ -159,7 +159,7 @@ public final class GradeOutputs {
     }
 
     private Optional<Path> export(String format, Supplier<ClassScores> currentScores) {
-        return output(format).renew(currentScores, scores -> {
+        return output(format).writeIfOutdated(currentScores, scores -> {
             if (!exports(scores).canWrite(format)) {
                 siteFiles.remove(format);
                 return Optional.empty();
@@ -190,13 +190,13 @@ public final class GradeOutputs {
         ClassScores scores = currentScores.get();
         Path folder = out.resolve(ReportPages.LEARNERS);
         try (Translator.Scope ignored = attempts.content().translator().selectForThread()) {
-            List<Path> files = pages.write(scores.shown(), info(scores), progress);
+            List<Path> files = pages.write(scores.shownResults(), info(scores), progress);
             failures.attempt(folder, () -> Leftovers.remove(folder, files.subList(1, files.size())));
         }
     }
 
     /** @throws IllegalArgumentException if that page cannot be rewritten with the current points */
-    void renewPage(Path page, Supplier<ClassScores> currentScores) {
+    void rewritePage(Path page, Supplier<ClassScores> currentScores) {
         writePages(currentScores, Progress.NONE);
         failures.of(page).ifPresent(message -> {
             throw new IllegalArgumentException(message);
@@ -239,15 +239,18 @@ public final class GradeOutputs {
                 scores.remarks(),
                 exercises.assignments(),
                 scores.marks(),
-                Stream.of(scores.changes().sentences(), warnings(scores), fromAdvice(scores, SiteAdvice::otherWeeks))
+                Stream.of(
+                                scores.changes().sentences(),
+                                warnings(scores),
+                                fromAdvice(scores, SiteAdvice::describeOtherChangedAssignments))
                         .flatMap(List::stream)
                         .toList(),
-                new ImportList(scores.group()).all());
+                new ImportList(scores.gradeClass()).all());
     }
 
     /** Returns a warning for each file that does not have the current points. */
     List<String> warnings(ClassScores scores) {
-        return Stream.concat(exports(scores).outdated().stream(), failures.messages().stream())
+        return Stream.concat(exports(scores).outdatedFileWarnings().stream(), failures.messages().stream())
                 .toList();
     }
 

@@ -43,7 +43,7 @@ import quorumbook.repl.page.Span;
 /** Releases grades and feedback to a classroom, where its learners can see them. */
 public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts attempts) {
     /** The maximum length of one text, which keeps a whole term's feedback within the size of one response. */
-    private static final int LONGEST_TEXT = 500;
+    private static final int MAX_TEXT_LENGTH = 500;
 
     /** Releases these assignments, and warns of any other assignment whose released grades differ from its current grades. */
     public Page release(Term term, List<Assignment> released) throws IOException {
@@ -55,11 +55,12 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
         for (Assignment assignment : term.assignments()) {
             List<FeedbackFiles.Addressed> feedback = recipients.entrySet().stream()
                     .map(each -> FeedbackFiles.Addressed.to(
-                            each.getKey(), graded(assignment, each.getValue(), released.contains(assignment))))
+                            each.getKey(),
+                            gradedAssignment(assignment, each.getValue(), released.contains(assignment))))
                     .toList();
             if (released.contains(assignment)) {
-                lostPasses(assignment).ifPresent(warning -> page.line(Span.warning(warning)));
-                long changed = changedPoints(classroom.feedback().released(assignment.name()), feedback);
+                lostPassWarning(assignment).ifPresent(warning -> page.line(Span.warning(warning)));
+                long changed = countChangedGrades(classroom.feedback().released(assignment.name()), feedback);
                 if (changed > 0) {
                     page.line(Span.warning(Message.of(
                             "{0} was released before. Learners whose points change now: {1}.",
@@ -79,7 +80,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
     }
 
     /** Warns of work that passed at the prompt but failed in grading. The release continues, because a learner can forge a pass. */
-    private Optional<String> lostPasses(Assignment assignment) {
+    private Optional<String> lostPassWarning(Assignment assignment) {
         List<String> lost = scores.grades().entries().stream()
                 .flatMap(entry -> entry.of(assignment.exercises()))
                 .filter(scored -> scores.marks()
@@ -96,7 +97,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                         Remarks.joinAbbreviated(lost)));
     }
 
-    private static long changedPoints(List<FeedbackFiles.Addressed> before, List<FeedbackFiles.Addressed> now) {
+    private static long countChangedGrades(List<FeedbackFiles.Addressed> before, List<FeedbackFiles.Addressed> now) {
         return now.stream()
                 .filter(each -> before.stream()
                         .anyMatch(earlier -> !Collections.disjoint(earlier.workbooks(), each.workbooks())
@@ -106,7 +107,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 .count();
     }
 
-    private Map<ClassRow, Entry> recipients(Consumer<String> withheld) throws IOException {
+    private Map<ClassRow, Entry> recipients(Consumer<String> warnings) throws IOException {
         Map<String, Entry> entries = new HashMap<>();
         scores.grades().entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
         Map<Student, Entry> byStudent = new HashMap<>();
@@ -120,20 +121,20 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
             if (entry != null && (entry.person().isConfirmed(key) || isOwnWork(entry, row))) {
                 recipients.put(row, entry);
             } else if (entry != null) {
-                withheld.accept(Message.of(
+                warnings.accept(Message.of(
                         "{0} gets no feedback, because their grades include work that is not in their folders of the class. If it is theirs, write {0} into their cell of the roster's column 'Quorumbook'.",
                         key));
             }
         }
-        Optional<Matching> joined = scores.group().roster().map(this::matchRows);
+        Optional<Matching> rowMatching = scores.gradeClass().roster().map(this::matchRows);
         for (ClassRow row : classroom.rowsWithoutWork()) {
-            Entry entry = joined.isEmpty()
+            Entry entry = rowMatching.isEmpty()
                     ? entries.get(row.key())
-                    : byStudent.get(joined.get().matched().get(row.key()));
+                    : byStudent.get(rowMatching.get().matched().get(row.key()));
             if (entry != null && (entry.person().isConfirmed(row.key()) || isOwnWork(entry, row))) {
                 recipients.put(row, entry);
             } else {
-                withheld.accept(Message.of(
+                warnings.accept(Message.of(
                         "{0} gets no feedback, because they have handed in nothing here, and it is not clear which student they are. Rename, merge or remove their row under Learners on the class's page.",
                         row.name()));
             }
@@ -159,13 +160,15 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                         .allMatch(text -> text.isEmpty() || texts.contains(text));
     }
 
-    private Feedback.GradedAssignment graded(Assignment assignment, Entry entry, boolean isReleased) {
-        List<Scored> own = entry.of(assignment.exercises()).toList();
+    private Feedback.GradedAssignment gradedAssignment(Assignment assignment, Entry entry, boolean isReleased) {
+        List<Scored> learnerResults = entry.of(assignment.exercises()).toList();
         return new Feedback.GradedAssignment(
                 assignment.name(),
                 assignment.due().toInstant(),
-                grade(assignment.total().of(own)),
-                own.stream().map(scored -> exercise(scored, isReleased)).toList());
+                grade(assignment.total().of(learnerResults)),
+                learnerResults.stream()
+                        .map(scored -> exercise(scored, isReleased))
+                        .toList());
     }
 
     /** Builds the feedback for one exercise. The reason for open points is left out, because it may name other learners. */
@@ -176,7 +179,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 ? attempts.translatableChecks(scored.result())
                 : scored.result().checks();
         Stored receipt = isReleased && scored.result().verdict() == Outcome.FAIL
-                ? attempts.stored(scored.result())
+                ? attempts.details(scored.result())
                 : Stored.NOTHING;
         List<Sentence> notes = new ArrayList<>();
         if (scored.result().nothingHandedIn()) {
@@ -189,8 +192,8 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
         checks.stream()
                 .filter(check ->
                         check.verdict() == Outcome.SKIPPED && check.needs().isEmpty())
-                .forEach(check ->
-                        notes.add(Sentence.of(Feedback.SKIPPED, check.id(), SafeText.line(check.why(), LONGEST_TEXT))));
+                .forEach(check -> notes.add(
+                        Sentence.of(Feedback.SKIPPED, check.id(), SafeText.line(check.why(), MAX_TEXT_LENGTH))));
         return new Feedback.GradedExercise(
                 scored.result().exercise(),
                 grade(Score.of(scored)),
@@ -242,7 +245,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
     }
 
     private static Sentence sentence(String stored) {
-        return Sentence.of(SafeText.line(stored, LONGEST_TEXT));
+        return Sentence.of(SafeText.line(stored, MAX_TEXT_LENGTH));
     }
 
     private static Feedback.Grade grade(Score score) {

@@ -22,9 +22,9 @@ import quorumbook.repl.grading.term.Term;
  * The parsed options of one {@code grade} command.
  *
  * @param worksheets Moodle's grading worksheets
- * @param withdrawn the numbers of the imports to withdraw
- * @param oneEach whether each path is one learner's submission, even if it looks like the submissions of a whole class
- * @param named the exercises to grade, in the order of the syllabus; empty for the whole course
+ * @param withdrawnImports the numbers of the imports to withdraw
+ * @param isOneSubmissionPerPath whether each path is one learner's submission, even if it looks like the submissions of a whole class
+ * @param namedExercises the exercises to grade, in the order of the syllabus; empty for the whole course
  * @param roster the teacher's own roster, as opposed to a worksheet
  * @param asOf the time that was used to choose the exercises from the term's assignments; empty if the teacher has named the exercises
  * @param acceptsChanges whether the teacher accepts that marks, extensions or options of the last run are missing
@@ -33,10 +33,10 @@ public record GradeRequest(
         CourseContent content,
         List<Path> submissions,
         List<Path> worksheets,
-        List<Integer> withdrawn,
-        boolean oneEach,
+        List<Integer> withdrawnImports,
+        boolean isOneSubmissionPerPath,
         Path out,
-        List<String> named,
+        List<String> namedExercises,
         Term term,
         Optional<Roster> roster,
         Rubric rubric,
@@ -89,12 +89,12 @@ public record GradeRequest(
 
     /** The term's assignments that have an exercise to grade. */
     List<Assignment> assignments() {
-        return term.with(wanted());
+        return term.with(wantedExercises());
     }
 
     /** Whether this is one learner's submission, as an autograder grades it. */
     boolean isOneSubmission() {
-        return oneEach && submissions.size() == 1;
+        return isOneSubmissionPerPath && submissions.size() == 1;
     }
 
     /** Present when Gradescope's autograder runs this command. */
@@ -111,12 +111,12 @@ public record GradeRequest(
     }
 
     /** An assignment that the teacher has named counts as due, except for a learner whose own due time is later. */
-    boolean isDue(Assignment assignment, ZonedDateTime own) {
-        boolean isNamed = isNamedByTeacher() && !Collections.disjoint(assignment.exercises(), wanted());
-        return own.toInstant().isBefore(now()) || (isNamed && own.isEqual(assignment.due()));
+    boolean isDue(Assignment assignment, ZonedDateTime learnerDue) {
+        boolean isNamed = isNamedByTeacher() && !Collections.disjoint(assignment.exercises(), wantedExercises());
+        return learnerDue.toInstant().isBefore(now()) || (isNamed && learnerDue.isEqual(assignment.due()));
     }
 
-    List<String> wanted() {
-        return named.isEmpty() ? content.exerciseIds() : named;
+    List<String> wantedExercises() {
+        return namedExercises.isEmpty() ? content.exerciseIds() : namedExercises;
     }
 }

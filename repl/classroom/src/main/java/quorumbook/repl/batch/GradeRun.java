@@ -27,7 +27,7 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.WriteFailures;
 
 /** One run of {@code grade}: it imports the submissions, judges what has no verdict, computes all points and writes the outputs. */
-public record GradeRun(GradeInput input, GradeClass group, GradeListener listener) {
+public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener listener) {
     /** Runs the grading tasks and stores their receipts, on this machine or through a queue. */
     public interface Judge {
         ReceiptResultStore ledger();
@@ -40,15 +40,15 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
     }
 
     /** The judged results. If servers could no longer be started, it also has the reason why the remaining tasks were not judged. */
-    public record Judged(List<AttemptResult> results, StageTimes spent, Optional<String> abortReason) {}
+    public record Judged(List<AttemptResult> results, StageTimes stageTimes, Optional<String> abortReason) {}
 
     public record Finished(
             Judged judged,
             Verdicts verdicts,
             ClassScores scores,
             GradeOutputs outputs,
-            GradeOutputs.Written written,
-            PointsWatch watch) {}
+            GradeOutputs.WriteResult written,
+            PointChangeTracker changeTracker) {}
 
     /**
      * Reads the submissions and the teacher's files, and writes nothing.
@@ -60,9 +60,9 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
             Imports imports = Imports.in(request.out());
             SubmissionReader reader = new SubmissionReader(request, imports);
             GradeInput input = reader.read();
-            GradeClass group = GradeClass.read(request, input, imports, reader.added());
-            Exports.requireIds(group);
-            return new GradeRun(input, group, listener);
+            GradeClass gradeClass = GradeClass.read(request, input, imports, reader.addedImports());
+            Exports.requireIds(gradeClass);
+            return new GradeRun(input, gradeClass, listener);
         } catch (GradeRequest.UnclearException e) {
             throw e;
         } catch (IllegalArgumentException e) {
@@ -82,36 +82,36 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
     }
 
     public GradeRequest request() {
-        return group.request();
+        return gradeClass.request();
     }
 
     /** Describes what this command changes in the imports. */
     public List<String> describeImports() {
-        return new ImportList(group).ofThisCommand();
+        return new ImportList(gradeClass).describeThisCommand();
     }
 
     /** The remarks about the roster, the term's file and the overrides. */
     public List<String> fileRemarks() {
-        return Stream.concat(group.fileRemarks().stream(), group.overrides().remarks().stream())
+        return Stream.concat(gradeClass.fileRemarks().stream(), gradeClass.overrides().remarks().stream())
                 .toList();
     }
 
     /** Empty if judging was stopped. The imports and the receipts so far are stored, and the next run continues from them. */
     public Optional<Finished> grade(Judge judge, List<String> optionRemarks) throws IOException, InterruptedException {
         Store store = judge.ledger().store();
-        GradeRun run = listener.during("recording the imports", step -> {
+        GradeRun run = listener.runStep("recording the imports", step -> {
             migrate(store);
             // The imports were read before the folder was locked, so another run may have changed them since.
-            GradeRun current = group.work().imports().areOutdated() ? reread(request()) : this;
+            GradeRun current = gradeClass.work().imports().areOutdated() ? reread(request()) : this;
             current.save(store);
             return current;
         });
         listener.imported(run.describeImports());
         Results results = judge.prepare();
-        long seed = RunSeed.in(request().out(), store, request().seed());
+        long seed = RunSeed.chooseAndStore(request().out(), store, request().seed());
         boolean rejudges = judge.ledger().rejudgingVersion().isPresent();
         List<GradingTask> tasks =
-                listener.during("listing the work", step -> new WorkPlan(run.group, store).tasks(seed, rejudges));
+                listener.runStep("listing the work", step -> new WorkPlan(run.gradeClass, store).tasks(seed, rejudges));
         List<AttemptResult> finished = tasks.stream()
                 .flatMap(each -> judge.ledger().finished(each).stream())
                 .toList();
@@ -126,7 +126,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
     }
 
     private void migrate(Store store) throws IOException {
-        if (group.work().imports().needMigration()) {
+        if (gradeClass.work().imports().needMigration()) {
             Imports imports = Imports.in(request().out());
             new EarlierRelease(request().out(), store).addTo(imports, request().term());
             imports.save(store);
@@ -138,10 +138,10 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Learners learners = input.learners();
         Map<String, List<String>> before = Learners.in(request().out()).students();
         Map<String, List<String>> students =
-                group.matching().map(new RosterHistory(before)::after).orElse(before);
+                gradeClass.matching().map(new RosterHistory(before)::after).orElse(before);
         store.save(Learners.FILE, learners.withStudents(students).json());
-        group.overrides().record(this::textsSeenByTeacher, request().out(), store);
-        group.work().imports().save(store);
+        gradeClass.overrides().record(this::textsSeenByTeacher, request().out(), store);
+        gradeClass.work().imports().save(store);
         for (String format : request().formats().names()) {
             // A failure is ignored here, because the export reports a folder that cannot be written.
             Path folder = request().out().resolve(format);
@@ -157,8 +157,8 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
                 request().content().exerciseIds());
         HandIns stored = new HandIns(
                 new ClassWork(scopes, request().roster()).handIns(),
-                group.handIns().deadlines());
-        return (person, exercise) -> lastTexts(stored.has(exercise) ? stored : group.handIns(), person, exercise);
+                gradeClass.handIns().deadlines());
+        return (person, exercise) -> lastTexts(stored.has(exercise) ? stored : gradeClass.handIns(), person, exercise);
     }
 
     private static List<String> lastTexts(HandIns shown, Person person, String exercise) {
@@ -170,29 +170,30 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
 
     private Finished scoreAndWrite(Judged judged, Verdicts verdicts, List<String> optionRemarks, Store store)
             throws IOException {
-        PointsWatch watch = watch(store);
-        ClassScores compared = listener.during(
+        PointChangeTracker changeTracker = createChangeTracker(store);
+        ClassScores compared = listener.runStep(
                 "computing the points",
-                step -> watch.compare(
-                        scorer(verdicts, optionRemarks, store, step).score(group.overrides())));
-        ClassScores scores = request().acceptsChanges() ? watch.accept(compared) : compared;
+                step -> changeTracker.compare(
+                        scorer(verdicts, optionRemarks, store, step).score(gradeClass.overrides())));
+        ClassScores scores = request().acceptsChanges() ? changeTracker.accept(compared) : compared;
         GradeOutputs outputs = new GradeOutputs(
-                request().out(), new StoredAttempts(store, request().content()).withRefusalsOf(group.work()));
-        GradeOutputs.Written written = listener.during("writing the pages", step -> outputs.write(() -> scores, step));
-        watch.save();
-        return new Finished(judged, verdicts, scores, outputs, written, watch);
+                request().out(), new StoredAttempts(store, request().content()).withRefusalsOf(gradeClass.work()));
+        GradeOutputs.WriteResult written =
+                listener.runStep("writing the pages", step -> outputs.write(() -> scores, step));
+        changeTracker.save();
+        return new Finished(judged, verdicts, scores, outputs, written, changeTracker);
     }
 
     ClassScorer scorer(Verdicts verdicts, List<String> optionRemarks, Store store, GradeListener.Step step)
             throws IOException {
         List<String> notices =
                 Stream.concat(optionRemarks.stream(), store.remarks().stream()).toList();
-        return new ClassScorer(group, verdicts, store, notices, step);
+        return new ClassScorer(gradeClass, verdicts, store, notices, step);
     }
 
-    private PointsWatch watch(Store store) throws IOException {
+    private PointChangeTracker createChangeTracker(Store store) throws IOException {
         try {
-            return new PointsWatch(request(), input.classes(), store);
+            return new PointChangeTracker(request(), input.classes(), store);
         } catch (IllegalArgumentException e) {
             throw new GradeRequest.InvalidException(e);
         }

@@ -12,22 +12,29 @@ import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
 /** Describes the imports, which are the sets of submissions stored in a grades folder, for the terminal and the report. */
-record ImportList(GradeClass group) {
+record ImportList(GradeClass gradeClass) {
     List<String> all() {
-        return group.work().imports().counting().stream()
+        return gradeClass.work().imports().counting().stream()
                 .sorted(Comparator.comparingInt(Import::number))
                 .map(this::describe)
                 .toList();
     }
 
     /** Describes how this command changes the imports. The due time is included, so that the teacher sees how it was parsed. */
-    List<String> ofThisCommand() {
+    List<String> describeThisCommand() {
         List<String> lines = new ArrayList<>();
-        group.request().withdrawn().forEach(number -> lines.add(Message.of("Import {0} is withdrawn.", number)));
-        group.added().forEach(each -> lines.add(describe(each)));
-        List<Assignment> assignments = group.request()
+        gradeClass
+                .request()
+                .withdrawnImports()
+                .forEach(number -> lines.add(Message.of("Import {0} is withdrawn.", number)));
+        gradeClass.addedImports().forEach(each -> lines.add(describe(each)));
+        List<Assignment> assignments = gradeClass
+                .request()
                 .term()
-                .with(group.downloaded().isEmpty() ? group.request().named() : group.downloaded());
+                .with(
+                        gradeClass.downloadedExercises().isEmpty()
+                                ? gradeClass.request().namedExercises()
+                                : gradeClass.downloadedExercises());
         if (assignments.size() == 1) {
             Assignment only = assignments.get(0);
             lines.add(Message.of(
@@ -50,7 +57,7 @@ record ImportList(GradeClass group) {
 
     /** The names of the import's assignments, or else of its exercises. */
     String subject(Import source) {
-        Scopes scopes = group.work().scopes();
+        Scopes scopes = gradeClass.work().scopes();
         List<String> exercises = source.kind() == Import.Kind.WORKSHEET ? scopes.named(source) : scopes.counted(source);
         if (exercises.containsAll(scopes.course())) {
             return Message.of("all exercises");

@@ -33,27 +33,36 @@ import quorumbook.repl.grading.term.Term;
  * @param exercises the exercises of this run. Notices that the teacher may never resolve are limited to these exercises, so that the
  *     notices are not repeated every week.
  */
-record ImportNotices(GradeClass group, List<String> exercises) {
+record ImportNotices(GradeClass gradeClass, List<String> exercises) {
     List<String> all() {
         List<String> notices = new ArrayList<>();
-        for (Import each : group.work().imports().counting()) {
+        for (Import each : gradeClass.work().imports().counting()) {
             if (each.kind() == Kind.DOWNLOAD
-                    && group.work().scopes().counted(each).isEmpty()) {
+                    && gradeClass.work().scopes().counted(each).isEmpty()) {
                 notices.add(Message.of(
                         "Import {0}, {1}, counts for no assignment. Give it again with --assignment, or add --withdraw {0}.",
                         each.number(), each.name()));
             }
-            Stream.of(workRemovedFromFolder(each), namedTwice(each), unconfirmed(each), withoutDownload(each))
+            Stream.of(
+                            workRemovedFromFolder(each),
+                            folderGivenTwiceNotice(each),
+                            earlierReleaseNotice(each),
+                            missingDownloadNotice(each))
                     .flatMap(Optional::stream)
                     .forEach(notices::add);
         }
-        notices.addAll(uncounted());
-        Stream.of(unmatchedInMoodle(), possibleDuplicates(), undated(), doubtfulTimes(), anonymous())
+        notices.addAll(uncountedWorkNotices());
+        Stream.of(
+                        unmatchedInMoodle(),
+                        possibleDuplicates(),
+                        missingUploadTimeNotice(),
+                        ambiguousTimesNotice(),
+                        hiddenAuthorsNotice())
                 .flatMap(Optional::stream)
                 .forEach(notices::add);
-        for (MoodleWeek week : group.work().moodleWeeks()) {
-            if (!Collections.disjoint(week.exercises(), exercises)) {
-                Stream.of(newerThanDownload(week), otherLateness(week))
+        for (MoodleWeek moodleAssignment : gradeClass.work().moodleWeeks()) {
+            if (!Collections.disjoint(moodleAssignment.exercises(), exercises)) {
+                Stream.of(missingUploadNotice(moodleAssignment), latenessMismatchNotice(moodleAssignment))
                         .flatMap(Optional::stream)
                         .forEach(notices::add);
             }
@@ -62,9 +71,9 @@ record ImportNotices(GradeClass group, List<String> exercises) {
     }
 
     private Optional<String> workRemovedFromFolder(Import earlier) {
-        Imports imports = group.work().imports();
-        Term term = group.request().term();
-        return group.added().stream()
+        Imports imports = gradeClass.work().imports();
+        Term term = gradeClass.request().term();
+        return gradeClass.addedImports().stream()
                 .filter(later -> later.kind() == Kind.FOLDER && later.number() != earlier.number())
                 .filter(later -> earlier.kind() == Kind.FOLDER && imports.isOfSameFolder(earlier, later, term))
                 .findFirst()
@@ -74,29 +83,29 @@ record ImportNotices(GradeClass group, List<String> exercises) {
     }
 
     /** Warns of a folder that was given for a second assignment. The first import stays, since one folder may hold the whole term. */
-    private Optional<String> namedTwice(Import earlier) {
-        Scopes scopes = group.work().scopes();
+    private Optional<String> folderGivenTwiceNotice(Import earlier) {
+        Scopes scopes = gradeClass.work().scopes();
         List<Import> folders = scopes.imports().counting().stream()
                 .filter(each -> each.kind() == Kind.FOLDER)
                 .toList();
         Predicate<Import> sharesExercises = other -> !Collections.disjoint(scopes.named(other), scopes.named(earlier));
         boolean isGivenAgain = folders.contains(earlier)
-                && group.added().stream()
+                && gradeClass.addedImports().stream()
                         .anyMatch(later -> later.content().equals(earlier.content()) && !sharesExercises.test(later));
         boolean hasOwnFolder = folders.stream()
                 .anyMatch(other -> !other.paths().equals(earlier.paths()) && sharesExercises.test(other));
         return isGivenAgain && hasOwnFolder
                 ? Optional.of(Message.of(
                         "{0} also counts for {1}, which has another folder too. If that was a mistake, add --withdraw {2}.",
-                        earlier.name(), new ImportList(group).subject(earlier), earlier.number()))
+                        earlier.name(), new ImportList(gradeClass).subject(earlier), earlier.number()))
                 : Optional.empty();
     }
 
-    private Optional<String> withoutDownload(Import worksheet) {
-        boolean isAlone = worksheet.kind() == Kind.WORKSHEET
-                && group.isAdded(worksheet)
-                && !group.work().scopes().named(worksheet).stream().allMatch(group.handIns()::has);
-        return isAlone
+    private Optional<String> missingDownloadNotice(Import worksheet) {
+        boolean lacksDownload = worksheet.kind() == Kind.WORKSHEET
+                && gradeClass.isAdded(worksheet)
+                && !gradeClass.work().scopes().named(worksheet).stream().allMatch(gradeClass.handIns()::has);
+        return lacksDownload
                 ? Optional.of(
                         Message.of("{0} has no submissions yet. Give its download together with it.", worksheet.name()))
                 : Optional.empty();
@@ -104,14 +113,15 @@ record ImportNotices(GradeClass group, List<String> exercises) {
 
     private Optional<String> unmatchedInMoodle() {
         Set<String> unmatched =
-                group.matching().map(each -> each.unmatched().keySet()).orElse(Set.of());
-        List<String> graded = group.work().handIns().stream()
+                gradeClass.matching().map(each -> each.unmatched().keySet()).orElse(Set.of());
+        List<String> graded = gradeClass.work().handIns().stream()
                 .filter(each -> unmatched.contains(each.learner())
                         && each.upload().identity().site() == Identity.Site.MOODLE)
                 .map(HandIn::exercise)
                 .toList();
         return joinNames(ImportList.names(
-                        graded.stream().distinct().toList(), group.request().term())
+                        graded.stream().distinct().toList(),
+                        gradeClass.request().term())
                         .stream())
                 .map(weeks -> Message.of(
                         "Some uploads for {0} fit no student, or several. Give that download again with its grading worksheet, which says whose they are.",
@@ -119,19 +129,20 @@ record ImportNotices(GradeClass group, List<String> exercises) {
     }
 
     private Optional<String> possibleDuplicates() {
-        return joinNames(group.work().participants().perhapsSplit().stream())
+        return joinNames(gradeClass.work().participants().perhapsSplit().stream())
                 .map(names -> Message.of(
                         "These names have two rows with different addresses or ids: {0}. If that is one student, run grade with a new worksheet of an earlier week, or a new roster.",
                         names));
     }
 
     /** Warns of work stored by Quorumbook 1.11.0 or older, which may have stored another week's upload or a wrong time. */
-    private Optional<String> unconfirmed(Import earlier) {
+    private Optional<String> earlierReleaseNotice(Import earlier) {
         if (earlier.kind() != Kind.EARLIER_RELEASE) {
             return Optional.empty();
         }
-        List<String> downloaded = group.downloaded();
-        Stream<HandIn> doubtful = group.handIns()
+        List<String> downloaded = gradeClass.downloadedExercises();
+        Stream<HandIn> doubtful = gradeClass
+                .handIns()
                 .candidates()
                 .filter(each -> each.source().equals(earlier) && downloaded.contains(each.exercise()))
                 .filter(each -> each.upload().identity().site().isCourseSite());
@@ -141,14 +152,14 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         names, earlier.number()));
     }
 
-    private List<String> uncounted() {
-        Map<Boolean, List<HandIn>> isDraft = group.uncounted().stream()
-                .filter(each -> group.isUnmarked(each)
+    private List<String> uncountedWorkNotices() {
+        Map<Boolean, List<HandIn>> isDraft = gradeClass.uncountedHandIns().stream()
+                .filter(each -> gradeClass.isUnmarked(each)
                         && each.upload().identity().site().isCourseSite())
-                .filter(each -> group.work().isDraft(each)
+                .filter(each -> gradeClass.work().isDraft(each)
                         || exercises.contains(each.exercise())
-                        || group.isAdded(each.source()))
-                .collect(Collectors.partitioningBy(group.work()::isDraft));
+                        || gradeClass.isAdded(each.source()))
+                .collect(Collectors.partitioningBy(gradeClass.work()::isDraft));
         return Stream.of(
                         describeHandIns(isDraft.getOrDefault(true, List.of()).stream())
                                 .map(names -> Message.of(
@@ -162,27 +173,28 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                 .toList();
     }
 
-    private Optional<String> undated() {
-        Stream<HandIn> undated = group.handIns()
+    private Optional<String> missingUploadTimeNotice() {
+        Stream<HandIn> undated = gradeClass
+                .handIns()
                 .candidates()
                 .filter(each -> each.isUndated() && each.upload().identity().site() == Identity.Site.MOODLE)
                 .filter(each -> exercises.contains(each.exercise())
-                        && group.request().term().with(each.exercise()).isPresent());
+                        && gradeClass.request().term().with(each.exercise()).isPresent());
         return joinNames(undated.map(each -> name(each.learner())))
                 .map(names -> Message.of(
                         "No grading worksheet has the time of the uploads of {0}, so they count as punctual. Give the download again with a new worksheet.",
                         names));
     }
 
-    private Optional<String> doubtfulTimes() {
-        return joinNames(group.work().withAmbiguousTimes().stream().map(this::name))
+    private Optional<String> ambiguousTimesNotice() {
+        return joinNames(gradeClass.work().withAmbiguousTimes().stream().map(this::name))
                 .map(names -> Message.of(
                         "Two different uploads of {0} have the same time, so a worksheet is older or newer than its download. Give each download again with its own worksheet.",
                         names));
     }
 
-    private Optional<String> anonymous() {
-        return group.work().handIns().stream()
+    private Optional<String> hiddenAuthorsNotice() {
+        return gradeClass.work().handIns().stream()
                 .filter(each -> each.upload().identity().site() == Identity.Site.CANVAS
                         && each.upload().identity().hidesName())
                 .filter(each -> each.learner().equals(each.upload().key()))
@@ -192,15 +204,16 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         each.source().number()));
     }
 
-    private Optional<String> newerThanDownload(MoodleWeek week) {
-        Set<List<Object>> downloaded = group.work().handIns().stream()
-                .filter(each -> week.exercises().contains(each.exercise()))
-                .flatMap(each -> group.people().owner(each.learner()).stream()
+    private Optional<String> missingUploadNotice(MoodleWeek moodleAssignment) {
+        Set<List<Object>> downloaded = gradeClass.work().handIns().stream()
+                .filter(each -> moodleAssignment.exercises().contains(each.exercise()))
+                .flatMap(each -> gradeClass.people().owner(each.learner()).stream()
                         .map(person -> List.<Object>of(person.key(), each.arrival())))
                 .collect(Collectors.toSet());
-        Stream<String> names = week.rows().values().stream()
-                .filter(row -> !week.recipients().isEmpty() && !row.submitted().equals(Arrival.UNKNOWN))
-                .flatMap(row -> group.person(row).stream()
+        Stream<String> names = moodleAssignment.rows().values().stream()
+                .filter(row -> !moodleAssignment.recipients().isEmpty()
+                        && !row.submitted().equals(Arrival.UNKNOWN))
+                .flatMap(row -> gradeClass.person(row).stream()
                         .filter(person -> !downloaded.contains(List.of(person.key(), row.submitted()))))
                 .map(Person::name);
         return joinNames(names)
@@ -213,17 +226,18 @@ record ImportNotices(GradeClass group, List<String> exercises) {
      * Reports lateness that differs from Moodle's. Two expected differences are skipped: Moodle does not know the extensions in the term's
      * file, and it counts the seconds of the due minute as late.
      */
-    private Optional<String> otherLateness(MoodleWeek week) {
-        List<Assignment> assignments = group.request().term().with(week.exercises());
+    private Optional<String> latenessMismatchNotice(MoodleWeek moodleAssignment) {
+        List<Assignment> assignments = gradeClass.request().term().with(moodleAssignment.exercises());
         if (assignments.size() != 1 || assignments.get(0).late().percent() == 0) {
             return Optional.empty();
         }
         Assignment assignment = assignments.get(0);
-        Deadlines deadlines = group.handIns().deadlines();
+        Deadlines deadlines = gradeClass.handIns().deadlines();
         List<String> names = new ArrayList<>();
-        for (MoodleRow row : week.rows().values()) {
+        for (MoodleRow row : moodleAssignment.rows().values()) {
             Optional<ZonedDateTime> time = row.submitted().in(assignment.due().getZone());
-            Optional<Person> person = group.person(row).filter(each -> !deadlines.isExtendedByTerm(each, assignment));
+            Optional<Person> person =
+                    gradeClass.person(row).filter(each -> !deadlines.isExtendedByTerm(each, assignment));
             if (time.isPresent()
                     && person.isPresent()
                     && !row.cells().cell(Column.STATUS).isEmpty()) {
@@ -247,7 +261,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
     }
 
     private String name(String learner) {
-        return group.people().owner(learner).map(Person::name).orElse(learner);
+        return gradeClass.people().owner(learner).map(Person::name).orElse(learner);
     }
 
     private static Optional<String> joinNames(Stream<String> names) {

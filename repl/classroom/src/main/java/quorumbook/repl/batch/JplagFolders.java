@@ -75,7 +75,7 @@ public final class JplagFolders {
         for (Answer answer : code.answers()) {
             written.addAll(writeScripts(published.resolve(answer.name()), Stream.of(answer.text())));
         }
-        Stream<String> base = Stream.concat(code.base(programs.values()), Stream.of(PADDING));
+        Stream<String> base = Stream.concat(code.providedCode(programs.values()), Stream.of(PADDING));
         written.addAll(writeScripts(folder.resolve("base"), base));
         return written;
     }

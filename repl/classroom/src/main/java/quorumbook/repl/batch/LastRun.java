@@ -65,21 +65,21 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
             String markFile) {}
 
     static LastRun of(ClassScores scores) {
-        GradeClass group = scores.group();
+        GradeClass gradeClass = scores.gradeClass();
         List<Row> rows = new ArrayList<>();
         for (Entry entry : scores.grades().entries()) {
             Map<String, Cell> cells = new TreeMap<>();
             entry.of(scores.exercises().assigned())
-                    .forEach(each -> cells.put(each.result().exercise(), cell(entry, each, group)));
+                    .forEach(each -> cells.put(each.result().exercise(), cell(entry, each, gradeClass)));
             rows.add(new Row(
                     entry.key(),
-                    group.ids().of(entry.person()),
-                    group.handIns().deadlines().namesOf(entry.person()),
+                    gradeClass.ids().of(entry.person()),
+                    gradeClass.handIns().deadlines().namesOf(entry.person()),
                     cells));
         }
-        GradeRequest request = group.request();
+        GradeRequest request = gradeClass.request();
         return new LastRun(
-                group.roster().isPresent(),
+                gradeClass.roster().isPresent(),
                 !request.term().equals(Term.NONE),
                 request.rubric()
                         .file()
@@ -108,11 +108,11 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
         return List.copyOf(changed);
     }
 
-    private static Cell cell(Entry entry, Scored scored, GradeClass group) {
+    private static Cell cell(Entry entry, Scored scored, GradeClass gradeClass) {
         String exercise = scored.result().exercise();
         MarkedWork work = Objects.requireNonNull(entry.work().get(exercise));
         Stream<String> texts = entry.person().keys().stream()
-                .flatMap(key -> group.handIns().texts(key, exercise))
+                .flatMap(key -> gradeClass.handIns().texts(key, exercise))
                 .map(HandIn::submitted);
         Stream<String> unjudged = work.latest().stream()
                 .filter(each -> each.submitted().isEmpty() && !each.nothingHandedIn())
@@ -126,10 +126,12 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                 scored.result().submitted(),
                 scored.result().attempt(),
                 Score.plain(byRubric) + "/" + Score.plain(points.max()),
-                group.request()
+                gradeClass
+                        .request()
                         .term()
                         .with(exercise)
-                        .map(each -> group.handIns()
+                        .map(each -> gradeClass
+                                        .handIns()
                                         .deadlines()
                                         .due(entry.key(), each)
                                         .toInstant() + " " + each.late().text())
@@ -139,22 +141,24 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
     }
 
     /** Reads the last run. Quorumbook 1.10.0 and older stored no points, so the options are then inferred from other files. */
-    static LastRun in(GradeRequest request, List<ClassRecords> classes) throws IOException {
+    static LastRun read(GradeRequest request, List<ClassRecords> classes) throws IOException {
         Path out = request.out();
         Optional<LastRun> stored = FILE.read(out);
         if (stored.isPresent()) {
             return stored.get();
         }
-        Path used = out.resolve("rubric-used.txt");
+        Path rubricUsedFile = out.resolve("rubric-used.txt");
         return new LastRun(
                 !Learners.in(out).students().isEmpty() || Files.exists(out.resolve("canvas/.needs-roster")),
                 EarlierRelease.hadTerm(out),
-                Files.exists(used) ? Optional.of(StoredFile.text(used).strip()) : rubricOfRelease(request, classes),
+                Files.exists(rubricUsedFile)
+                        ? Optional.of(StoredFile.text(rubricUsedFile).strip())
+                        : rubricOfReleasedGrades(request, classes),
                 List.of());
     }
 
     /** Detects from the grades released to a classroom that a rubric was used, possibly with another grades folder. */
-    private static Optional<String> rubricOfRelease(GradeRequest request, List<ClassRecords> classes) {
+    private static Optional<String> rubricOfReleasedGrades(GradeRequest request, List<ClassRecords> classes) {
         return classes.stream()
                 .flatMap(classroom -> request.term().assignments().stream()
                         .flatMap(each -> classroom.feedback().released(each.name()).stream()))

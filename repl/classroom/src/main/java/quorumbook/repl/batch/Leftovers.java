@@ -15,12 +15,12 @@ import quorumbook.repl.file.StoredFile;
  * files that are listed in the folder's {@code .written} file are deleted, because the user may have put other files there.
  */
 final class Leftovers {
-    private static final String LIST = ".written";
+    private static final String LIST_FILE = ".written";
 
     private Leftovers() {}
 
     static boolean wasWritten(Path folder) {
-        return Files.exists(folder.resolve(LIST));
+        return Files.exists(folder.resolve(LIST_FILE));
     }
 
     /** Creates the folder's list if it has none, so that later runs rewrite the folder even if this run is interrupted. */
@@ -35,7 +35,7 @@ final class Leftovers {
         TreeSet<String> now = written.stream()
                 .map(file -> folder.relativize(file).toString())
                 .collect(Collectors.toCollection(TreeSet::new));
-        Path list = folder.resolve(LIST);
+        Path list = folder.resolve(LIST_FILE);
         for (String name : Files.exists(list) ? StoredFile.text(list).lines().toList() : List.<String>of()) {
             Path file = folder.resolve(name).normalize();
             boolean isFileInFolder =

@@ -19,60 +19,63 @@ final class LiveScores {
 
     private final Store store;
     private final Verdicts verdicts;
-    private final PointsWatch watch;
+    private final PointChangeTracker changeTracker;
     // Empty at first, which forces a reload, because the teacher's files may have been edited during the judging.
     private Optional<Rules> rules = Optional.empty();
     private Optional<FilesVersion> overridesVersion = Optional.empty();
     private volatile ClassScores scores;
 
     /** The state that is computed from all of the teacher's files except the overrides. */
-    private record Rules(FilesVersion version, GradeClass group, ClassScorer scorer) {}
+    private record Rules(FilesVersion version, GradeClass gradeClass, ClassScorer scorer) {}
 
     LiveScores(GradeRun run, GradeOptions options, GradeRun.Finished finished, Store store) {
         this.run = run;
         this.options = options;
         this.store = store;
         verdicts = finished.verdicts();
-        watch = finished.watch();
+        changeTracker = finished.changeTracker();
         scores = finished.scores();
     }
 
     /** @throws IllegalArgumentException for a mistake in a file, or if more work has to be judged */
     synchronized ClassScores current() throws IOException {
-        FilesVersion ofRules = FilesVersion.of(options.files(scores.request().term()));
-        if (rules.filter(each -> each.version().equals(ofRules)).isEmpty()) {
-            rules = Optional.of(readRules(ofRules));
+        FilesVersion rulesVersion =
+                FilesVersion.of(options.files(scores.request().term()));
+        if (rules.filter(each -> each.version().equals(rulesVersion)).isEmpty()) {
+            rules = Optional.of(readRules(rulesVersion));
             overridesVersion = Optional.empty();
         }
-        Optional<FilesVersion> ofOverrides =
+        Optional<FilesVersion> currentOverridesVersion =
                 Optional.of(FilesVersion.of(Overrides.files(run.request().out())));
-        if (!ofOverrides.equals(overridesVersion)) {
-            GradeClass group = rules.orElseThrow().group();
-            scores = watch.compare(
-                    rules.orElseThrow().scorer().score(GradeClass.readOverrides(group.request(), group.people())));
-            overridesVersion = ofOverrides;
+        if (!currentOverridesVersion.equals(overridesVersion)) {
+            GradeClass gradeClass = rules.orElseThrow().gradeClass();
+            scores = changeTracker.compare(rules.orElseThrow()
+                    .scorer()
+                    .score(GradeClass.readOverrides(gradeClass.request(), gradeClass.people())));
+            overridesVersion = currentOverridesVersion;
         }
         return scores;
     }
 
     private Rules readRules(FilesVersion version) throws IOException {
-        GradeRun again = run.reread(options.request(run.request().content()));
-        List<String> ofOptions = options.check(again);
-        new WorkPlan(again.group(), store).requireJudged(run.request());
-        again.save(store);
-        return new Rules(version, again.group(), again.scorer(verdicts, ofOptions, store, (done, all) -> {}));
+        GradeRun rereadRun = run.reread(options.request(run.request().content()));
+        List<String> optionRemarks = options.check(rereadRun);
+        new WorkPlan(rereadRun.gradeClass(), store).requireJudged(run.request());
+        rereadRun.save(store);
+        return new Rules(
+                version, rereadRun.gradeClass(), rereadRun.scorer(verdicts, optionRemarks, store, (done, all) -> {}));
     }
 
-    /** Accepts that the reported marks or options are missing. {@code seen} is the {@link PointChanges#version} shown in the page. */
-    synchronized void acceptChanges(String seen) throws IOException {
-        if (!current().changes().version().equals(seen)) {
+    /** Accepts that the reported marks or options are missing. {@code shownVersion} is the {@link PointChanges#version} shown in the page. */
+    synchronized void acceptChanges(String shownVersion) throws IOException {
+        if (!current().changes().version().equals(shownVersion)) {
             throw new IllegalArgumentException(Message.of("The files have changed meanwhile. Reload this page."));
         }
-        scores = watch.accept(scores);
+        scores = changeTracker.accept(scores);
     }
 
-    PointsWatch watch() {
-        return watch;
+    PointChangeTracker changeTracker() {
+        return changeTracker;
     }
 
     ClassScores lastValid() {
@@ -89,10 +92,10 @@ final class LiveScores {
         new OverridesEditor(
                         run.request().out(),
                         store,
-                        scores.group().people(),
+                        scores.gradeClass().people(),
                         run.request().content().exerciseIds())
                 .apply(changes, version);
-        watch.savedInPage(changes, scores);
+        changeTracker.savedInPage(changes, scores);
         return changes;
     }
 }

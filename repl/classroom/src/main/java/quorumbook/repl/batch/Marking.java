@@ -20,16 +20,16 @@ import quorumbook.repl.grading.term.OverridesEditor.Change;
 
 /** The teacher's actions on marks in the web page. Each method returns its changes, which can be undone in one step. */
 final class Marking {
-    private final LiveScores live;
-    private final Deque<Step> history = new ArrayDeque<>();
+    private final LiveScores liveScores;
+    private final Deque<UndoStep> history = new ArrayDeque<>();
     private int lastNumber;
 
-    private record Step(ServedReport.Undo shown, List<Edit> edits) {}
+    private record UndoStep(ServedReport.Undo shown, List<Edit> edits) {}
 
     /** A submitted form. {@code learners} maps each learner to the {@link MarkedWork#version} that the page has shown. */
-    record Form(String exercise, Map<String, String> learners, Typed mark) {}
+    record Form(String exercise, Map<String, String> learners, MarkInput mark) {}
 
-    record Typed(String points, String comment) {}
+    record MarkInput(String points, String comment) {}
 
     private record Edit(List<String> learnerIds, String exercise, Optional<Mark> before, Optional<Mark> after) {
         /** The change that undoes this edit. Empty if the learner has left the class, or no longer has the mark {@code after}. */
@@ -40,8 +40,8 @@ final class Marking {
         }
     }
 
-    Marking(LiveScores live) {
-        this.live = live;
+    Marking(LiveScores liveScores) {
+        this.liveScores = liveScores;
     }
 
     List<Change> save(Form form) throws IOException {
@@ -52,7 +52,7 @@ final class Marking {
         return change(scores -> changesOf(form, scores, Optional.empty()));
     }
 
-    private static List<Change> changesOf(Form form, ClassScores scores, Optional<Typed> typed) {
+    private static List<Change> changesOf(Form form, ClassScores scores, Optional<MarkInput> typed) {
         Map<String, Entry> rows = scores.rows();
         List<Change> changes = new ArrayList<>();
         form.learners().forEach((learner, shown) -> {
@@ -76,31 +76,31 @@ final class Marking {
     }
 
     List<Change> rescale(String exercise) throws IOException {
-        return change(scores -> rescaling(exercise, scores));
+        return change(scores -> rescalingChanges(exercise, scores));
     }
 
-    static List<Change> rescaling(String exercise, ClassScores scores) {
+    static List<Change> rescalingChanges(String exercise, ClassScores scores) {
         return scores.grades().entries().stream()
                 .flatMap(row -> Stream.ofNullable(row.work().get(exercise))
                         .filter(work -> work.rescaled().isPresent()
-                                && scores.group().overrides().mayRescale(work))
+                                && scores.gradeClass().overrides().mayRescale(work))
                         .map(work -> new Change(row.person(), exercise, work.rescaled())))
                 .toList();
     }
 
     List<Change> restore() throws IOException {
-        return change(live.watch()::lostMarks);
+        return change(liveScores.changeTracker()::lostMarks);
     }
 
     private synchronized List<Change> change(Function<ClassScores, List<Change>> changesOf) throws IOException {
-        Map<String, Entry> before = live.current().rows();
-        List<Change> changes = live.change(changesOf);
-        Map<String, Entry> after = live.current().rows();
+        Map<String, Entry> before = liveScores.current().rows();
+        List<Change> changes = liveScores.change(changesOf);
+        Map<String, Entry> after = liveScores.current().rows();
         List<Edit> edits = new ArrayList<>();
         for (Change each : changes) {
             String learner = each.person().key();
             edits.add(new Edit(
-                    live.lastValid().group().ids().of(each.person()),
+                    liveScores.lastValid().gradeClass().ids().of(each.person()),
                     each.exercise(),
                     markIn(before, learner, each.exercise()),
                     markIn(after, learner, each.exercise())));
@@ -110,29 +110,29 @@ final class Marking {
                     .map(each -> each.person().name() + " (" + each.exercise() + ")")
                     .sorted()
                     .toList();
-            history.add(new Step(new ServedReport.Undo(++lastNumber, names), edits));
+            history.add(new UndoStep(new ServedReport.Undo(++lastNumber, names), edits));
         }
         return changes;
     }
 
     synchronized Optional<ServedReport.Undo> nextUndo() {
-        return Optional.ofNullable(history.peekLast()).map(Step::shown);
+        return Optional.ofNullable(history.peekLast()).map(UndoStep::shown);
     }
 
     /**
      * Undoes the last change, except for the lines of the overrides that have been edited since.
      *
-     * @param seen the number of the change that the page has shown
+     * @param shownNumber the number of the change that the page has shown
      */
-    synchronized List<Change> undo(int seen) throws IOException {
-        if (nextUndo().filter(next -> next.number() == seen).isEmpty()) {
+    synchronized List<Change> undo(int shownNumber) throws IOException {
+        if (nextUndo().filter(next -> next.number() == shownNumber).isEmpty()) {
             throw new IllegalArgumentException(
                     Message.of("Another page has made a change meanwhile. Reload this one."));
         }
-        List<Change> changes = live.change(scores -> {
+        List<Change> changes = liveScores.change(scores -> {
             Map<String, Entry> rows = scores.rows();
             return history.getLast().edits().stream()
-                    .flatMap(edit -> edit.undo(scores.group().ids(), rows))
+                    .flatMap(edit -> edit.undo(scores.gradeClass().ids(), rows))
                     .toList();
         });
         history.removeLast();

@@ -47,52 +47,52 @@ public final class MarkingServer implements AutoCloseable {
             .build();
 
     private final PageGuard guard = new PageGuard(Secrets.create());
-    private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledExecutorService outputWriter = Executors.newSingleThreadScheduledExecutor();
     private final Translator translator;
     private final Path out;
     private final Marking marking;
-    private final LiveScores live;
+    private final LiveScores liveScores;
     private final GradeOutputs outputs;
     private final WebServer server;
     // Guarded by this.
     private Optional<ClassScores> completelyWritten = Optional.empty();
-    private volatile Optional<String> renewalProblem = Optional.empty();
+    private volatile Optional<String> writeProblem = Optional.empty();
 
     @SuppressWarnings("FutureReturnValueIgnored") // The task reports its own failures.
     public MarkingServer(GradeRun run, GradeOptions options, GradeRun.Finished finished, Store store)
             throws IOException {
         translator = run.request().content().translator();
         out = run.request().out();
-        live = new LiveScores(run, options, finished, store);
-        marking = new Marking(live);
+        liveScores = new LiveScores(run, options, finished, store);
+        marking = new Marking(liveScores);
         outputs = finished.outputs();
         // Reads the teacher's files now, so that the first request does not have to wait for that.
         report();
         server = WebServer.start(this::install);
-        renewer.scheduleWithFixedDelay(this::renewFiles, 2, 2, TimeUnit.SECONDS);
+        outputWriter.scheduleWithFixedDelay(this::rewriteOutputs, 2, 2, TimeUnit.SECONDS);
     }
 
     /** Rewrites the outputs if the points have changed. That takes seconds in a large class, so saving a mark does not wait for it. */
-    private synchronized void renewFiles() {
+    private synchronized void rewriteOutputs() {
         try {
-            Optional<ClassScores> present = Optional.of(live.current());
+            Optional<ClassScores> present = Optional.of(liveScores.current());
             if (!present.equals(completelyWritten)) {
                 boolean isComplete =
-                        outputs.write(live::lastValid, (done, all) -> {}).isComplete();
-                live.watch().save();
+                        outputs.write(liveScores::lastValid, (done, all) -> {}).isComplete();
+                liveScores.changeTracker().save();
                 completelyWritten = present.filter(any -> isComplete);
             }
-            renewalProblem = Optional.empty();
+            writeProblem = Optional.empty();
         } catch (IOException | RuntimeException e) {
             boolean isExpected = e instanceof IOException || e instanceof IllegalArgumentException;
-            if (!isExpected && renewalProblem.isEmpty()) {
+            if (!isExpected && writeProblem.isEmpty()) {
                 Unexpected.log("The grades folder could not be renewed.", e);
             }
-            renewalProblem = Optional.of(outdatedBy(e));
+            writeProblem = Optional.of(outdatedFilesMessage(e));
         }
     }
 
-    private String outdatedBy(Exception cause) {
+    private String outdatedFilesMessage(Exception cause) {
         return Message.of(
                 "The pages and gradebooks in {0} are outdated until this is solved: {1}",
                 out, String.valueOf(cause.getMessage()));
@@ -128,7 +128,7 @@ public final class MarkingServer implements AutoCloseable {
         config.routes.post(guard.path("rescale"), request -> confirm(request, marking.rescale(request.body())));
         config.routes.post(guard.path("restore"), request -> confirm(request, marking.restore()));
         config.routes.post(guard.path("undo"), this::undo);
-        config.routes.post(guard.path("accept"), request -> live.acceptChanges(request.body()));
+        config.routes.post(guard.path("accept"), request -> liveScores.acceptChanges(request.body()));
         config.routes.exception(
                 IllegalArgumentException.class,
                 (wrong, request) -> respond(request.status(HttpStatus.CONFLICT), String.valueOf(wrong.getMessage())));
@@ -142,29 +142,29 @@ public final class MarkingServer implements AutoCloseable {
     }
 
     private ServedReport report() {
-        Optional<String> problem = renewalProblem;
+        Optional<String> problem = writeProblem;
         try {
-            live.current();
+            liveScores.current();
         } catch (IOException | IllegalArgumentException e) {
-            problem = Optional.of(outdatedBy(e));
+            problem = Optional.of(outdatedFilesMessage(e));
         }
         ClassScores scores = scores();
         Map<String, Entry> rows = scores.rows();
         return new ServedReport(
-                scores.shown(),
+                scores.shownResults(),
                 outputs.info(scores),
                 result -> Optional.ofNullable(rows.get(result.learner()))
                         .map(row -> row.work().get(result.exercise()))
                         .orElseThrow(),
                 result -> Optional.ofNullable(scores.uncounted().get(result.attempt())),
                 problem,
-                !live.watch().lostMarks(scores).isEmpty(),
+                !liveScores.changeTracker().lostMarks(scores).isEmpty(),
                 Optional.of(scores.changes())
                         .filter(PointChanges::hasPendingLosses)
                         .map(PointChanges::version),
                 marking.nextUndo(),
                 scores.exercises().assigned().stream()
-                        .filter(id -> !Marking.rescaling(id, scores).isEmpty())
+                        .filter(id -> !Marking.rescalingChanges(id, scores).isEmpty())
                         .toList(),
                 downloads(scores),
                 outputs.notes(scores));
@@ -216,8 +216,8 @@ public final class MarkingServer implements AutoCloseable {
         if (!file.startsWith(folder)) {
             throw new NotFoundResponse();
         }
-        live.current();
-        outputs.renewPage(file, live::lastValid);
+        liveScores.current();
+        outputs.rewritePage(file, liveScores::lastValid);
         if (!Files.isRegularFile(file)) {
             throw new NotFoundResponse();
         }
@@ -229,7 +229,7 @@ public final class MarkingServer implements AutoCloseable {
 
     private void download(Context request) throws IOException {
         String format = request.pathParam("format");
-        ClassScores scores = live.current();
+        ClassScores scores = liveScores.current();
         if (scores.changes().hasPendingLosses()) {
             throw new IllegalArgumentException(
                     scores.changes().sentences().stream().collect(Texts.joining(" ")));
@@ -237,7 +237,7 @@ public final class MarkingServer implements AutoCloseable {
         if (!downloads(scores).contains(format)) {
             throw new NotFoundResponse();
         }
-        GradeOutputs.Download file = outputs.download(format, live::lastValid);
+        GradeOutputs.Download file = outputs.download(format, liveScores::lastValid);
         request.header("Content-Disposition", "attachment; filename=" + file.name())
                 .contentType("application/octet-stream")
                 .result(file.content());
@@ -255,18 +255,18 @@ public final class MarkingServer implements AutoCloseable {
     }
 
     public ClassScores scores() {
-        return live.lastValid();
+        return liveScores.lastValid();
     }
 
     /** Names the export files for course sites whose points have changed since the command began. */
-    public List<String> changedWeeks() {
-        return outputs.changedWeeks(scores());
+    public List<String> describeChangedExports() {
+        return outputs.describeChangedExports(scores());
     }
 
     /** Returns warnings about the files that do not have the current marks. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(outputs.warnings(scores()));
-        renewalProblem.ifPresent(warnings::add);
+        writeProblem.ifPresent(warnings::add);
         warnings.addAll(scores().changes().losses());
         scores().changes().advice().ifPresent(warnings::add);
         return warnings;
@@ -276,7 +276,7 @@ public final class MarkingServer implements AutoCloseable {
     @Override
     public void close() {
         server.close();
-        renewer.shutdown();
-        renewFiles();
+        outputWriter.shutdown();
+        rewriteOutputs();
     }
 }

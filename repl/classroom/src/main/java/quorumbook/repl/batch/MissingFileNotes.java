@@ -19,10 +19,12 @@ final class MissingFileNotes {
         if (!areAllFromThisSubmission || results.stream().noneMatch(MissingFileNotes::hasNoText)) {
             return results;
         }
-        Sentence arrived = arrived(Intakes.fileNames(request.submissions().get(0), Intakes.knownIn(request.content())));
+        Sentence arrived =
+                receivedFilesNote(Intakes.fileNames(request.submissions().get(0), Intakes.knownIn(request.content())));
         return results.stream()
                 .map(each -> hasNoText(each)
-                        ? each.with(each.adjustment().with(expected(each)).with(arrived))
+                        ? each.with(
+                                each.adjustment().with(expectedFilesNote(each)).with(arrived))
                         : each)
                 .toList();
     }
@@ -36,14 +38,14 @@ final class MissingFileNotes {
         return scored.result().submitted().isEmpty();
     }
 
-    private static Sentence expected(Scored scored) {
+    private static Sentence expectedFilesNote(Scored scored) {
         String name = LessonId.of(scored.result().exercise()).name();
         return Sentence.of(
                 "The grader looks in all folders for {0}.jsh, which /submit writes, for {0}.java, or for a changed class of the IDE project.",
                 name);
     }
 
-    private static Sentence arrived(List<String> names) {
+    private static Sentence receivedFilesNote(List<String> names) {
         if (names.isEmpty()) {
             return Sentence.of("The submission has no file that the grader can open.");
         }

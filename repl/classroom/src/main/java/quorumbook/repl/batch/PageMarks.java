@@ -22,31 +22,31 @@ import quorumbook.repl.grading.term.StateFile;
 final class PageMarks {
     private static final StateFile<Content> FILE = new StateFile<>("page-marks.json", Content.class);
 
-    private final List<Saved> saved = new ArrayList<>();
+    private final List<SavedMark> saved = new ArrayList<>();
     private final Store store;
 
-    record Content(List<Saved> marks) {}
+    record Content(List<SavedMark> marks) {}
 
     /**
      * @param student the ids that identify the student across runs; see {@link LastingIds}
      * @param mark empty if the teacher has removed the mark in the page
      * @param replaced the earlier marks that this mark has replaced, in the form of {@link Mark#quoted}
      */
-    record Saved(List<String> student, String exercise, Optional<Mark> mark, Set<String> replaced) {
+    record SavedMark(List<String> student, String exercise, Optional<Mark> mark, Set<String> replaced) {
         String quoted() {
             return mark.map(Mark::quoted).orElse("");
         }
     }
 
     /** A saved mark, together with the mark that the overrides have now. */
-    private record Found(Saved saved, Change change, String present) {
+    private record MarkComparison(SavedMark saved, Change change, String currentMark) {
         boolean differs() {
-            return !present.equals(saved.quoted());
+            return !currentMark.equals(saved.quoted());
         }
 
         /** Lost if the overrides have no mark, or a mark that the saved mark replaced. Any other difference is a deliberate edit. */
         boolean isLost() {
-            return differs() && (present.isEmpty() || saved.replaced().contains(present));
+            return differs() && (currentMark.isEmpty() || saved.replaced().contains(currentMark));
         }
     }
 
@@ -56,52 +56,56 @@ final class PageMarks {
     }
 
     void add(List<Change> changes, ClassScores before) throws IOException {
-        LastingIds ids = before.group().ids();
+        LastingIds ids = before.gradeClass().ids();
         Map<String, Entry> rows = before.rows();
         for (Change change : changes) {
-            Predicate<Saved> isSameWork = each -> each.exercise().equals(change.exercise())
+            Predicate<SavedMark> isSameWork = each -> each.exercise().equals(change.exercise())
                     && ids.find(each.student()).equals(Optional.of(change.person()));
             Set<String> replaced = new TreeSet<>();
             saved.stream().filter(isSameWork).forEach(each -> replaced.addAll(each.replaced()));
-            present(change, rows).ifPresent(replaced::add);
+            currentMark(change, rows).ifPresent(replaced::add);
             saved.removeIf(isSameWork);
-            saved.add(new Saved(ids.of(change.person()), change.exercise(), change.mark(), replaced));
+            saved.add(new SavedMark(ids.of(change.person()), change.exercise(), change.mark(), replaced));
         }
         FILE.write(store, new Content(saved));
     }
 
     /** The changes that save the lost marks again. */
-    List<Change> lost(ClassScores scores) {
-        return in(scores).filter(Found::isLost).map(Found::change).toList();
+    List<Change> changesToRestoreLostMarks(ClassScores scores) {
+        return compareWith(scores)
+                .filter(MarkComparison::isLost)
+                .map(MarkComparison::change)
+                .toList();
     }
 
     void forgetEdited(ClassScores scores) throws IOException {
-        forget(in(scores).filter(each -> each.differs() && !each.isLost()));
+        forget(compareWith(scores).filter(each -> each.differs() && !each.isLost()));
     }
 
     void forgetLost(ClassScores scores) throws IOException {
-        forget(in(scores).filter(Found::isLost));
+        forget(compareWith(scores).filter(MarkComparison::isLost));
     }
 
-    private void forget(Stream<Found> found) throws IOException {
-        if (saved.removeAll(found.map(Found::saved).toList())) {
+    private void forget(Stream<MarkComparison> found) throws IOException {
+        if (saved.removeAll(found.map(MarkComparison::saved).toList())) {
             FILE.write(store, new Content(saved));
         }
     }
 
-    private Stream<Found> in(ClassScores scores) {
+    private Stream<MarkComparison> compareWith(ClassScores scores) {
         Map<String, Entry> rows = scores.rows();
         return saved.stream()
                 .flatMap(each -> scores
-                        .group()
+                        .gradeClass()
                         .ids()
                         .find(each.student())
                         .map(person -> new Change(person, each.exercise(), each.mark()))
-                        .flatMap(change -> present(change, rows).map(present -> new Found(each, change, present)))
+                        .flatMap(change -> currentMark(change, rows)
+                                .map(currentMark -> new MarkComparison(each, change, currentMark)))
                         .stream());
     }
 
-    private static Optional<String> present(Change change, Map<String, Entry> rows) {
+    private static Optional<String> currentMark(Change change, Map<String, Entry> rows) {
         return Optional.ofNullable(rows.get(change.person().key()))
                 .map(row -> row.work().get(change.exercise()))
                 .map(MarkedWork::quotedMark);

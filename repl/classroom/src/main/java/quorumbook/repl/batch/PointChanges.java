@@ -16,7 +16,7 @@ import quorumbook.repl.file.Sha256;
 public record PointChanges(List<String> differences, List<String> losses, List<String> exercises) {
     static final PointChanges NONE = new PointChanges(List.of(), List.of(), List.of());
 
-    PointChanges in(List<String> changed) {
+    PointChanges withExercises(List<String> changed) {
         return new PointChanges(differences, losses, changed);
     }
 
@@ -42,7 +42,7 @@ public record PointChanges(List<String> differences, List<String> losses, List<S
         return Sha256.of(losses.toString());
     }
 
-    PointChanges accepted() {
+    PointChanges withLossesAccepted() {
         return new PointChanges(
                 Stream.concat(differences.stream(), losses.stream().map(each -> Message.of("Accepted: {0}", each)))
                         .toList(),

@@ -42,7 +42,7 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
     }
 
     /** Returns all members of each group of equal submissions whose points differ before any late penalty. Open points are skipped. */
-    List<AttemptResult> unequal(Map<AttemptResult, String> texts) {
+    List<AttemptResult> equalWorkWithUnequalPoints(Map<AttemptResult, String> texts) {
         Map<List<String>, List<AttemptResult>> groups = new HashMap<>();
         texts.forEach((result, text) -> {
             if (!rubric.score(result).areOpen()) {

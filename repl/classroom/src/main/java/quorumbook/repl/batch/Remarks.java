@@ -20,16 +20,19 @@ public final class Remarks {
     private Remarks() {}
 
     /** Returns the remarks of the class. Those about uploads that cannot be graded come first. */
-    static List<String> of(GradeClass group) {
-        List<HandIn> present = Stream.concat(
-                        group.handIns().unreadable(), group.handIns().latest())
-                .filter(each -> group.isMember(each.learner()))
+    static List<String> of(GradeClass gradeClass) {
+        List<HandIn> currentHandIns = Stream.concat(
+                        gradeClass.handIns().unreadable(), gradeClass.handIns().latest())
+                .filter(each -> gradeClass.isMember(each.learner()))
                 .toList();
         Set<Import> sources = Collections.newSetFromMap(new IdentityHashMap<>());
         Set<Submitted> uploads = Collections.newSetFromMap(new IdentityHashMap<>());
         Set<String> remarks = new LinkedHashSet<>();
-        present.stream().map(HandIn::source).filter(sources::add).forEach(each -> remarks.addAll(each.remarks()));
-        present.stream()
+        currentHandIns.stream()
+                .map(HandIn::source)
+                .filter(sources::add)
+                .forEach(each -> remarks.addAll(each.remarks()));
+        currentHandIns.stream()
                 .map(HandIn::upload)
                 .filter(uploads::add)
                 .forEach(each ->

@@ -21,16 +21,16 @@ import quorumbook.repl.grading.term.OverridesEditor.Change;
 final class RunComparison {
     private final LastRun before;
     private final LastRun now;
-    private final GradeClass group;
+    private final GradeClass gradeClass;
     /** The descriptions of the results whose points differ, grouped by the message template that gives the reason. */
     private final Map<String, List<String>> differences = new LinkedHashMap<>();
 
     private final Set<String> losses = new LinkedHashSet<>();
 
-    RunComparison(LastRun before, LastRun now, GradeClass group) {
+    RunComparison(LastRun before, LastRun now, GradeClass gradeClass) {
         this.before = before;
         this.now = now;
-        this.group = group;
+        this.gradeClass = gradeClass;
     }
 
     PointChanges changes(List<Change> lostMarks) {
@@ -46,12 +46,12 @@ final class RunComparison {
         }
         Map<String, Row> rows = now.rows().stream().collect(Collectors.toMap(Row::key, row -> row));
         boolean hasNewRow = before.rows().stream()
-                        .flatMap(old -> group.ids().find(old.ids()).stream())
+                        .flatMap(old -> gradeClass.ids().find(old.ids()).stream())
                         .distinct()
                         .count()
                 < rows.size();
         for (Row old : before.rows()) {
-            Optional<Person> person = group.ids().find(old.ids());
+            Optional<Person> person = gradeClass.ids().find(old.ids());
             if (person.isPresent()) {
                 compare(
                         old,
@@ -95,7 +95,8 @@ final class RunComparison {
     }
 
     private void compare(Row old, Row row, String name) {
-        boolean hasLeft = group.people()
+        boolean hasLeft = gradeClass
+                .people()
                 .matching()
                 .filter(each -> each.left().contains(row.key()))
                 .isPresent();
@@ -113,7 +114,7 @@ final class RunComparison {
             }
             boolean mayBeDeletedByHand = oldCell.mark().isEmpty()
                     || (old.ids().equals(row.ids())
-                            && Files.exists(group.request().out().resolve(oldCell.markFile())));
+                            && Files.exists(gradeClass.request().out().resolve(oldCell.markFile())));
             if (newCell.mark().isEmpty() && !mayBeDeletedByHand) {
                 addLostMark(name, exercise, oldCell);
             }
@@ -147,10 +148,10 @@ final class RunComparison {
     }
 
     /** Reports extensions that no longer match the student. An extension that the teacher has deleted from the term's file is fine. */
-    private void addLostExtensions(String name, List<String> noLongerTheirs) {
-        group.request().term().assignments().stream()
+    private void addLostExtensions(String name, List<String> formerExtensionNames) {
+        gradeClass.request().term().assignments().stream()
                 .flatMap(each -> each.extensions().stream())
-                .filter(each -> noLongerTheirs.contains(each.student()))
+                .filter(each -> formerExtensionNames.contains(each.student()))
                 .forEach(each -> losses.add(Message.of(
                         "The extension for '{0}' in {1} no longer names {2}.", each.student(), each.where(), name)));
     }

@@ -22,7 +22,7 @@ final class RunSeed {
      *
      * @param store the store that has locked the folder
      */
-    static long in(Path out, Store store, Optional<Long> requested) throws IOException {
+    static long chooseAndStore(Path out, Store store, Optional<Long> requested) throws IOException {
         Path file = out.resolve(FILE);
         if (requested.isEmpty() && Files.exists(file)) {
             return readStored(file);

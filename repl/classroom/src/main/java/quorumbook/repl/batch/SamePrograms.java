@@ -31,25 +31,25 @@ final class SamePrograms {
     private static final int MIN_OWN_NAMES = 3;
 
     /** This many consecutive words of a published comment do not appear in a submission by chance. */
-    private static final int COMMENT_RUN = 8;
+    private static final int COMMENT_SEQUENCE_LENGTH = 8;
 
     private static final Pattern WORD = Pattern.compile("\\p{IsHan}|[\\p{L}\\p{N}&&\\P{IsHan}]++");
 
     /** This many consecutive tokens that also occur in the lesson count as copied from the lesson. */
-    private static final int QUOTED_RUN = 12;
+    private static final int QUOTED_SEQUENCE_LENGTH = 12;
 
     private static final Pattern NOT_CODE =
             Pattern.compile("(?m)^[ \\t]*+(?:(?:zk[ \\t]+[a-z]|kafka-|/[a-z]|#).*|(?:import|package) [\\w.* ]++;?)");
     private static final Pattern TOKEN = Pattern.compile("\\p{javaJavaIdentifierPart}++|\\S");
 
     /** The sequences of tokens and of words, and the single words, that the course provides to every learner. */
-    private final Set<List<String>> provided = new HashSet<>();
+    private final Set<List<String>> providedSequences = new HashSet<>();
 
-    private final Map<List<String>, List<String>> authors = new LinkedHashMap<>();
-    private final List<Published> published = new ArrayList<>();
+    private final Map<List<String>, List<String>> authorsByProgram = new LinkedHashMap<>();
+    private final List<PublishedAnswer> published = new ArrayList<>();
 
     /** A published answer. {@code declarations} is empty if the answer is so short that anyone could write the same code. */
-    private record Published(String name, List<List<String>> declarations, Set<List<String>> comments) {}
+    private record PublishedAnswer(String name, List<List<String>> declarations, Set<List<String>> comments) {}
 
     private SamePrograms() {}
 
@@ -57,36 +57,39 @@ final class SamePrograms {
         SamePrograms programs = new SamePrograms();
         CourseCode code = new CourseCode(courseContent, exercise);
         Stream.concat(
-                        code.base(submissions),
+                        code.providedCode(submissions),
                         courseContent.lesson(exercise).blocks().stream().flatMap(block -> block.texts().stream()))
-                .forEach(programs::provide);
+                .forEach(programs::addProvidedText);
         code.answers()
-                .forEach(answer ->
-                        programs.publish(answer.name(), Submission.withoutHeader(exercise.toString(), answer.text())));
+                .forEach(answer -> programs.addPublishedAnswer(
+                        answer.name(), Submission.withoutHeader(exercise.toString(), answer.text())));
         return programs;
     }
 
-    private void provide(String text) {
+    private void addProvidedText(String text) {
         List<String> tokens = tokens(text);
-        provided.addAll(runs(tokens, QUOTED_RUN));
-        provided.addAll(runs(withoutNames(tokens), QUOTED_RUN));
-        provided.addAll(runs(tokens, 1));
-        provided.addAll(runs(words(text), COMMENT_RUN));
-        provided.addAll(commentRuns(text));
+        providedSequences.addAll(sequences(tokens, QUOTED_SEQUENCE_LENGTH));
+        providedSequences.addAll(sequences(withoutNames(tokens), QUOTED_SEQUENCE_LENGTH));
+        providedSequences.addAll(sequences(tokens, 1));
+        providedSequences.addAll(sequences(words(text), COMMENT_SEQUENCE_LENGTH));
+        providedSequences.addAll(commentSequences(text));
     }
 
-    private void publish(String name, String answer) {
-        Set<List<String>> comments = commentRuns(answer);
-        comments.removeIf(provided::contains);
-        published.add(new Published(
+    private void addPublishedAnswer(String name, String answer) {
+        Set<List<String>> comments = commentSequences(answer);
+        comments.removeIf(providedSequences::contains);
+        published.add(new PublishedAnswer(
                 name,
-                distinctive(tokens(answer)).map(SamePrograms::declarations).orElse(List.of()),
+                distinctiveTokens(tokens(answer))
+                        .map(SamePrograms::declarations)
+                        .orElse(List.of()),
                 comments));
     }
 
     public void add(String author, String submission) {
-        distinctive(tokens(submission))
-                .ifPresent(tokens -> authors.computeIfAbsent(tokens, any -> new ArrayList<>())
+        distinctiveTokens(tokens(submission))
+                .ifPresent(tokens -> authorsByProgram
+                        .computeIfAbsent(tokens, any -> new ArrayList<>())
                         .add(author));
     }
 
@@ -95,17 +98,17 @@ final class SamePrograms {
         List<String> tokens = tokens(submission);
         Set<List<String>> code = new HashSet<>(declarations(tokens));
         code.addAll(declarations(withoutNames(tokens)));
-        Set<List<String>> comments = commentRuns(submission);
+        Set<List<String>> comments = commentSequences(submission);
         return Stream.concat(
                         published.stream()
                                 .filter(each -> !each.declarations.isEmpty() && code.containsAll(each.declarations)),
                         published.stream().filter(each -> !Collections.disjoint(each.comments, comments)))
-                .map(Published::name)
+                .map(PublishedAnswer::name)
                 .findFirst();
     }
 
     /** The tokens to compare: with identifiers masked for a long program, unchanged for a short one. Empty if a match could be chance. */
-    private Optional<List<String>> distinctive(List<String> tokens) {
+    private Optional<List<String>> distinctiveTokens(List<String> tokens) {
         List<String> nameless = withoutNames(tokens);
         if (ownTokens(nameless) >= MIN_OWN_TOKENS) {
             return Optional.of(nameless);
@@ -115,7 +118,7 @@ final class SamePrograms {
                 .mapToObj(tokens::get)
                 .filter(name -> name.length() > 2
                         && !Character.isUpperCase(name.charAt(0))
-                        && !provided.contains(List.of(name)))
+                        && !providedSequences.contains(List.of(name)))
                 .distinct()
                 .count();
         return ownTokens(tokens) >= MIN_OWN_TOKENS || ownNames >= MIN_OWN_NAMES
@@ -147,9 +150,9 @@ final class SamePrograms {
 
     private int ownTokens(List<String> tokens) {
         BitSet quoted = new BitSet();
-        for (int at = 0; at + QUOTED_RUN <= tokens.size(); at++) {
-            if (provided.contains(tokens.subList(at, at + QUOTED_RUN))) {
-                quoted.set(at, at + QUOTED_RUN);
+        for (int at = 0; at + QUOTED_SEQUENCE_LENGTH <= tokens.size(); at++) {
+            if (providedSequences.contains(tokens.subList(at, at + QUOTED_SEQUENCE_LENGTH))) {
+                quoted.set(at, at + QUOTED_SEQUENCE_LENGTH);
             }
         }
         return tokens.size() - quoted.cardinality();
@@ -176,13 +179,13 @@ final class SamePrograms {
         return declarations;
     }
 
-    private static Set<List<String>> commentRuns(String text) {
-        return runs(
-                lexed(text)
+    private static Set<List<String>> commentSequences(String text) {
+        return sequences(
+                tokensWithComments(text)
                         .filter(SamePrograms::isComment)
                         .flatMap(comment -> words(comment).stream())
                         .toList(),
-                COMMENT_RUN);
+                COMMENT_SEQUENCE_LENGTH);
     }
 
     private static List<String> words(String text) {
@@ -192,7 +195,7 @@ final class SamePrograms {
                 .toList();
     }
 
-    private static Set<List<String>> runs(List<String> items, int length) {
+    private static Set<List<String>> sequences(List<String> items, int length) {
         return IntStream.rangeClosed(0, items.size() - length)
                 .mapToObj(at -> items.subList(at, at + length))
                 .collect(Collectors.toCollection(HashSet::new));
@@ -200,10 +203,12 @@ final class SamePrograms {
 
     /** The authors of each program that was added more than once. */
     public List<List<String>> groups() {
-        return authors.values().stream().filter(group -> group.size() > 1).toList();
+        return authorsByProgram.values().stream()
+                .filter(group -> group.size() > 1)
+                .toList();
     }
 
-    private static Stream<String> lexed(String text) {
+    private static Stream<String> tokensWithComments(String text) {
         String java = NOT_CODE.matcher(text).replaceAll("");
         return JavaScanner.regions(java).stream()
                 .flatMap(region -> region.kind() == JavaScanner.Kind.CODE
@@ -216,20 +221,20 @@ final class SamePrograms {
     }
 
     private static List<String> tokens(String text) {
-        return lexed(text)
+        return tokensWithComments(text)
                 .filter(token -> !isComment(token) && !token.equals("final"))
                 .toList();
     }
 
     private static List<String> withoutNames(List<String> tokens) {
         // A member that never occurs without a dot before it belongs to a library, so the learner cannot rename it.
-        Set<String> own = IntStream.range(0, tokens.size())
+        Set<String> renamableSymbols = IntStream.range(0, tokens.size())
                 .filter(at -> at == 0 || !tokens.get(at - 1).equals("."))
                 .filter(at -> SourceVersion.isName(tokens.get(at)))
                 .mapToObj(at -> symbol(tokens, at))
                 .collect(Collectors.toSet());
         return IntStream.range(0, tokens.size())
-                .mapToObj(at -> own.contains(symbol(tokens, at)) ? "_" : tokens.get(at))
+                .mapToObj(at -> renamableSymbols.contains(symbol(tokens, at)) ? "_" : tokens.get(at))
                 .toList();
     }
 

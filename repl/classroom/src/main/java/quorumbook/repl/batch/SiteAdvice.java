@@ -21,7 +21,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
 
     /** The instructions for importing this run's files, which are shown in every run. */
     List<String> steps() {
-        List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
+        List<SiteFile> current = SiteFiles.covering(scores.exercisesOfRun(), files);
         Stream<String> steps = current.size() <= MAX_LISTED_FILES
                 ? current.stream().map(this::step).sorted()
                 : Stream.of(Message.of(
@@ -48,23 +48,24 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
 
     /** The warnings about the files to import, and about the files of other assignments whose points have changed. */
     List<String> warnings() {
-        List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
+        List<SiteFile> current = SiteFiles.covering(scores.exercisesOfRun(), files);
         Set<String> covered =
                 current.stream().flatMap(each -> each.exercises().stream()).collect(Collectors.toSet());
         List<String> warnings = new ArrayList<>(warningsOf(current));
-        List<String> uncovered =
-                scores.focus().stream().filter(id -> !covered.contains(id)).toList();
+        List<String> uncovered = scores.exercisesOfRun().stream()
+                .filter(id -> !covered.contains(id))
+                .toList();
         if (!uncovered.isEmpty()) {
             warnings.add(
                     Message.of("There is no file for {0}. Run grade with its grading worksheet.", names(uncovered)));
         }
-        warnings.addAll(otherWeeks());
+        warnings.addAll(describeOtherChangedAssignments());
         return warnings;
     }
 
-    List<String> otherWeeks() {
-        return changed(scores.changes().exercises().stream()
-                .filter(id -> !scores.focus().contains(id))
+    List<String> describeOtherChangedAssignments() {
+        return describeChanges(scores.changes().exercises().stream()
+                .filter(id -> !scores.exercisesOfRun().contains(id))
                 .toList());
     }
 
@@ -77,30 +78,31 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
     }
 
     /** Returns sentences that name the files with the new points of these exercises. */
-    List<String> changed(List<String> exercises) {
-        List<SiteFile> own = SiteFiles.covering(exercises, files);
+    List<String> describeChanges(List<String> exercises) {
+        List<SiteFile> coveringFiles = SiteFiles.covering(exercises, files);
         List<String> lines = new ArrayList<>();
-        own.forEach(
+        coveringFiles.forEach(
                 each -> lines.add(Message.of("Points of {0} have changed. {1}", names(each.exercises()), step(each))));
-        if (own.stream().anyMatch(each -> each.kind() == SiteFile.Kind.WORKSHEET)) {
+        if (coveringFiles.stream().anyMatch(each -> each.kind() == SiteFile.Kind.WORKSHEET)) {
             lines.add(
                     Message.of(
                             "If Moodle has that week's grades already, let the upload update records that were modified more recently."));
         }
-        lines.addAll(warningsOf(own));
-        List<String> others = exercises.stream()
-                .filter(id -> own.stream().noneMatch(each -> each.exercises().contains(id)))
+        lines.addAll(warningsOf(coveringFiles));
+        List<String> uncoveredExercises = exercises.stream()
+                .filter(id -> coveringFiles.stream()
+                        .noneMatch(each -> each.exercises().contains(id)))
                 .toList();
-        if (!others.isEmpty()) {
+        if (!uncoveredExercises.isEmpty()) {
             lines.add(Message.of(
                     "Points of {0} have changed. To export them, run grade without a download; for Moodle, add their worksheet.",
-                    names(others)));
+                    names(uncoveredExercises)));
         }
         return lines;
     }
 
-    private static List<String> warningsOf(List<SiteFile> some) {
-        return some.stream()
+    private static List<String> warningsOf(List<SiteFile> selectedFiles) {
+        return selectedFiles.stream()
                 .flatMap(each ->
                         each.written().warnings().stream().map(warning -> Texts.of("{0}: {1}", each.path(), warning)))
                 .toList();

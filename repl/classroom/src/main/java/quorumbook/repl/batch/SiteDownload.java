@@ -35,14 +35,15 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
             Pattern.compile("(?s)(?<course>[^-]+)-(?<title>.+)-(?<id>\\d+)(?: ?\\(\\d+\\))?(?:\\.\\w+)?");
 
     static SiteDownload of(Path path, List<Intake> uploads, Map<Path, Roster> worksheets) {
-        Map<Path, Roster> own = new LinkedHashMap<>(worksheets);
-        own.entrySet()
+        Map<Path, Roster> matchingWorksheets = new LinkedHashMap<>(worksheets);
+        matchingWorksheets
+                .entrySet()
                 .removeIf(each -> areOfTwoAssignments(path, each.getKey())
                         || uploads.stream()
                                 .map(Intake::identity)
                                 .map(each.getValue().authors())
                                 .allMatch(List::isEmpty));
-        return new SiteDownload(path, uploads, own);
+        return new SiteDownload(path, uploads, matchingWorksheets);
     }
 
     /**
@@ -66,7 +67,8 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
     /** Finds the assignment whose name equals the file's, such as {@code week-2} for {@code Week 2.zip}. */
     Optional<Assignment> byExactName(Term term) {
         String name = Spelling.letters(String.valueOf(path.getFileName()).replaceFirst("(?i)\\.zip$", ""));
-        return only(term.assignments(), each -> Spelling.letters(each.name()).equals(name));
+        return onlyMatch(
+                term.assignments(), each -> Spelling.letters(each.name()).equals(name));
     }
 
     Optional<Assignment> byName(Term term) {
@@ -80,7 +82,8 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
     static Optional<Assignment> mentionedIn(Path file, Term term) {
         Matcher name = MOODLE_NAME.matcher(String.valueOf(file.getFileName()));
         List<String> parts = Spelling.parts(name.matches() ? name.group("title") : "");
-        return only(term.assignments(), each -> Collections.indexOfSubList(parts, Spelling.parts(each.name())) >= 0);
+        return onlyMatch(
+                term.assignments(), each -> Collections.indexOfSubList(parts, Spelling.parts(each.name())) >= 0);
     }
 
     /**
@@ -95,9 +98,10 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
                 .map(row -> row.time(Column.SUBMISSION_MODIFIED))
                 .findFirst()
                 .orElse(upload.upload().arrival());
-        return only(candidates, this::hasWorkFor)
-                .or(() -> only(
-                        candidates, each -> mostHave(each, upload -> wasNextDue(each, arrival.apply(upload), term))));
+        return onlyMatch(candidates, this::hasWorkFor)
+                .or(() -> onlyMatch(
+                        candidates,
+                        each -> mostUploadsHaveWorkFor(each, upload -> wasNextDue(each, arrival.apply(upload), term))));
     }
 
     boolean hasWorkFor(Assignment assignment) {
@@ -107,7 +111,7 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
     /** This is only a guess at the download's assignment, because a class may work ahead. */
     Optional<Assignment> lastThatMostHaveWorkFor(Term term) {
         return term.assignments().stream()
-                .filter(each -> mostHave(each, any -> true))
+                .filter(each -> mostUploadsHaveWorkFor(each, any -> true))
                 .reduce((earlier, later) -> later);
     }
 
@@ -118,10 +122,10 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
                 .equals(Optional.of(assignment));
     }
 
-    private boolean mostHave(Assignment assignment, Predicate<Intake> when) {
+    private boolean mostUploadsHaveWorkFor(Assignment assignment, Predicate<Intake> uploadFilter) {
         return 2
                         * uploads.stream()
-                                .filter(each -> hasWorkFor(assignment, each) && when.test(each))
+                                .filter(each -> hasWorkFor(assignment, each) && uploadFilter.test(each))
                                 .count()
                 > uploads.size();
     }
@@ -130,7 +134,7 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
         return assignment.exercises().stream().anyMatch(id -> upload.exercises().get(id) instanceof Handed.Text);
     }
 
-    private static Optional<Assignment> only(List<Assignment> all, Predicate<Assignment> test) {
+    private static Optional<Assignment> onlyMatch(List<Assignment> all, Predicate<Assignment> test) {
         List<Assignment> found = all.stream().filter(test).toList();
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }

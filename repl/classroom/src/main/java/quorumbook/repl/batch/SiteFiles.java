@@ -46,47 +46,52 @@ record SiteFiles(ClassScores scores) {
 
     List<SiteFile> writeGradebooks(GradebookFormat format, Path folder, Optional<Roster> roster) throws IOException {
         ClassGrades grades = new ClassGrades(entriesWithoutPrematureZeros(), roster);
-        GradebookFormat.Exercises run = scores.forSites();
+        GradebookFormat.Exercises run = scores.exercisesForSites();
         List<SiteFile> files = new ArrayList<>();
         files.add(new SiteFile(SiteFile.Kind.WHOLE_RUN, run.current(), format.write(folder, grades, run)));
         for (Total each : run.assignments()) {
-            var own = new GradebookFormat.Exercises(run.assigned(), each.exercises(), run.assignments());
+            var assignmentExercises =
+                    new GradebookFormat.Exercises(run.assigned(), each.exercises(), run.assignments());
             files.add(new SiteFile(
                     SiteFile.Kind.ASSIGNMENT,
                     each.exercises(),
-                    format.write(folder, fileName(each.exercises()), grades, own)));
+                    format.write(folder, fileName(each.exercises()), grades, assignmentExercises)));
         }
         return files;
     }
 
     List<SiteFile> writeWorksheets(Path folder) throws IOException {
-        ClassGrades grades =
-                new ClassGrades(entriesWithoutPrematureZeros(), scores.group().roster());
+        ClassGrades grades = new ClassGrades(
+                entriesWithoutPrematureZeros(), scores.gradeClass().roster());
         Map<String, Entry> rows = grades.entries().stream().collect(Collectors.toMap(Entry::key, entry -> entry));
-        SiteSelection selection = scores.group().forSites();
+        SiteSelection selection = scores.gradeClass().siteSelection();
         List<SiteFile> files = new ArrayList<>();
-        for (MoodleWeek week : worksheetWeeks()) {
-            List<String> exercises = exercises(week);
-            List<MoodleWorksheet.Line> lines = week.rows().values().stream()
-                    .flatMap(row -> scores.group().person(row).map(person -> rows.get(person.key())).stream()
+        for (MoodleWeek moodleAssignment : assignmentsWithWorksheet()) {
+            List<String> exercises = exercises(moodleAssignment);
+            List<MoodleWorksheet.Line> lines = moodleAssignment.rows().values().stream()
+                    .flatMap(row -> scores.gradeClass().person(row).map(person -> rows.get(person.key())).stream()
                             .map(entry ->
                                     new MoodleWorksheet.Line(row, entry, selection.isOverdue(row, entry, exercises))))
                     .toList();
             MoodleWorksheet worksheet = new MoodleWorksheet(
-                    week.worksheet().orElseThrow(), lines, unlisted(week, grades), exercises, grades.max(exercises));
+                    moodleAssignment.worksheet().orElseThrow(),
+                    lines,
+                    studentsMissingFromWorksheets(moodleAssignment, grades),
+                    exercises,
+                    grades.max(exercises));
             files.add(new SiteFile(
                     SiteFile.Kind.WORKSHEET,
                     exercises,
-                    worksheet.write(folder.resolve(fileName(week) + WORKSHEET_ENDING))));
+                    worksheet.write(folder.resolve(fileName(moodleAssignment) + WORKSHEET_ENDING))));
         }
         return files;
     }
 
-    private List<Entry> unlisted(MoodleWeek week, ClassGrades grades) {
-        Set<String> listed = scores.group().work().moodleWeeks().stream()
-                .filter(each -> each.exercises().equals(week.exercises()))
+    private List<Entry> studentsMissingFromWorksheets(MoodleWeek moodleAssignment, ClassGrades grades) {
+        Set<String> listed = scores.gradeClass().work().moodleWeeks().stream()
+                .filter(each -> each.exercises().equals(moodleAssignment.exercises()))
                 .flatMap(each -> each.rows().values().stream())
-                .flatMap(row -> scores.group().person(row).map(Person::key).stream())
+                .flatMap(row -> scores.gradeClass().person(row).map(Person::key).stream())
                 .collect(Collectors.toSet());
         return grades.entries().stream()
                 .filter(each -> each.person().student().isPresent() && !listed.contains(each.key()))
@@ -95,36 +100,38 @@ record SiteFiles(ClassScores scores) {
 
     /** The Moodle assignments that have graded exercises, sorted by the time at which their worksheet was downloaded. */
     List<MoodleWeek> moodleWeeks() {
-        return scores.group().work().moodleWeeks().stream()
-                .filter(week -> !exercises(week).isEmpty())
+        return scores.gradeClass().work().moodleWeeks().stream()
+                .filter(moodleAssignment -> !exercises(moodleAssignment).isEmpty())
                 .sorted(Comparator.comparing(MoodleWeek::saved)
-                        .thenComparing(week -> week.exercises().toString()))
+                        .thenComparing(
+                                moodleAssignment -> moodleAssignment.exercises().toString()))
                 .toList();
     }
 
-    List<MoodleWeek> worksheetWeeks() {
+    List<MoodleWeek> assignmentsWithWorksheet() {
         return moodleWeeks().stream()
-                .filter(week -> week.worksheet()
+                .filter(moodleAssignment -> moodleAssignment
+                        .worksheet()
                         .filter(each -> MoodleWorksheet.refusal(each).isEmpty())
                         .isPresent())
                 .toList();
     }
 
-    List<String> exercises(MoodleWeek week) {
-        boolean isWholeCourse =
-                week.exercises().isEmpty() && scores.request().term().equals(Term.NONE);
+    List<String> exercises(MoodleWeek moodleAssignment) {
+        boolean isWholeCourse = moodleAssignment.exercises().isEmpty()
+                && scores.request().term().equals(Term.NONE);
         return scores.exercises().assigned().stream()
-                .filter(id -> isWholeCourse || week.exercises().contains(id))
+                .filter(id -> isWholeCourse || moodleAssignment.exercises().contains(id))
                 .toList();
     }
 
     /** Adds "-groups" if Moodle has two assignments for the same exercises, because some students hand in as groups and others alone. */
-    String fileName(MoodleWeek week) {
+    String fileName(MoodleWeek moodleAssignment) {
         boolean isOneOfTwo = moodleWeeks().stream()
-                        .filter(each -> each.exercises().equals(week.exercises()))
+                        .filter(each -> each.exercises().equals(moodleAssignment.exercises()))
                         .count()
                 > 1;
-        return fileName(exercises(week)) + (isOneOfTwo && week.hasGroups() ? "-groups" : "");
+        return fileName(exercises(moodleAssignment)) + (isOneOfTwo && moodleAssignment.hasGroups() ? "-groups" : "");
     }
 
     /** Returns the name of an assignment's files, without their extension. */
@@ -137,15 +144,16 @@ record SiteFiles(ClassScores scores) {
 
     /** Chooses the files to import for these exercises, so that no student's points are in two chosen files. */
     static List<SiteFile> covering(List<String> exercises, List<SiteFile> files) {
-        Set<String> left = new HashSet<>(exercises);
+        Set<String> uncoveredExercises = new HashSet<>(exercises);
         List<SiteFile> chosen = new ArrayList<>();
         for (SiteFile each :
                 files.stream().sorted(Comparator.comparing(SiteFile::kind)).toList()) {
-            boolean hasOtherWeeks = each.kind() == SiteFile.Kind.WHOLE_RUN && !left.containsAll(each.exercises());
-            boolean isNeeded =
-                    !Collections.disjoint(each.exercises(), each.kind() == SiteFile.Kind.WORKSHEET ? exercises : left);
-            if (isNeeded && !hasOtherWeeks) {
-                left.removeAll(each.exercises());
+            boolean hasOtherExercises =
+                    each.kind() == SiteFile.Kind.WHOLE_RUN && !uncoveredExercises.containsAll(each.exercises());
+            boolean isNeeded = !Collections.disjoint(
+                    each.exercises(), each.kind() == SiteFile.Kind.WORKSHEET ? exercises : uncoveredExercises);
+            if (isNeeded && !hasOtherExercises) {
+                uncoveredExercises.removeAll(each.exercises());
                 chosen.add(each);
             }
         }
@@ -153,9 +161,9 @@ record SiteFiles(ClassScores scores) {
     }
 
     private List<Entry> entriesWithoutPrematureZeros() {
-        SiteSelection selection = scores.group().forSites();
+        SiteSelection selection = scores.gradeClass().siteSelection();
         return scores.grades().entries().stream()
-                .map(entry -> entry.withAbsent(selection.unfinished(entry)))
+                .map(entry -> entry.withAbsent(selection.unfinishedExercises(entry)))
                 .toList();
     }
 }

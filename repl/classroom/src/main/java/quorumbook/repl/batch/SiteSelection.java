@@ -14,21 +14,21 @@ import quorumbook.repl.grading.term.Deadlines;
 /**
  * Chooses the grades that go into a course site's files, where students see them at once.
  *
- * @param downloaded the exercises of this command's downloads and worksheets
+ * @param downloadedExercises the exercises of this command's downloads and worksheets
  */
-record SiteSelection(GradeRequest request, List<String> downloaded, Deadlines deadlines) {
+record SiteSelection(GradeRequest request, List<String> downloadedExercises, Deadlines deadlines) {
     /** The assignments to export: those that are due or have a download. If there are none, all requested assignments. */
     List<Assignment> assignments() {
         List<Assignment> wanted = request.assignments();
         List<Assignment> due = request.term().assignments().stream()
                 .filter(each -> (wanted.contains(each) && request.isDue(each, each.due()))
-                        || !Collections.disjoint(each.exercises(), downloaded))
+                        || !Collections.disjoint(each.exercises(), downloadedExercises))
                 .toList();
         return due.isEmpty() ? wanted : due;
     }
 
     /** The exercises of the assignments that this learner has not completed, and still has time for. */
-    List<String> unfinished(Entry entry) {
+    List<String> unfinishedExercises(Entry entry) {
         return request.term().assignments().stream()
                 .filter(each -> !request.isDue(each, deadlines.due(entry.key(), each)))
                 .map(Assignment::exercises)

@@ -50,7 +50,7 @@ public record StoredAttempts(Store store, CourseContent content, Map<String, Str
                         .collect(Collectors.toMap(reason -> reason, reason -> reason)));
     }
 
-    Stored stored(AttemptResult result) {
+    Stored details(AttemptResult result) {
         if (result.submitted().isEmpty()) {
             return new Stored(
                     Optional.empty(),
@@ -61,7 +61,7 @@ public record StoredAttempts(Store store, CourseContent content, Map<String, Str
         }
         try {
             return store.receipt(result.attempt())
-                    .map(receipt -> stored(result, receipt))
+                    .map(receipt -> details(result, receipt))
                     .orElse(Stored.NOTHING);
         } catch (IOException e) {
             // The verdict can be shown without the receipt.
@@ -69,7 +69,7 @@ public record StoredAttempts(Store store, CourseContent content, Map<String, Str
         }
     }
 
-    private Stored stored(AttemptResult result, Receipt receipt) {
+    private Stored details(AttemptResult result, Receipt receipt) {
         Optional<History> history = receipt.history().flatMap(StoredAttempts::read);
         return new Stored(
                 history,
@@ -127,11 +127,11 @@ public record StoredAttempts(Store store, CourseContent content, Map<String, Str
         return result.limits().isEmpty()
                 ? List.of()
                 : result.limits().stream()
-                        .map(stored(result).translatableNote())
+                        .map(details(result).translatableNote())
                         .toList();
     }
 
-    /** Unlike {@link #stored}, this does not judge the history again. Empty if the receipt cannot be read. */
+    /** Unlike {@link #details}, this does not judge the history again. Empty if the receipt cannot be read. */
     Optional<History> history(AttemptResult result) {
         try {
             return store.receipt(result.attempt()).flatMap(Receipt::history).flatMap(StoredAttempts::read);

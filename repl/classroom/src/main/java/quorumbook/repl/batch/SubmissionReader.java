@@ -35,9 +35,9 @@ final class SubmissionReader {
     private final Scopes scopes;
     private final Term term;
 
-    private final Set<String> keys;
+    private final Set<String> learnerKeys;
     private final List<Addition> additions = new ArrayList<>();
-    private final List<Import> added = new ArrayList<>();
+    private final List<Import> addedImports = new ArrayList<>();
     private final List<Intake> intakes = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
     private final List<ClassRecords> classes = new ArrayList<>();
@@ -48,7 +48,7 @@ final class SubmissionReader {
         this.request = request;
         term = request.term();
         scopes = new Scopes(imports, term, request.content().exerciseIds());
-        keys = new TreeSet<>(Store.learners(request.out()));
+        learnerKeys = new TreeSet<>(Store.learners(request.out()));
         learners = Learners.in(request.out());
     }
 
@@ -62,38 +62,40 @@ final class SubmissionReader {
         }
         if (request.submissions().isEmpty()
                 && scopes.imports().counting().isEmpty()
-                && keys.isEmpty()
-                && request.withdrawn().isEmpty()) {
+                && learnerKeys.isEmpty()
+                && request.withdrawnImports().isEmpty()) {
             throw new IllegalArgumentException(Message.of(
                     "Nothing was graded into {0} yet. Give a course site's download or a folder of submissions, or name the grades folder with --out.",
                     request.out()));
         }
-        request.withdrawn().forEach(scopes.imports()::withdraw);
+        request.withdrawnImports().forEach(scopes.imports()::withdraw);
         scopes.imports()
                 .counting()
-                .forEach(each -> scopes.imports().uploads(each).forEach(upload -> keys.add(upload.key())));
+                .forEach(each -> scopes.imports().uploads(each).forEach(upload -> learnerKeys.add(upload.key())));
         GivenWorksheets worksheets = GivenWorksheets.read(request);
         Map<Boolean, List<Path>> isDownload = request.submissions().stream()
                 .distinct()
-                .collect(Collectors.partitioningBy(each -> !request.oneEach() && Intakes.isDownload(each)));
+                .collect(Collectors.partitioningBy(
+                        each -> !request.isOneSubmissionPerPath() && Intakes.isDownload(each)));
         List<SiteDownload> downloads = readDownloads(isDownload.getOrDefault(true, List.of()), worksheets.byPath());
         List<Path> folders = isDownload.getOrDefault(false, List.of());
         if (!folders.isEmpty()) {
-            readFolders(folders, request.named());
+            readFolders(folders, request.namedExercises());
         }
         if (request.submissions().isEmpty()) {
             readClassroomsAgain();
         }
-        for (Map.Entry<Path, List<String>> each :
-                worksheets.without(downloads, scopes).entrySet()) {
+        for (Map.Entry<Path, List<String>> each : worksheets
+                .exercisesOfWorksheetsWithoutDownload(downloads, scopes)
+                .entrySet()) {
             Reading reading = new Reading(Kind.WORKSHEET, List.of(each.getKey()), List.of(), Map.of(), List.of());
             add(reading, List.of(), each.getValue(), Set.of(each.getKey()));
         }
         return new GradeInput(additions, new Intakes(intakes, remarks, Map.of()), learners, classes, warnings);
     }
 
-    List<Import> added() {
-        return added;
+    List<Import> addedImports() {
+        return addedImports;
     }
 
     private List<SiteDownload> readDownloads(List<Path> paths, Map<Path, Roster> worksheets) throws IOException {
@@ -102,16 +104,17 @@ final class SubmissionReader {
         if (!paths.isEmpty()
                 && term.equals(Term.NONE)
                 && !request.acceptsChanges()
-                && LastRun.in(request, List.of()).term()) {
+                && LastRun.read(request, List.of()).term()) {
             throw new IllegalArgumentException(
                     "An earlier run had --term, and without it a download belongs to no assignment. Nothing is written. Add --term FILE --assignment NAME, or --accept-changes to go on without due times.");
         }
         Map<SiteDownload, KnownLearners> downloads = new LinkedHashMap<>();
         for (Path path : paths) {
-            KnownLearners knownLearners = new KnownLearners(keys, learners);
-            List<Intake> whole = open(List.of(path), List.of(), knownLearners).learners();
-            downloads.put(SiteDownload.of(path, whole, worksheets), knownLearners);
-            remember(whole);
+            KnownLearners knownLearners = new KnownLearners(learnerKeys, learners);
+            List<Intake> workForAllExercises =
+                    open(List.of(path), List.of(), knownLearners).learners();
+            downloads.put(SiteDownload.of(path, workForAllExercises, worksheets), knownLearners);
+            remember(workForAllExercises);
         }
         AssignmentChoice choice = new AssignmentChoice(request, List.copyOf(downloads.keySet()), scopes);
         for (Map.Entry<SiteDownload, KnownLearners> each : downloads.entrySet()) {
@@ -138,7 +141,7 @@ final class SubmissionReader {
         scopes.imports().counting().stream()
                 .filter(each -> each.kind() == Kind.CLASSROOM)
                 .forEach(each -> classrooms.put(each.paths(), scopes.named(each)));
-        List<String> due = request.named().stream()
+        List<String> due = request.namedExercises().stream()
                 .filter(id -> term.with(id).stream().allMatch(each -> request.isDue(each, each.due())))
                 .toList();
         for (Map.Entry<List<String>, List<String>> each : classrooms.entrySet()) {
@@ -161,27 +164,27 @@ final class SubmissionReader {
             ClassRecords.rootOf(path).ifPresent(roots::add);
         }
         List<String> exercises = roots.isEmpty() || named.isEmpty() ? named : withEarlierExercises(paths, named);
-        KnownLearners knownLearners = new KnownLearners(keys, learners);
+        KnownLearners knownLearners = new KnownLearners(learnerKeys, learners);
         Intakes found = open(paths, exercises, knownLearners);
         if (found.learners().isEmpty()) {
             throw new IllegalArgumentException("There is no submission in "
                     + paths.stream().map(Path::toString).collect(Collectors.joining(", "))
                     + ". Give a folder that holds a folder or a zip of each learner, or such submissions.");
         }
-        List<Intake> own = request.gradescope()
+        List<Intake> selectedWork = request.gradescope()
                 .map(metadata ->
                         found.learners().stream().map(metadata::describe).toList())
                 .orElse(found.learners());
-        List<Intake> whole = exercises.isEmpty()
-                ? own
+        List<Intake> workForAllExercises = exercises.isEmpty()
+                ? selectedWork
                 : open(paths, List.of(), knownLearners).learners();
         List<String> folderRemarks = new ArrayList<>(found.remarks());
-        remember(own);
+        remember(selectedWork);
         for (Path root : roots) {
             ClassRecords records =
                     ClassRecords.read(root, folder -> key(folder, found, knownLearners), folderRemarks::add);
-            own = records.complete(own);
-            whole = records.complete(whole);
+            selectedWork = records.complete(selectedWork);
+            workForAllExercises = records.complete(workForAllExercises);
             learners = learners.and(records.learners());
             classes.add(records);
             records.rows().stream()
@@ -191,7 +194,11 @@ final class SubmissionReader {
         }
         warnings.addAll(found.remarks());
         Kind kind = roots.isEmpty() ? Kind.FOLDER : Kind.CLASSROOM;
-        add(Reading.of(kind, paths, new Intakes(own, folderRemarks, found.keys()), whole), own, exercises, Set.of());
+        add(
+                Reading.of(kind, paths, new Intakes(selectedWork, folderRemarks, found.keys()), workForAllExercises),
+                selectedWork,
+                exercises,
+                Set.of());
     }
 
     /** A classroom's hand-ins have their own times and no assignment, so they count for every exercise ever named for its folder. */
@@ -219,21 +226,22 @@ final class SubmissionReader {
         List<String> wanted = request.content().exerciseIds().stream()
                 .filter(id -> exercises.isEmpty() || exercises.contains(id))
                 .toList();
-        List<String> known = Intakes.knownIn(request.content());
-        return request.oneEach()
-                ? Intakes.ofOneEach(paths, wanted, known, knownLearners)
-                : Intakes.of(paths, wanted, known, knownLearners);
+        List<String> knownExercises = Intakes.knownIn(request.content());
+        return request.isOneSubmissionPerPath()
+                ? Intakes.ofOneEach(paths, wanted, knownExercises, knownLearners)
+                : Intakes.of(paths, wanted, knownExercises, knownLearners);
     }
 
     private void remember(List<Intake> found) {
-        found.forEach(each -> keys.add(each.learner()));
+        found.forEach(each -> learnerKeys.add(each.learner()));
         learners = learners.with(found);
     }
 
-    private void add(Reading reading, List<Intake> found, List<String> exercises, Set<Path> sheets) throws IOException {
-        Addition addition = new Addition(reading, Scope.of(exercises, term), List.copyOf(sheets));
+    private void add(Reading reading, List<Intake> found, List<String> exercises, Set<Path> worksheets)
+            throws IOException {
+        Addition addition = new Addition(reading, Scope.of(exercises, term), List.copyOf(worksheets));
         additions.add(addition);
-        added.add(addition.addTo(scopes.imports(), term));
+        addedImports.add(addition.addTo(scopes.imports(), term));
         intakes.addAll(found);
         remarks.addAll(reading.remarks());
     }

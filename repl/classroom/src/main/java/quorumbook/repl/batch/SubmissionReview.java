@@ -51,25 +51,25 @@ final class SubmissionReview {
             if (!texts.isEmpty()) {
                 // The members of a Moodle group share one attempt, so keep one result per attempt, or the attempt would
                 // get each note repeatedly.
-                Map<AttemptResult, String> ofAttempts = new LinkedHashMap<>(texts);
+                Map<AttemptResult, String> textsOfDistinctAttempts = new LinkedHashMap<>(texts);
                 Set<String> seen = new HashSet<>();
-                ofAttempts.keySet().removeIf(each -> !seen.add(each.attempt()));
-                ofAttempts.forEach((result, text) -> compareWithPrompt(result, text, attempts.content()));
-                findIncomplete(exercise, ofAttempts, attempts);
-                findSharedDraws(exercise, texts.keySet());
+                textsOfDistinctAttempts.keySet().removeIf(each -> !seen.add(each.attempt()));
+                textsOfDistinctAttempts.forEach((result, text) -> compareWithPrompt(result, text, attempts.content()));
+                findIncomplete(exercise, textsOfDistinctAttempts, attempts);
+                findSharedSeeds(exercise, texts.keySet());
                 findLeftOutCode(attempts.content().lab(exercise).orElseThrow(), texts);
                 SamePrograms programs = SamePrograms.of(attempts.content(), exercise, texts.values());
                 findCopies(exercise, texts, programs);
                 PointsReview points = new PointsReview(exercise, attempts, rubric, programs);
                 texts.forEach((result, text) -> points.of(result, text).ifPresent(mark -> mark(result, mark)));
 
-                points.unequal(texts).forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
+                points.equalWorkWithUnequalPoints(texts).forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
             }
         }
     }
 
     private void compareWithPrompt(AttemptResult result, String text, CourseContent content) {
-        Stream.of(VerdictReview.ofDisagreement(result, text), VerdictReview.ofMissingDraw(result, text, content))
+        Stream.of(VerdictReview.ofDisagreement(result, text), VerdictReview.ofMissingSeed(result, text, content))
                 .flatMap(Optional::stream)
                 .forEach(review -> {
                     mark(result, review.mark());
@@ -80,7 +80,7 @@ final class SubmissionReview {
     }
 
     /** Finds submissions with the same seed. That suggests a copy, because no two learners are given the same values. */
-    private void findSharedDraws(LessonId exercise, Set<AttemptResult> results) {
+    private void findSharedSeeds(LessonId exercise, Set<AttemptResult> results) {
         results.stream()
                 .collect(Collectors.groupingBy(AttemptResult::seed, TreeMap::new, Collectors.toList()))
                 .forEach((seed, same) -> {
@@ -173,10 +173,10 @@ final class SubmissionReview {
 
     /** Returns the remarks for the teacher. A questionable verdict gets no remark once the teacher has marked the work. */
     List<String> remarks(List<Scored> marked, List<String> exercises) {
-        Map<String, List<VerdictReview>> unread = new LinkedHashMap<>(verdictReviews);
-        marked.forEach(each -> unread.remove(each.result().attempt()));
+        Map<String, List<VerdictReview>> unmarkedReviews = new LinkedHashMap<>(verdictReviews);
+        marked.forEach(each -> unmarkedReviews.remove(each.result().attempt()));
         return Stream.concat(
-                        unread.values().stream()
+                        unmarkedReviews.values().stream()
                                 .flatMap(List::stream)
                                 .filter(each -> exercises.contains(each.exercise()))
                                 .map(VerdictReview::remark),

@@ -39,12 +39,12 @@ record VerdictReview(String exercise, SubmissionMark mark, String remark, Senten
     }
 
     /** Reports a failed submission that lacks the line with its seed. Skips a program not written by /submit, which has its own note. */
-    static Optional<VerdictReview> ofMissingDraw(AttemptResult result, String text, CourseContent content) {
+    static Optional<VerdictReview> ofMissingSeed(AttemptResult result, String text, CourseContent content) {
         LessonId exercise = LessonId.of(result.exercise());
         Lab lab = content.lab(exercise).orElseThrow();
-        boolean needsDraw = lab.isForOneDraw()
+        boolean needsSeed = lab.isForOneDraw()
                 && (lab instanceof Drill || !lab.given(0).values().isEmpty());
-        if (!needsDraw
+        if (!needsSeed
                 || !result.failsOrdinaryCheck()
                 || Submission.answeredSeed(lab, text).isPresent()
                 || BareProgram.of(content, exercise, text).isPresent()) {

@@ -20,7 +20,7 @@ import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.store.Store;
 
 /** Lists the grading tasks of a run. */
-record WorkPlan(GradeClass group, Store store) {
+record WorkPlan(GradeClass gradeClass, Store store) {
     /**
      * Returns a task for each submission that the command was given, and for any other submission that has no verdict. A task whose verdict
      * is still valid is skipped later. Judged submissions of earlier commands are normally not listed, so a change of options, such as a
@@ -29,18 +29,19 @@ record WorkPlan(GradeClass group, Store store) {
      * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission states its own seed.
      */
     List<GradingTask> tasks(long seed, boolean rejudges) throws IOException {
-        GradeRequest request = group.request();
+        GradeRequest request = gradeClass.request();
 
-        Set<String> wanted = new HashSet<>(request.wanted());
-        wanted.addAll(group.downloaded());
-        Predicate<HandIn> isAskedFor = each -> wanted.contains(each.exercise())
-                && (request.submissions().isEmpty() ? rejudges : group.isAdded(each.source()));
-        Map<Import, List<HandIn>> byImport = group.toJudge().stream()
-                .filter(each -> isAskedFor.test(each) || lacksVerdict(each))
+        Set<String> wanted = new HashSet<>(request.wantedExercises());
+        wanted.addAll(gradeClass.downloadedExercises());
+        Predicate<HandIn> isRequested = each -> wanted.contains(each.exercise())
+                && (request.submissions().isEmpty() ? rejudges : gradeClass.isAdded(each.source()));
+        Map<Import, List<HandIn>> byImport = gradeClass.toJudge().stream()
+                .filter(each -> isRequested.test(each) || lacksVerdict(each))
                 .collect(Collectors.groupingBy(HandIn::source, LinkedHashMap::new, Collectors.toList()));
         Set<GradingTask> tasks = new LinkedHashSet<>();
         for (Map.Entry<Import, List<HandIn>> each : byImport.entrySet()) {
-            Map<String, String> texts = group.work()
+            Map<String, String> texts = gradeClass
+                    .work()
                     .imports()
                     .texts(
                             each.getKey(),
@@ -53,11 +54,12 @@ record WorkPlan(GradeClass group, Store store) {
     }
 
     private GradingTask task(HandIn handIn, String text, long seed) {
-        GradeRequest request = group.request();
+        GradeRequest request = gradeClass.request();
         LessonId exercise = LessonId.of(handIn.exercise());
-        long drawn = Submission.answeredSeed(request.content().lab(exercise).orElseThrow(), text)
+        long attemptSeed = Submission.answeredSeed(
+                        request.content().lab(exercise).orElseThrow(), text)
                 .orElse(GradingTask.seed(seed, handIn.receiptKey(), handIn.exercise()));
-        return new GradingTask(handIn.receiptKey(), exercise, text, handIn.submitted(), drawn)
+        return new GradingTask(handIn.receiptKey(), exercise, text, handIn.submitted(), attemptSeed)
                 .withExtended(request.rubric().asksForExtended(handIn.exercise()));
     }
 
@@ -66,12 +68,12 @@ record WorkPlan(GradeClass group, Store store) {
     }
 
     /** @throws IllegalArgumentException if the teacher's files have changed so that the stored results no longer suffice */
-    void requireJudged(GradeRequest judged) {
-        GradeRequest request = group.request();
-        boolean lacksExtended = request.wanted().stream()
-                .anyMatch(id ->
-                        request.rubric().asksForExtended(id) && !judged.rubric().asksForExtended(id));
-        if (lacksExtended || group.toJudge().stream().anyMatch(this::lacksVerdict)) {
+    void requireJudged(GradeRequest judgedRequest) {
+        GradeRequest request = gradeClass.request();
+        boolean lacksExtended = request.wantedExercises().stream()
+                .anyMatch(id -> request.rubric().asksForExtended(id)
+                        && !judgedRequest.rubric().asksForExtended(id));
+        if (lacksExtended || gradeClass.toJudge().stream().anyMatch(this::lacksVerdict)) {
             throw new IllegalArgumentException(
                     Message.of(
                             "The term or the rubric now counts work that has not been judged. Press Ctrl-C in the terminal, and repeat the grade command."));

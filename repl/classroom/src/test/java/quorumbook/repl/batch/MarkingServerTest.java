@@ -243,7 +243,7 @@ class MarkingServerTest {
         Files.createDirectories(blocked.resolve("in-the-way"));
         Files.writeString(file, HEADER + "ana,tree,9,\n");
 
-        GradeOutputs.Written written = served.serve().written();
+        GradeOutputs.WriteResult written = served.serve().written();
 
         assertThat(written.isComplete()).isFalse();
         assertThat(written.warnings()).last().asString().contains(blocked.toString(), "Close the program");

@@ -26,7 +26,7 @@ class RunSeedTest {
 
     private long seed(Optional<Long> wanted) throws IOException {
         try (Store store = Store.open(out)) {
-            return RunSeed.in(out, store, wanted);
+            return RunSeed.chooseAndStore(out, store, wanted);
         }
     }
 }

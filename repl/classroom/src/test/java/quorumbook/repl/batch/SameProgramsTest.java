@@ -68,7 +68,7 @@ class SameProgramsTest {
                     Rubric.defaults(Map.of()),
                     SamePrograms.of(BOOK, MULTI, List.of()));
 
-            assertThat(review.unequal(texts))
+            assertThat(review.equalWorkWithUnequalPoints(texts))
                     .extracting(AttemptResult::learner)
                     .containsExactlyInAnyOrder("ana", "ben");
         }

@@ -560,7 +560,7 @@ class TermGradingTest {
 
     static final class SilentListener implements GradeListener {
         @Override
-        public <T> T during(String step, Work<T> work) throws IOException {
+        public <T> T runStep(String step, Work<T> work) throws IOException {
             return work.run((done, all) -> {});
         }
 

@@ -19,7 +19,7 @@ final class DryRun {
     /** Prints the output, and returns whether a submission is unreadable or a learner is not matched to the roster. */
     static boolean show(GradeRun run, Screen screen) {
         Intakes intakes = run.input().intakes();
-        Optional<Matching> matching = run.group().matching();
+        Optional<Matching> matching = run.gradeClass().matching();
         Page.Builder page = Page.builder();
         intakes.remarks().forEach(remark -> page.line(Span.warning(remark)));
         for (Intake intake : intakes.learners()) {

@@ -166,7 +166,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         GradeProgress progress = new GradeProgress(screen);
         try {
-            GradeRun run = progress.during("reading the submissions", step -> {
+            GradeRun run = progress.runStep("reading the submissions", step -> {
                 CourseContent content = Quorumbook.loadCourse(spec);
                 return GradeRun.read(Usage.checked(spec, () -> request(content)), progress);
             });
@@ -178,7 +178,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                 return grade(run, optionRemarks, target, screen);
             }
             progress.imported(run.describeImports());
-            screen.show(TermOption.dueTimes(run.request().term(), run.request().named()));
+            screen.show(TermOption.dueTimes(run.request().term(), run.request().namedExercises()));
             Stream.concat(optionRemarks.stream(), run.fileRemarks().stream())
                     .forEach(each -> screen.show(Page.of(Span.warning(each))));
             return DryRun.show(run, screen) ? UNKNOWN : 0;
@@ -262,7 +262,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             throw new GradeRequest.InvalidException(
                     "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
         }
-        termOption.requireLikelyDueTimes(term, run.group());
+        termOption.requireLikelyDueTimes(term, run.gradeClass());
         sandbox.word();
         if (web && dryRun) {
             throw new GradeRequest.InvalidException(
@@ -272,7 +272,8 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             throw new GradeRequest.InvalidException("--jobs and --time take numbers from 1 on.");
         }
         return Stream.concat(
-                        termOption.monthsLate(term.assignments(), run.group()).stream(), rubric.remark(run).stream())
+                        termOption.monthsLate(term.assignments(), run.gradeClass()).stream(),
+                        rubric.remark(run).stream())
                 .toList();
     }
 

@@ -38,7 +38,7 @@ record GradeMarking(GradeRun run, GradeOptions options, StoredAttempts attempts,
             screen.show(Page.of(Span.good(Message.of(
                     "The files in {0} have all your marks.", run.request().out()))));
         }
-        server.changedWeeks().forEach(line -> screen.show(Page.of(Span.warning(line))));
+        server.describeChangedExports().forEach(line -> screen.show(Page.of(Span.warning(line))));
         try {
             for (ClassRecords classroom : run.input().classes()) {
                 // With an empty list this releases nothing. It only warns if the grades that learners see are outdated.

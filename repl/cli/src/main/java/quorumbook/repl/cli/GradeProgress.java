@@ -45,7 +45,7 @@ final class GradeProgress implements Grading.ProgressListener, GradeListener {
     }
 
     @Override
-    public <T> T during(String step, Work<T> work) throws IOException {
+    public <T> T runStep(String step, Work<T> work) throws IOException {
         return StepProgress.during(screen, step, work);
     }
 

@@ -46,7 +46,7 @@ final class GradeSummary {
     static Page page(GradeRun.Finished run, List<String> commandWarnings, boolean isServed) {
         Path out = run.scores().request().out();
         ClassScores scores = run.scores();
-        GradeOutputs.Written written = run.written();
+        GradeOutputs.WriteResult written = run.written();
         Page.Builder page = Page.builder().gap();
         page.table(
                 List.of("total", "of", "mean", "missing", "open", "late", "overridden"),
@@ -57,7 +57,7 @@ final class GradeSummary {
             page.gap().page(points(scores.grades(), scores.exercises()));
         }
         page.gap();
-        StageTimes times = run.judged().spent();
+        StageTimes times = run.judged().stageTimes();
         boolean isLargeClass = scores.grades().entries().size() > SMALL_CLASS;
         if (isLargeClass && written.steps().isEmpty() && !times.times().isEmpty()) {
             page.line(Span.faint(Message.of("Time used, summed over all jobs: {0}.", times)));
@@ -104,7 +104,7 @@ final class GradeSummary {
 
     /** Describes the results whose points are open (undecided). Drafts are skipped, because they have a notice of their own. */
     private static List<String> open(ClassScores scores) {
-        List<AttemptResult> open = scores.shown().stream()
+        List<AttemptResult> open = scores.shownResults().stream()
                 .filter(Scored::needsReview)
                 .map(Scored::result)
                 .filter(each -> !each.trouble().equals(Optional.of(Problem.DRAFT.reason())))
@@ -137,13 +137,13 @@ final class GradeSummary {
     /** Returns a total for each of this run's assignments, or a single sum if the run has no assignments or too many. */
     private static List<Total> totals(ClassScores scores) {
         List<Total> current = scores.exercises().assignments().stream()
-                .filter(each -> !Collections.disjoint(each.exercises(), scores.focus()))
+                .filter(each -> !Collections.disjoint(each.exercises(), scores.exercisesOfRun()))
                 .toList();
         if (!current.isEmpty() && current.size() <= MAX_TOTALS) {
             return current;
         }
-        boolean isAll = scores.focus().equals(scores.exercises().assigned());
-        return List.of(new Total(isAll ? "assigned" : "this run", scores.focus()));
+        boolean isAll = scores.exercisesOfRun().equals(scores.exercises().assigned());
+        return List.of(new Total(isAll ? "assigned" : "this run", scores.exercisesOfRun()));
     }
 
     private static Page points(ClassGrades grades, GradebookFormat.Exercises exercises) {

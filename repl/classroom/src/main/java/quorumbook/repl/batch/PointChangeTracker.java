@@ -10,48 +10,49 @@ import quorumbook.repl.grading.term.OverridesEditor.Change;
  * Compares a class's points with the last accepted points, and reports a loss (a missing mark, extension or option) until the teacher
  * restores or accepts it.
  */
-final class PointsWatch {
+final class PointChangeTracker {
     private final PageMarks pageMarks;
     private final Store store;
-    private final LastRun atStart;
-    private LastRun accepted;
+    private final LastRun runAtStart;
+    private LastRun acceptedRun;
     private boolean isUnsaved;
     /** The last accepted differences, which stay on the report while the teacher marks. */
-    private PointChanges shown = PointChanges.NONE;
+    private PointChanges shownChanges = PointChanges.NONE;
 
     private boolean isChangedByPage;
 
-    PointsWatch(GradeRequest request, List<ClassRecords> classes, Store store) throws IOException {
+    PointChangeTracker(GradeRequest request, List<ClassRecords> classes, Store store) throws IOException {
         this.store = store;
         pageMarks = new PageMarks(request.out(), store);
-        atStart = LastRun.in(request, classes);
-        accepted = atStart;
+        runAtStart = LastRun.read(request, classes);
+        acceptedRun = runAtStart;
     }
 
     synchronized ClassScores compare(ClassScores scores) throws IOException {
         pageMarks.forgetEdited(scores);
         LastRun now = LastRun.of(scores);
-        PointChanges changes = new RunComparison(accepted, now, scores.group()).changes(pageMarks.lost(scores));
+        PointChanges changes = new RunComparison(acceptedRun, now, scores.gradeClass())
+                .changes(pageMarks.changesToRestoreLostMarks(scores));
         boolean hasNewDifferences = !isChangedByPage && !changes.differences().isEmpty();
         isChangedByPage = false;
         if (changes.hasPendingLosses()) {
             return scores.with(changes);
         }
-        return moveTo(now, hasNewDifferences ? changes : shown, scores);
+        return acceptRun(now, hasNewDifferences ? changes : shownChanges, scores);
     }
 
     /** Accepts the losses in scores that {@link #compare} has returned. */
     synchronized ClassScores accept(ClassScores compared) throws IOException {
         pageMarks.forgetLost(compared);
-        return moveTo(LastRun.of(compared), compared.changes().accepted(), compared);
+        return acceptRun(LastRun.of(compared), compared.changes().withLossesAccepted(), compared);
     }
 
-    private ClassScores moveTo(LastRun now, PointChanges changes, ClassScores scores) {
-        isUnsaved |= !now.equals(accepted);
-        accepted = now;
-        shown = changes;
-        return scores.with(
-                changes.in(atStart.exercisesChangedIn(now, scores.group().ids())));
+    private ClassScores acceptRun(LastRun now, PointChanges changes, ClassScores scores) {
+        isUnsaved |= !now.equals(acceptedRun);
+        acceptedRun = now;
+        shownChanges = changes;
+        return scores.with(changes.withExercises(
+                runAtStart.exercisesChangedIn(now, scores.gradeClass().ids())));
     }
 
     synchronized void savedInPage(List<Change> changes, ClassScores before) throws IOException {
@@ -62,13 +63,13 @@ final class PointsWatch {
     }
 
     synchronized List<Change> lostMarks(ClassScores scores) {
-        return pageMarks.lost(scores);
+        return pageMarks.changesToRestoreLostMarks(scores);
     }
 
     /** Stores the accepted points. Call it after the report is written, so that an interrupted run hides no difference. */
     synchronized void save() throws IOException {
         if (isUnsaved) {
-            LastRun.FILE.write(store, accepted);
+            LastRun.FILE.write(store, acceptedRun);
             isUnsaved = false;
         }
     }
