@@ -53,8 +53,8 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
         Page.Builder page = Page.builder();
         Map<ClassRow, Entry> recipients = recipients(warning -> page.line(Span.warning(warning)));
         for (Assignment assignment : term.assignments()) {
-            List<FeedbackFiles.Addressed> feedback = recipients.entrySet().stream()
-                    .map(each -> FeedbackFiles.Addressed.to(
+            List<FeedbackFiles.LearnerGrades> feedback = recipients.entrySet().stream()
+                    .map(each -> FeedbackFiles.LearnerGrades.to(
                             each.getKey(),
                             gradedAssignment(assignment, each.getValue(), released.contains(assignment))))
                     .toList();
@@ -97,7 +97,8 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                         Remarks.joinAbbreviated(lost)));
     }
 
-    private static long countChangedGrades(List<FeedbackFiles.Addressed> before, List<FeedbackFiles.Addressed> now) {
+    private static long countChangedGrades(
+            List<FeedbackFiles.LearnerGrades> before, List<FeedbackFiles.LearnerGrades> now) {
         return now.stream()
                 .filter(each -> before.stream()
                         .anyMatch(earlier -> !Collections.disjoint(earlier.workbooks(), each.workbooks())
@@ -153,7 +154,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
 
     /** Whether the entry has only this row's work. A typed name could match another learner, in the roster or in an earlier download. */
     private boolean isOwnWork(Entry entry, ClassRow row) throws IOException {
-        Set<String> texts = classroom.texts(row);
+        Set<String> texts = classroom.textHashes(row);
         return entry.person().sources().size() <= 1
                 && entry.results().values().stream()
                         .map(each -> each.result().submitted())

@@ -183,8 +183,8 @@ final class SubmissionReader {
         for (Path root : roots) {
             ClassRecords records =
                     ClassRecords.read(root, folder -> key(folder, found, knownLearners), folderRemarks::add);
-            selectedWork = records.complete(selectedWork);
-            workForAllExercises = records.complete(workForAllExercises);
+            selectedWork = records.withClassData(selectedWork);
+            workForAllExercises = records.withClassData(workForAllExercises);
             learners = learners.and(records.learners());
             classes.add(records);
             records.rows().stream()

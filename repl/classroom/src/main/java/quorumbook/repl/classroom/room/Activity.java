@@ -18,7 +18,7 @@ public record Activity(String lesson, Instant advanced, int achieved, int failur
     }
 
     /** Returns the activity after a run of {@code /check}. An unknown verdict does not count as a failure. */
-    Activity checked(CheckSummary check, Instant now) {
+    Activity afterCheck(CheckSummary check, Instant now) {
         Activity base =
                 check.achieved() > achieved ? new Activity(lesson, now, check.achieved(), 0, Optional.empty()) : this;
         return check.result() == CheckSummary.Result.FAIL

@@ -29,7 +29,7 @@ public final class Announcements {
 
     private final Path file;
     private final InstantSource clock;
-    private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> waitingRequests = ConcurrentHashMap.newKeySet();
     private volatile Content content;
 
     /** The stored file. {@code answers} is keyed by the id of a workbook, and is absent in the files of earlier releases. */
@@ -47,22 +47,22 @@ public final class Announcements {
     }
 
     /** @throws IllegalArgumentException with a message for the teacher, if the text is empty or too long */
-    public synchronized void send(String typed) throws IOException {
-        store(new Content(appended(content.messages(), typed), content.answers()));
+    public synchronized void send(String typedText) throws IOException {
+        store(new Content(appended(content.messages(), typedText), content.answers()));
     }
 
     /** Like {@link #send}, but for one learner. An answer does not expire, however long the learner is away. */
-    public synchronized void answer(ClassRow learner, String typed) throws IOException {
+    public synchronized void answer(ClassRow learner, String typedText) throws IOException {
         Map<Integer, List<Inbox.Message>> answers = new HashMap<>(content.byWorkbook());
         for (Learner workbook : learner.workbooks()) {
             int id = workbook.identity().id();
-            answers.put(id, appended(answers.getOrDefault(id, List.of()), typed));
+            answers.put(id, appended(answers.getOrDefault(id, List.of()), typedText));
         }
         store(new Content(content.messages(), Optional.of(answers)));
     }
 
-    private List<Inbox.Message> appended(List<Inbox.Message> earlier, String typed) {
-        String text = SafeText.message(typed);
+    private List<Inbox.Message> appended(List<Inbox.Message> earlier, String typedText) {
+        String text = SafeText.message(typedText);
         if (text.isEmpty()) {
             throw new IllegalArgumentException("Type a message first.");
         }
@@ -81,7 +81,7 @@ public final class Announcements {
     private void store(Content next) throws IOException {
         Json.writeFile(file, next);
         content = next;
-        List.copyOf(waiting).forEach(Runnable::run);
+        List.copyOf(waitingRequests).forEach(Runnable::run);
     }
 
     /** Returns the recent messages to the whole class whose id is greater than {@code id}. */
@@ -109,11 +109,11 @@ public final class Announcements {
             }
         };
         // Register before testing for a message, so that a message that arrives in between is not missed.
-        waiting.add(wake);
+        waitingRequests.add(wake);
         wake.run();
         return signal.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(any -> {
-                    waiting.remove(wake);
+                    waitingRequests.remove(wake);
                     return after(id, workbook);
                 });
     }

@@ -25,7 +25,7 @@ record ArrivalLog(List<Received> versions) {
     }
 
     /** Returns a log that also lists this stored file, without a time, if it is not listed yet. */
-    ArrivalLog listing(String exercise, byte[] stored) {
+    ArrivalLog withFileIfMissing(String exercise, byte[] stored) {
         String sha256 = Sha256.of(stored);
         return versions.stream().anyMatch(each -> each.exercise.equals(exercise) && each.sha256.equals(sha256))
                 ? this

@@ -53,7 +53,7 @@ public final class ClassFolder implements AutoCloseable {
         ClassFolder folder =
                 new ClassFolder(root, LockFile.tryAcquire(state, "lock").orElseThrow(ClassFolder::inUse));
         try {
-            for (Path each : List.of(folder.learners(), folder.submissions(), folder.earlier())) {
+            for (Path each : List.of(folder.learners(), folder.submissions(), folder.earlierVersions())) {
                 PrivateFiles.folder(each);
             }
             return folder;
@@ -74,7 +74,7 @@ public final class ClassFolder implements AutoCloseable {
     }
 
     /** Submissions that were replaced. */
-    Path earlier() {
+    Path earlierVersions() {
         return root.resolve(EARLIER);
     }
 

@@ -99,7 +99,7 @@ public final class ClassRecords {
     }
 
     /** Drops removed learners' submissions. To those of the class's other learners, adds the name and the versions with their times. */
-    public List<Intake> complete(List<Intake> intakes) throws IOException {
+    public List<Intake> withClassData(List<Intake> intakes) throws IOException {
         Map<String, Intake> byKey = new LinkedHashMap<>();
         intakes.forEach(each -> byKey.put(each.learner(), each));
         for (ClassRow row : rows) {
@@ -134,14 +134,14 @@ public final class ClassRecords {
     }
 
     /** Returns the SHA-256 of each text that the row's workbooks have handed in, computed as in grading results. */
-    public Set<String> texts(ClassRow row) throws IOException {
-        Set<String> texts = new HashSet<>();
+    public Set<String> textHashes(ClassRow row) throws IOException {
+        Set<String> textHashes = new HashSet<>();
         for (Learner workbook : row.workbooks()) {
             files(workbook)
                     .forEach((version, file) -> Revision.of(version.exercise(), file, Arrival.UNKNOWN)
-                            .ifPresent(each -> texts.add(each.text().sha256())));
+                            .ifPresent(each -> textHashes.add(each.text().sha256())));
         }
-        return texts;
+        return textHashes;
     }
 
     private Map<StoredVersion, byte[]> files(Learner workbook) throws IOException {

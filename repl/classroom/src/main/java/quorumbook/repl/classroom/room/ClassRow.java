@@ -22,7 +22,7 @@ import quorumbook.repl.grading.intake.Learners;
  *     name).
  */
 public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
-    private static final Pattern NUMBER = Pattern.compile(" \\(\\d{1,3}\\)$");
+    private static final Pattern NUMBER_SUFFIX = Pattern.compile(" \\(\\d{1,3}\\)$");
 
     public int id() {
         return workbooks.get(0).identity().id();
@@ -34,11 +34,11 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
 
     /** The identity that is matched with the roster. The number in "Ana (2)" is left out, since that learner claims to be Ana too. */
     public Identity identity() {
-        return new Identity(NUMBER.matcher(name).replaceFirst(""), Identity.Site.CLASSROOM, "", "");
+        return new Identity(NUMBER_SUFFIX.matcher(name).replaceFirst(""), Identity.Site.CLASSROOM, "", "");
     }
 
-    public boolean isNumbered() {
-        return NUMBER.matcher(name).find();
+    public boolean hasNumberSuffix() {
+        return NUMBER_SUFFIX.matcher(name).find();
     }
 
     /** The most recent request for help (a "raised hand") among the row's workbooks. */
@@ -55,10 +55,10 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
         Map<String, Identity> identities = new HashMap<>();
         Map<String, String> rowKeys = new HashMap<>();
         for (ClassRow row : rows) {
-            List<String> own = keys.apply(row);
-            for (String key : own) {
+            List<String> workbookKeys = keys.apply(row);
+            for (String key : workbookKeys) {
                 identities.put(key, row.identity());
-                rowKeys.put(key, row.removed ? Learners.REMOVED : own.get(0));
+                rowKeys.put(key, row.removed ? Learners.REMOVED : workbookKeys.get(0));
             }
         }
         return new Learners(identities, rowKeys);
@@ -74,20 +74,20 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         Instant recently = latestContact.minus(Limits.LONG_POLL.multipliedBy(2));
-        List<Learner> byUse = workbooks.stream()
+        List<Learner> activeLast = workbooks.stream()
                 .sorted(Comparator.comparing((Learner each) -> !each.left())
                         .thenComparing(each -> lastContact.apply(each).isAfter(recently))
                         .thenComparing(each -> each.activity().advanced()))
                 .toList();
         Map<String, ExerciseProgress> exercises = new HashMap<>();
         Set<String> handedIn = new HashSet<>();
-        for (Learner each : byUse) {
+        for (Learner each : activeLast) {
             each.exercises()
                     .forEach((id, progress) -> exercises.merge(
                             id, progress, (older, newer) -> older.passed() || !newer.started() ? older : newer));
             handedIn.addAll(each.handedIn());
         }
-        Learner active = byUse.get(byUse.size() - 1);
+        Learner active = activeLast.get(activeLast.size() - 1);
         return new Room.Presence(
                 new Learner(
                         new Learner.Identity(first.id(), name, first.folder(), first.tokenHash()),

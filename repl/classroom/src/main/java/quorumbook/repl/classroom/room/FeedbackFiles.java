@@ -25,20 +25,20 @@ public final class FeedbackFiles {
     }
 
     /** One learner's grades. {@code workbooks} has the token hashes of the workbooks that formed the learner's row when it was graded. */
-    public record Addressed(List<String> workbooks, Feedback.GradedAssignment grades) {
-        public static Addressed to(ClassRow row, Feedback.GradedAssignment grades) {
-            return new Addressed(row.tokenHashes(), grades);
+    public record LearnerGrades(List<String> workbooks, Feedback.GradedAssignment grades) {
+        public static LearnerGrades to(ClassRow row, Feedback.GradedAssignment grades) {
+            return new LearnerGrades(row.tokenHashes(), grades);
         }
     }
 
-    record Content(List<Addressed> learners) implements Json.Translatable {}
+    record Content(List<LearnerGrades> learners) implements Json.Translatable {}
 
-    public void release(String assignment, List<Addressed> learners) throws IOException {
+    public void release(String assignment, List<LearnerGrades> learners) throws IOException {
         Json.writeFile(file(assignment), new Content(learners));
     }
 
     /** Returns the released grades. Empty if nothing was released, or if the file is damaged, which the next release repairs. */
-    public List<Addressed> released(String assignment) {
+    public List<LearnerGrades> released(String assignment) {
         try {
             return Json.readFile(file(assignment), Content.class).learners();
         } catch (IOException missingOrDamaged) {
@@ -47,7 +47,7 @@ public final class FeedbackFiles {
     }
 
     /** Whether the released feedback differs from {@code learners}, ignoring the details of the failures. */
-    public boolean isOutdated(String assignment, List<Addressed> learners) {
+    public boolean isOutdated(String assignment, List<LearnerGrades> learners) {
         try {
             return Files.exists(file(assignment))
                     && !withoutDetails(Json.readFile(file(assignment), Content.class)
@@ -58,9 +58,9 @@ public final class FeedbackFiles {
         }
     }
 
-    private static List<Addressed> withoutDetails(List<Addressed> learners) {
+    private static List<LearnerGrades> withoutDetails(List<LearnerGrades> learners) {
         return learners.stream()
-                .map(each -> new Addressed(each.workbooks(), each.grades().withoutDetails()))
+                .map(each -> new LearnerGrades(each.workbooks(), each.grades().withoutDetails()))
                 .toList();
     }
 
@@ -71,25 +71,25 @@ public final class FeedbackFiles {
     private synchronized Content cached(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         String stamp = attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();
-        Cached known = cache.get(file);
-        if (known == null || !known.stamp().equals(stamp)) {
-            known = new Cached(stamp, Json.readFile(file, Content.class));
-            cache.put(file, known);
+        Cached entry = cache.get(file);
+        if (entry == null || !entry.stamp().equals(stamp)) {
+            entry = new Cached(stamp, Json.readFile(file, Content.class));
+            cache.put(file, entry);
         }
-        return known.content();
+        return entry.content();
     }
 
     /** Returns only grades that are based solely on this row's workbooks, so undoing a wrong merge hides the joint grades at once. */
     Feedback of(ClassRow row) throws IOException {
-        List<Feedback.GradedAssignment> own = new ArrayList<>();
+        List<Feedback.GradedAssignment> assignments = new ArrayList<>();
         for (String name : ClassFolder.names(ClassFolder.feedback(root))) {
             if (name.endsWith(".json") && !name.startsWith(".")) {
                 cached(ClassFolder.feedback(root).resolve(name)).learners().stream()
                         .filter(each -> row.tokenHashes().containsAll(each.workbooks()))
-                        .forEach(each -> own.add(each.grades()));
+                        .forEach(each -> assignments.add(each.grades()));
             }
         }
-        own.sort(Comparator.comparing(Feedback.GradedAssignment::due));
-        return new Feedback(own);
+        assignments.sort(Comparator.comparing(Feedback.GradedAssignment::due));
+        return new Feedback(assignments);
     }
 }

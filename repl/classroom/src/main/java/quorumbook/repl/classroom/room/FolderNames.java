@@ -37,7 +37,7 @@ final class FolderNames {
     }
 
     /** Normalises a name, so that names which macOS or Windows would treat as the same folder are equal. */
-    static String folded(String folder) {
+    static String caseFolded(String folder) {
         return Normalizer.normalize(folder, Normalizer.Form.NFKC)
                 .toUpperCase(Locale.ROOT)
                 .toLowerCase(Locale.ROOT);

@@ -56,11 +56,14 @@ public record Learner(
         /** Appends this unanswered question to the next question. For an hour after raising the hand, the learner keeps their place. */
         Hand followedBy(HelpRequest next, Instant now) {
             String earlier = request.question();
-            String both = earlier.isEmpty() ? next.question() : next.question() + " · " + earlier;
-            String question = earlier.startsWith(next.question()) ? earlier : both;
+            String joinedQuestions = earlier.isEmpty() ? next.question() : next.question() + " · " + earlier;
+            String question = earlier.startsWith(next.question()) ? earlier : joinedQuestions;
             boolean keepsPlace = raised.plus(Duration.ofHours(1)).isAfter(now);
-            HelpRequest shared = next.lines().isEmpty() && next.program().isEmpty() ? request : next;
-            return new Hand(keepsPlace ? raised : now, new HelpRequest(question, shared.lines(), shared.program()));
+            HelpRequest requestWithCode =
+                    next.lines().isEmpty() && next.program().isEmpty() ? request : next;
+            return new Hand(
+                    keepsPlace ? raised : now,
+                    new HelpRequest(question, requestWithCode.lines(), requestWithCode.program()));
         }
     }
 

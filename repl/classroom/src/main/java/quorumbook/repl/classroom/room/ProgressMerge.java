@@ -36,7 +36,7 @@ final class ProgressMerge {
         ExerciseProgress old = learner.progress(exercise.id())
                 .orElseGet(() -> new ExerciseProgress(exercise.id(), false, false, 0, 0, Optional.empty(), Map.of()));
         boolean checkedAgain = reported.checks() > old.checks();
-        Optional<CheckSummary> check = reported.lastCheck().map(each -> known(each, exercise));
+        Optional<CheckSummary> check = reported.lastCheck().map(each -> withKnownIdsOnly(each, exercise));
         Map<String, String> predictions = new HashMap<>(old.predictions());
         reported.predictions().forEach((question, answer) -> {
             if (exercise.questions().containsKey(question)) {
@@ -57,7 +57,7 @@ final class ProgressMerge {
         return checkedAgain
                         && check.isPresent()
                         && exercise.id().equals(learner.activity().lesson())
-                ? merged.withActivity(learner.activity().checked(check.get(), now))
+                ? merged.withActivity(learner.activity().afterCheck(check.get(), now))
                 : merged;
     }
 
@@ -74,7 +74,7 @@ final class ProgressMerge {
         return Optional.of(choices).filter(chosen -> !chosen.isEmpty());
     }
 
-    private static CheckSummary known(CheckSummary check, Curriculum.Exercise exercise) {
+    private static CheckSummary withKnownIdsOnly(CheckSummary check, Curriculum.Exercise exercise) {
         return new CheckSummary(
                 check.result(),
                 check.achieved(),

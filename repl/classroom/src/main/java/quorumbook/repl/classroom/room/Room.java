@@ -153,12 +153,12 @@ public final class Room {
             throw new RefusedException(RefusedException.INVALID, "The token of this request is not valid.");
         }
         String tokenHash = Sha256.of(request.token());
-        Member known = byTokenHash.get(tokenHash);
-        if (known != null) {
-            requireNotRemoved(known);
-            known.recordContact(clock.instant());
-            update(known, learner -> learner.withLeft(false));
-            return known;
+        Member existingMember = byTokenHash.get(tokenHash);
+        if (existingMember != null) {
+            requireNotRemoved(existingMember);
+            existingMember.recordContact(clock.instant());
+            update(existingMember, learner -> learner.withLeft(false));
+            return existingMember;
         }
         if (register.joiningClosed()) {
             throw new RefusedException(
@@ -190,17 +190,18 @@ public final class Room {
     private Learner.Identity newIdentity(String name, String tokenHash) throws IOException {
         // Folders on the disk count as taken too, because their learner's file may have been unreadable.
         Set<String> taken = new HashSet<>();
-        ClassFolder.names(folder.submissions()).forEach(each -> taken.add(FolderNames.folded(each)));
+        ClassFolder.names(folder.submissions()).forEach(each -> taken.add(FolderNames.caseFolded(each)));
         byTokenHash
                 .values()
-                .forEach(each -> taken.add(FolderNames.folded(each.identity().folder())));
-        register.names().values().forEach(each -> taken.add(FolderNames.folded(FolderNames.of(each, curriculum))));
+                .forEach(
+                        each -> taken.add(FolderNames.caseFolded(each.identity().folder())));
+        register.names().values().forEach(each -> taken.add(FolderNames.caseFolded(FolderNames.of(each, curriculum))));
         String base = FolderNames.of(name, curriculum);
-        if (!taken.contains(FolderNames.folded(base))) {
+        if (!taken.contains(FolderNames.caseFolded(base))) {
             return new Learner.Identity(lastId + 1, name, base, tokenHash);
         }
         int number = 2;
-        while (taken.contains(FolderNames.folded(base + "-" + number))) {
+        while (taken.contains(FolderNames.caseFolded(base + "-" + number))) {
             number++;
         }
         return new Learner.Identity(lastId + 1, name + " (" + number + ")", base + "-" + number, tokenHash);

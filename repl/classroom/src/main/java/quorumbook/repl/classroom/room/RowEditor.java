@@ -6,8 +6,8 @@ import quorumbook.repl.classroom.protocol.SafeText;
 /** The teacher's edits to the list of learners. An invalid edit throws {@link IllegalArgumentException} with a message for the teacher. */
 public record RowEditor(Room room) {
 
-    public void rename(int id, String typed) throws IOException {
-        String name = SafeText.name(typed);
+    public void rename(int id, String typedName) throws IOException {
+        String name = SafeText.name(typedName);
         room.updateRegister(register -> {
             if (room.rows().stream()
                     .anyMatch(row ->

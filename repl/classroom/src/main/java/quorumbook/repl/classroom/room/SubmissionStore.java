@@ -25,19 +25,22 @@ record SubmissionStore(ClassFolder folder) {
     /** Copies the previous version to {@code earlier/} first, so that a crash at any point loses no acknowledged version. */
     void store(Learner.Identity learner, Curriculum.Exercise exercise, byte[] submission, Instant now)
             throws IOException {
-        Path own = PrivateFiles.folder(folder.submissions()).resolve(learner.folder());
-        Path earlier = PrivateFiles.folder(folder.earlier()).resolve(learner.folder());
-        Path file = own.resolve(exercise.id() + ".jsh");
+        Path currentFolder = PrivateFiles.folder(folder.submissions()).resolve(learner.folder());
+        Path earlierFolder = PrivateFiles.folder(folder.earlierVersions()).resolve(learner.folder());
+        Path file = currentFolder.resolve(exercise.id() + ".jsh");
         // The arrival time is stored before the file, so that every file has a time. An unchanged file keeps its
         // earlier time.
         Path log = ClassFolder.arrivals(folder.root(), learner);
         if (Files.exists(file)) {
             byte[] before = StoredFile.bytes(file);
             if (!Arrays.equals(before, submission)) {
-                requireSpace(size(own) + size(earlier) + submission.length);
-                PrivateFiles.write(nextVersion(earlier, exercise), before);
+                requireSpace(size(currentFolder) + size(earlierFolder) + submission.length);
+                PrivateFiles.write(nextVersion(earlierFolder, exercise), before);
                 Json.writeFile(
-                        log, ArrivalLog.read(log).listing(exercise.id(), before).with(exercise.id(), submission, now));
+                        log,
+                        ArrivalLog.read(log)
+                                .withFileIfMissing(exercise.id(), before)
+                                .with(exercise.id(), submission, now));
             }
         } else {
             Json.writeFile(log, ArrivalLog.read(log).with(exercise.id(), submission, now));
@@ -68,8 +71,8 @@ record SubmissionStore(ClassFolder folder) {
         }
     }
 
-    private static Path nextVersion(Path earlier, Curriculum.Exercise exercise) {
-        return NumberedPaths.firstFree(number -> earlier.resolve(exercise.id() + "." + number + ".jsh"));
+    private static Path nextVersion(Path earlierFolder, Curriculum.Exercise exercise) {
+        return NumberedPaths.firstFree(number -> earlierFolder.resolve(exercise.id() + "." + number + ".jsh"));
     }
 
     private static long size(Path folder) throws IOException {

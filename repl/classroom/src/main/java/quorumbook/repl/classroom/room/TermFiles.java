@@ -26,11 +26,11 @@ import quorumbook.repl.grading.term.Term;
  * content is used. "Term" means the academic term, whose file lists the assignments.
  */
 public final class TermFiles {
-    private final Optional<Watched<Roster>> roster;
-    private final Optional<Watched<Term>> term;
+    private final Optional<WatchedFile<Roster>> roster;
+    private final Optional<WatchedFile<Term>> term;
     private final CourseChecks checks;
-    private Optional<Watched<Rubric>> rubric;
-    private List<?> appliedTo = List.of();
+    private Optional<WatchedFile<Rubric>> rubric;
+    private List<?> lastInputs = List.of();
     private @Nullable Applied applied;
 
     /** The files as applied to the class. {@code problems} lists mistakes in the files and remarks about the files, for the teacher. */
@@ -38,26 +38,27 @@ public final class TermFiles {
 
     /** @throws IllegalArgumentException for a mistake in either file, or in the term's rubric */
     public TermFiles(Optional<Path> roster, Optional<Path> term, CourseContent courseContent) {
-        List<String> known = courseContent.exerciseIds();
-        this.roster = roster.map(file -> new Watched<>(file, Roster::read));
-        this.term = term.map(file -> new Watched<>(file, each -> Term.read(each, known)));
+        List<String> exerciseIds = courseContent.exerciseIds();
+        this.roster = roster.map(file -> new WatchedFile<>(file, Roster::read));
+        this.term = term.map(file -> new WatchedFile<>(file, each -> Term.read(each, exerciseIds)));
         this.checks = CourseChecks.of(courseContent);
-        this.rubric = this.term.flatMap(file -> file.content.rubric()).map(file -> new Watched<>(file, checks::rubric));
+        this.rubric =
+                this.term.flatMap(file -> file.content.rubric()).map(file -> new WatchedFile<>(file, checks::rubric));
     }
 
     /** Returns the current rubric. The term's file may name another rubric while the class runs. */
     private Optional<Rubric> rubricOf(Term assignments, Consumer<String> problems) {
         if (!assignments.rubric().equals(rubric.map(watched -> watched.file))) {
             try {
-                rubric = assignments.rubric().map(file -> new Watched<>(file, checks::rubric));
+                rubric = assignments.rubric().map(file -> new WatchedFile<>(file, checks::rubric));
             } catch (IllegalArgumentException e) {
-                problems.accept(notApplied(e));
+                problems.accept(notAppliedMessage(e));
             }
         }
         return rubric.map(file -> file.content(problems));
     }
 
-    private static String notApplied(IllegalArgumentException mistake) {
+    private static String notAppliedMessage(IllegalArgumentException mistake) {
         return Texts.of("Your last change is not applied. {0}", mistake.getMessage());
     }
 
@@ -75,13 +76,13 @@ public final class TermFiles {
                                 .map(each -> each.identity().folder())
                                 .toList());
         List<?> inputs = List.of(students, assignments, points, learners, List.copyOf(problems));
-        if (applied == null || !inputs.equals(appliedTo)) {
+        if (applied == null || !inputs.equals(lastInputs)) {
             People people = People.of(learners, learners.rows().keySet(), students);
             Deadlines deadlines = Deadlines.of(assignments, people, problems::add);
             students.map(Roster::remarks).ifPresent(problems::addAll);
             problems.addAll(assignments.remarksWith(deadlines.unused()));
             applied = new Applied(people, deadlines, points, problems);
-            appliedTo = inputs;
+            lastInputs = inputs;
         }
         return applied;
     }
@@ -107,14 +108,14 @@ public final class TermFiles {
                         id -> id, id -> new DueDate.Worth(Score.plain(points.max(id)), points.countsExtended(id))));
     }
 
-    private static final class Watched<T> {
+    private static final class WatchedFile<T> {
         private final Path file;
         private final Function<Path, T> reader;
         private List<Long> stamp;
         private T content;
         private Optional<String> problem = Optional.empty();
 
-        Watched(Path file, Function<Path, T> reader) {
+        WatchedFile(Path file, Function<Path, T> reader) {
             this.file = file;
             this.reader = reader;
             this.stamp = stamp(file);
@@ -134,7 +135,7 @@ public final class TermFiles {
                     content = reader.apply(file);
                     problem = Optional.empty();
                 } catch (IllegalArgumentException e) {
-                    problem = Optional.of(notApplied(e));
+                    problem = Optional.of(notAppliedMessage(e));
                 }
             }
             problem.ifPresent(problems);

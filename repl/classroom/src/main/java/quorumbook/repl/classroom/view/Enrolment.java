@@ -40,7 +40,7 @@ public record Enrolment(
     private static Optional<String> reason(ClassRow row, Optional<Matching> matching) {
         if (matching.isEmpty()) {
             return Optional.of("The name was taken. Merge the rows, or rename this one.")
-                    .filter(any -> row.isNumbered());
+                    .filter(any -> row.hasNumberSuffix());
         }
         return Optional.ofNullable(matching.get().unmatched().get(row.key())).map(students -> switch (students.size()) {
             case 0 -> "Not on the roster.";
