@@ -52,10 +52,10 @@ final class AccessControl {
     }
 
     Member authenticate(String token) {
-        return withinRate(room.authenticate(token));
+        return requireWithinRateLimit(room.authenticate(token));
     }
 
-    Member withinRate(Member member) {
+    Member requireWithinRateLimit(Member member) {
         TokenBucket requests = requestsByLearner.computeIfAbsent(
                 member.identity().id(),
                 any -> new TokenBucket(

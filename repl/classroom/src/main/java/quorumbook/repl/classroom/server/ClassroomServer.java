@@ -30,7 +30,7 @@ import quorumbook.repl.net.tls.ServerIdentity;
 /** A running classroom. The teacher's page has a separate server, so no request to the learners' port can reach it. */
 public final class ClassroomServer implements Closeable {
     /** Bounds how often the teacher's page is rendered, and how often the browser has to lay out its large grid of learners. */
-    private static final Duration BETWEEN_UPDATES = Duration.ofMillis(200);
+    private static final Duration UPDATE_INTERVAL = Duration.ofMillis(200);
 
     private final Deque<Closeable> resources = new ArrayDeque<>();
     private final Invitation invitation;
@@ -40,19 +40,19 @@ public final class ClassroomServer implements Closeable {
     /**
      * Opens the class in {@code root}, or creates it there.
      *
-     * @param term the roster and the assignments of the academic term
+     * @param termFiles the roster and the assignments of the academic term
      * @param warnings receives sentences for the teacher, even after the constructor has returned, and from other threads
-     * @param news receives a sentence for each request for help and each hand-in, on the thread of its HTTP request
+     * @param notifications receives a sentence for each request for help and each hand-in, on the thread of its HTTP request
      * @throws IOException with a message that can follow "The class cannot start:"
      */
     public ClassroomServer(
             Path root,
             Curriculum curriculum,
-            TermFiles term,
+            TermFiles termFiles,
             ListenOptions listen,
             InstantSource clock,
             Consumer<String> warnings,
-            Consumer<String> news)
+            Consumer<String> notifications)
             throws IOException, InterruptedException {
         try {
             ClassFolder folder = ClassFolder.open(root);
@@ -65,7 +65,7 @@ public final class ClassroomServer implements Closeable {
             ServerSocketChannel learnerSocket = bind(listen, previous);
             resources.push(learnerSocket);
             ServerSocketChannel pageSocket =
-                    Connectors.bindPreferring(InetAddress.getByName("127.0.0.1"), settings.pagePort());
+                    Connectors.bindOrPickFreePort(InetAddress.getByName("127.0.0.1"), settings.pagePort());
             resources.push(pageSocket);
             ServerIdentity identity = ServerIdentity.loadOrCreate(folder.keyStore(), settings.keyStorePassword());
             invitation = new Invitation(
@@ -74,21 +74,22 @@ public final class ClassroomServer implements Closeable {
                     identity.pin(Invitation.PIN_BYTES),
                     settings.joinCode());
 
-            PageUpdates updates = new PageUpdates(BETWEEN_UPDATES, BETWEEN_UPDATES);
+            PageUpdates updates = new PageUpdates(UPDATE_INTERVAL, UPDATE_INTERVAL);
             Room room = Room.open(folder, curriculum, clock, updates::signal, warnings);
             Announcements announcements = new Announcements(folder, clock);
             Json.writeFile(
                     folder.settings(),
-                    settings.started(invitation, pageSocket.socket().getLocalPort()));
-            previous.filter(old -> !old.equals(invitation)).ifPresent(old -> warnings.accept(changed(old)));
+                    settings.withAddresses(invitation, pageSocket.socket().getLocalPort()));
+            previous.filter(old -> !old.equals(invitation))
+                    .ifPresent(old -> warnings.accept(invitationChangedWarning(old)));
 
             LearnerEndpoint endpoint = new LearnerEndpoint(
                     room,
-                    term,
+                    termFiles,
                     announcements,
                     new AccessControl(room, settings.joinCode(), clock),
                     storageWarning(root, clock, warnings),
-                    news);
+                    notifications);
             WebServer learners = WebServer.start(config -> {
                 Connectors.tls(config, learnerSocket, identity.serverContext());
                 endpoint.install(config);
@@ -97,7 +98,7 @@ public final class ClassroomServer implements Closeable {
             PageGuard guard = new PageGuard(settings.pageToken());
             WebServer teacher = WebServer.start(config -> {
                 Connectors.plain(config, pageSocket);
-                new TeacherPage(room, term, announcements, invitation, guard, updates, clock).install(config);
+                new TeacherPage(room, termFiles, announcements, invitation, guard, updates, clock).install(config);
             });
             resources.push(teacher::close);
             resources.push(updates::close);
@@ -114,7 +115,7 @@ public final class ClassroomServer implements Closeable {
         try {
             return port.isPresent()
                     ? Connectors.bind(listen.address(), port.get())
-                    : Connectors.bindPreferring(listen.address(), Invitation.DEFAULT_PORT);
+                    : Connectors.bindOrPickFreePort(listen.address(), Invitation.DEFAULT_PORT);
         } catch (BindException e) {
             throw new IOException(
                     Texts.of(
@@ -126,7 +127,7 @@ public final class ClassroomServer implements Closeable {
         }
     }
 
-    private static String changed(Invitation previous) {
+    private static String invitationChangedWarning(Invitation previous) {
         return Texts.of(
                 "The invitation has changed; last time it was {0}. Learners who joined with that one have to /join again, unless you restart with the --listen and --port of that time.",
                 previous);

@@ -38,7 +38,7 @@ final class Connectors {
         }
     }
 
-    static ServerSocketChannel bindPreferring(InetAddress address, int port) throws IOException {
+    static ServerSocketChannel bindOrPickFreePort(InetAddress address, int port) throws IOException {
         try {
             return bind(address, port);
         } catch (BindException e) {

@@ -31,26 +31,26 @@ import quorumbook.repl.classroom.room.TermFiles;
 /**
  * The routes that workbooks call. No route returns another learner's data.
  *
- * @param term the roster and the assignments of the academic term
+ * @param termFiles the roster and the assignments of the academic term
  * @param storageFailures receives the exception when a change could not be written
- * @param news receives a sentence for each request for help and each hand-in, once it is stored
+ * @param notifications receives a sentence for each request for help and each hand-in, once it is stored
  */
 record LearnerEndpoint(
         Room room,
-        TermFiles term,
+        TermFiles termFiles,
         Announcements announcements,
         AccessControl access,
         Consumer<Exception> storageFailures,
-        Consumer<String> news) {
+        Consumer<String> notifications) {
     /** A refused request holds a thread no longer than a workbook waits for its response. */
-    private static final Duration LONGEST_DISCARD = Duration.ofSeconds(15);
+    private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration DISCARD_IDLE_TIMEOUT = Duration.ofSeconds(5);
 
     void install(JavalinConfig config) {
         config.routes.post(Endpoints.JOIN, request -> {
             access.checkJoin(request.ip(), bearer(request));
-            respond(request, welcome(access.withinRate(room.join(read(request, JoinRequest.class)))));
+            respond(request, welcome(access.requireWithinRateLimit(room.join(read(request, JoinRequest.class)))));
         });
         config.routes.get(Endpoints.MEMBERSHIP, request -> respond(request, welcome(sender(request))));
         config.routes.delete(Endpoints.MEMBERSHIP, request -> room.leave(sender(request)));
@@ -72,7 +72,7 @@ record LearnerEndpoint(
     private void raiseHand(Context request) throws IOException {
         Member member = sender(request);
         room.raiseHand(member, read(request, HelpRequest.class, Limits.HELP_REQUEST_BYTES));
-        news.accept(
+        notifications.accept(
                 Texts.of("{0} asks for help. See your page.", room.rowOf(member).name()));
     }
 
@@ -85,11 +85,12 @@ record LearnerEndpoint(
         } else {
             room.handInIfNew(member, exercise, submission);
         }
-        news.accept(Texts.of("{0} has handed in {1}.", room.rowOf(member).name(), exercise));
+        notifications.accept(
+                Texts.of("{0} has handed in {1}.", room.rowOf(member).name(), exercise));
     }
 
     private Welcome welcome(Member member) {
-        return room.welcome(member, term.dueDates(room, member));
+        return room.welcome(member, termFiles.dueDates(room, member));
     }
 
     private void poll(Context request) {
@@ -171,8 +172,8 @@ record LearnerEndpoint(
                 .getConnection()
                 .getEndPoint();
         long idleTimeout = connection.getIdleTimeout();
-        long deadline = System.nanoTime() + LONGEST_DISCARD.toNanos();
-        connection.setIdleTimeout(LONGEST_PAUSE.toMillis());
+        long deadline = System.nanoTime() + DISCARD_TIMEOUT.toNanos();
+        connection.setIdleTimeout(DISCARD_IDLE_TIMEOUT.toMillis());
         try {
             InputStream body = request.bodyInputStream();
             byte[] buffer = new byte[Limits.REQUEST_BYTES];

@@ -28,7 +28,7 @@ record Settings(String joinCode, String pageToken, String keyStorePassword, Stri
         return settings;
     }
 
-    Settings started(Invitation current, int currentPagePort) {
+    Settings withAddresses(Invitation current, int currentPagePort) {
         return new Settings(joinCode, pageToken, keyStorePassword, current.toString(), currentPagePort);
     }
 }

@@ -34,7 +34,7 @@ import quorumbook.repl.page.timeline.Timeline;
 /** The routes of the teacher's page. */
 record TeacherPage(
         Room room,
-        TermFiles term,
+        TermFiles termFiles,
         Announcements announcements,
         Invitation invitation,
         PageGuard guard,
@@ -58,16 +58,16 @@ record TeacherPage(
         });
         config.routes.delete(guard.path("hands/{learner}"), this::lowerHand);
         config.routes.post(guard.path("hands/{learner}"), request -> {
-            announcements.answer(room.row(row(request)), request.body());
+            announcements.answer(room.row(rowId(request)), request.body());
             lowerHand(request);
         });
         installRowEditor(config);
         installProblemPages(config);
         config.routes.exception(
                 IllegalArgumentException.class,
-                (wrong, request) -> request.status(HttpStatus.BAD_REQUEST)
+                (invalidRequest, request) -> request.status(HttpStatus.BAD_REQUEST)
                         .contentType(TEXT)
-                        .result(Translator.current().text(String.valueOf(wrong.getMessage()))));
+                        .result(Translator.current().text(String.valueOf(invalidRequest.getMessage()))));
         config.routes.exception(IOException.class, (failure, request) -> {
             Unexpected.log("The class's folder could not be written.", failure);
             request.status(HttpStatus.SERVICE_UNAVAILABLE)
@@ -78,14 +78,14 @@ record TeacherPage(
     }
 
     private void lowerHand(Context request) throws IOException {
-        room.lowerHand(row(request), Optional.ofNullable(request.queryParam("version")));
+        room.lowerHand(rowId(request), Optional.ofNullable(request.queryParam("version")));
     }
 
     private void installProblemPages(JavalinConfig config) {
         Assets.serve(config, guard, FailurePage.class, "failure.css", "failure.js");
         Assets.serve(config, guard, TeacherPage.class, "problem.css", "problem.js");
         config.routes.get(guard.path("shared-{learner}"), request -> {
-            SharedWork work = SharedWork.of(room.row(row(request)));
+            SharedWork work = SharedWork.of(room.row(rowId(request)));
             request.contentType(HTML).result(Templates.render("classroom/shared.jte", work, Markup::escaped));
         });
         config.routes.get(guard.path("case"), request -> {
@@ -106,16 +106,16 @@ record TeacherPage(
                 request -> request.contentType(HTML)
                         .result(Templates.render(
                                 "classroom/rowForm.jte", RowForm.of(room, request.pathParam("learner")))));
-        config.routes.post(path + "/rename", request -> editor.rename(row(request), request.body()));
-        config.routes.post(path + "/merge", request -> editor.merge(row(request), Integer.parseInt(request.body())));
-        config.routes.post(path + "/separate", request -> editor.separate(row(request)));
-        config.routes.post(path + "/remove", request -> editor.remove(row(request)));
-        config.routes.post(path + "/restore", request -> editor.restore(row(request)));
+        config.routes.post(path + "/rename", request -> editor.rename(rowId(request), request.body()));
+        config.routes.post(path + "/merge", request -> editor.merge(rowId(request), Integer.parseInt(request.body())));
+        config.routes.post(path + "/separate", request -> editor.separate(rowId(request)));
+        config.routes.post(path + "/remove", request -> editor.remove(rowId(request)));
+        config.routes.post(path + "/restore", request -> editor.restore(rowId(request)));
         config.routes.post(guard.path("joining/close"), request -> room.setJoiningClosed(true));
         config.routes.post(guard.path("joining/open"), request -> room.setJoiningClosed(false));
     }
 
-    private static int row(Context request) {
+    private static int rowId(Context request) {
         return Integer.parseInt(request.pathParam("learner"));
     }
 
@@ -128,7 +128,7 @@ record TeacherPage(
 
     private Dashboard dashboard(ViewOptions options) {
         List<ClassRow> rows = room.rows();
-        TermFiles.Applied files = term.applyTo(rows);
+        TermFiles.Applied files = termFiles.applyTo(rows);
         return Dashboard.of(
                 room.curriculum(),
                 room.snapshot(),

@@ -10,14 +10,14 @@ final class TokenBucket {
     private final Duration interval;
     private final InstantSource clock;
     private double tokens;
-    private Instant refilled;
+    private Instant lastRefill;
 
     TokenBucket(int capacity, Duration interval, InstantSource clock) {
         this.capacity = capacity;
         this.interval = interval;
         this.clock = clock;
         this.tokens = capacity;
-        this.refilled = clock.instant();
+        this.lastRefill = clock.instant();
     }
 
     synchronized boolean tryTake() {
@@ -38,9 +38,9 @@ final class TokenBucket {
 
     private double available() {
         Instant now = clock.instant();
-        double elapsed = Math.max(0, Duration.between(refilled, now).toNanos());
+        double elapsed = Math.max(0, Duration.between(lastRefill, now).toNanos());
         tokens = Math.min(capacity, tokens + elapsed / interval.toNanos());
-        refilled = now;
+        lastRefill = now;
         return tokens;
     }
 }
