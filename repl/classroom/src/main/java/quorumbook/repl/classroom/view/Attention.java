@@ -79,7 +79,7 @@ public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stu
                         hand.request().program().isPresent());
     }
 
-    private static String requirement(LearnerStatus status, String check) {
+    private static String describeFailedCheck(LearnerStatus status, String check) {
         return status.curriculum()
                 .exercise(status.learner().activity().lesson())
                 .filter(any -> !check.equals(CheckSummary.DOES_NOT_COMPILE))
@@ -93,7 +93,7 @@ public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stu
                 status.learner().progress(status.learner().activity().lesson()).orElseThrow();
         String detail = progress.lastCheck()
                 .flatMap(check -> check.failed().stream().findFirst())
-                .map(check -> requirement(status, check))
+                .map(check -> describeFailedCheck(status, check))
                 .orElse(progress.checks() == 0 ? "no check yet" : Wording.checks(progress.checks()));
         return new Stuck(
                 projector ? 0 : status.learner().identity().id(),

@@ -27,17 +27,17 @@ public record CommonFailure(
 
     /** Returns the failures of the exercise, the most frequent first. */
     static List<CommonFailure> in(Curriculum.Exercise exercise, List<LearnerStatus> learners) {
-        List<ExerciseProgress> checked = learners.stream()
+        List<ExerciseProgress> unsolvedProgress = learners.stream()
                 .flatMap(each -> each.learner().progress(exercise.id()).stream())
                 .filter(progress -> !progress.passed() && progress.lastCheck().isPresent())
                 .toList();
         List<CommonFailure> failures = new ArrayList<>();
         exercise.claims().forEach((id, claim) -> {
-            List<ExerciseProgress> failing = checked.stream()
+            List<ExerciseProgress> failing = unsolvedProgress.stream()
                     .filter(each -> lastCheck(each).failed().contains(id))
                     .toList();
             if (!failing.isEmpty()) {
-                List<KnownMistakes.Mistake> caught = RecordedCase.mistakes(exercise).stream()
+                List<KnownMistakes.Mistake> caughtMistakes = RecordedCase.mistakes(exercise).stream()
                         .filter(each -> each.caughtBy().equals(id))
                         .toList();
                 failures.add(new CommonFailure(
@@ -46,7 +46,7 @@ public record CommonFailure(
                         claim,
                         failing.size(),
                         mistakes(exercise, id, failing),
-                        closest(caught, failing).map(each -> RecordedCase.link(exercise, each))));
+                        closest(caughtMistakes, failing).map(each -> RecordedCase.link(exercise, each))));
             }
         });
         failures.sort(Comparator.comparingInt(CommonFailure::learners).reversed());
@@ -75,19 +75,24 @@ public record CommonFailure(
                 .forEach(each -> each.mistake().ifPresent(digest -> counts.merge(digest, 1, Integer::sum)));
         List<Mistake> mistakes = new ArrayList<>();
         counts.forEach((digest, count) -> {
-            List<KnownMistakes.Mistake> alike = exercise.mistakes().getOrDefault(digest, List.of());
-            Optional<KnownMistakes.Mistake> typical = KnownMistakes.typical(alike);
+            List<KnownMistakes.Mistake> sameDigestMistakes = exercise.mistakes().getOrDefault(digest, List.of());
+            Optional<KnownMistakes.Mistake> typical = KnownMistakes.typical(sameDigestMistakes);
             if (typical.isPresent()) {
                 String name = Texts.of("{0}, or similar", typical.get().name());
                 mistakes.add(new Mistake(name, typical.get().why(), count, RecordedCase.link(exercise, typical.get())));
-            } else if (!alike.isEmpty() && alike.size() <= KnownMistakes.MAX_LISTED) {
-                String names = alike.stream().map(KnownMistakes.Mistake::name).collect(Texts.joining(" or "));
-                String why = alike.size() == 1 ? alike.get(0).why() : "";
+            } else if (!sameDigestMistakes.isEmpty() && sameDigestMistakes.size() <= KnownMistakes.MAX_LISTED) {
+                String names = sameDigestMistakes.stream()
+                        .map(KnownMistakes.Mistake::name)
+                        .collect(Texts.joining(" or "));
+                String why = sameDigestMistakes.size() == 1
+                        ? sameDigestMistakes.get(0).why()
+                        : "";
                 mistakes.add(new Mistake(
                         names,
                         why,
                         count,
-                        RecordedCase.link(exercise, closest(alike, failing).orElseThrow())));
+                        RecordedCase.link(
+                                exercise, closest(sameDigestMistakes, failing).orElseThrow())));
             }
         });
         mistakes.sort(Comparator.comparingInt(Mistake::learners).reversed());

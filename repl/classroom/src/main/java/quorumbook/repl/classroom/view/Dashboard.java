@@ -49,7 +49,7 @@ public record Dashboard(
     public static Dashboard of(
             Curriculum curriculum,
             List<Room.Presence> room,
-            Inbox sent,
+            Inbox sentMessages,
             ViewOptions options,
             Instant now,
             Term term,
@@ -58,9 +58,9 @@ public record Dashboard(
                 .map(each -> new LearnerStatus(each.learner(), each.lastContact(), curriculum, now))
                 .sorted(Comparator.comparing(LearnerStatus::name, Collator.getInstance(Locale.ROOT)))
                 .toList();
-        List<LearnerStatus> members = where(all, each -> !each.learner().left());
+        List<LearnerStatus> members = filter(all, each -> !each.learner().left());
         Optional<Curriculum.Exercise> chosen = curriculum.exercise(options.exercise());
-        Optional<Curriculum.Exercise> focus = chosen.or(() -> mostOpen(curriculum, members))
+        Optional<Curriculum.Exercise> focus = chosen.or(() -> mostOpenedExercise(curriculum, members))
                 .or(() -> term.current(now)
                         .flatMap(due -> due.exercises().stream().findFirst())
                         .flatMap(curriculum::exercise))
@@ -68,10 +68,10 @@ public record Dashboard(
         return new Dashboard(
                 options.projector(),
                 members.size(),
-                where(members, LearnerStatus::isConnected).size(),
+                filter(members, LearnerStatus::isConnected).size(),
                 focus.map(Curriculum.Exercise::name).orElse(""),
                 focus.map(exercise -> shares(exercise, members)).orElse(List.of()),
-                focus.map(exercise -> where(
+                focus.map(exercise -> filter(
                                         all, each -> each.learner().handedIn().contains(exercise.id()))
                                 .size())
                         .orElse(0),
@@ -89,13 +89,14 @@ public record Dashboard(
                         focus,
                         focus.flatMap(exercise -> term.with(exercise.id())),
                         options.projector()),
-                options.projector() ? "" : lastMessage(sent, now),
+                options.projector() ? "" : lastMessage(sentMessages, now),
                 options.projector() ? enrolment.withoutNames() : enrolment);
     }
 
     /** The exercise that most learners have open. Absent learners count only if no learner is connected. Syllabus order breaks ties. */
-    private static Optional<Curriculum.Exercise> mostOpen(Curriculum curriculum, List<LearnerStatus> members) {
-        List<LearnerStatus> connected = where(members, LearnerStatus::isConnected);
+    private static Optional<Curriculum.Exercise> mostOpenedExercise(
+            Curriculum curriculum, List<LearnerStatus> members) {
+        List<LearnerStatus> connected = filter(members, LearnerStatus::isConnected);
         List<LearnerStatus> counted = connected.isEmpty() ? members : connected;
         Map<String, Long> byExercise = new HashMap<>();
         counted.stream()
@@ -111,13 +112,13 @@ public record Dashboard(
     private static List<Share> shares(Curriculum.Exercise exercise, List<LearnerStatus> members) {
         List<Share> shares = new ArrayList<>();
         for (CellState state : List.of(CellState.PASSED, CellState.FAILED, CellState.UNKNOWN, CellState.WORKING)) {
-            int count = where(members, each -> each.state(exercise) == state).size();
+            int count = filter(members, each -> each.state(exercise) == state).size();
             if (count > 0 || state != CellState.UNKNOWN) {
                 shares.add(new Share(state, state.label(), count));
             }
         }
         int notStarted =
-                where(members, each -> !each.state(exercise).isStarted()).size();
+                filter(members, each -> !each.state(exercise).isStarted()).size();
         shares.add(new Share(CellState.OPENED, "not started", notStarted));
         return shares;
     }
@@ -132,7 +133,7 @@ public record Dashboard(
                 .flatMap(exercise -> {
                     boolean isInFocus = focus.map(Curriculum.Exercise::id).equals(Optional.of(exercise.id()));
                     List<LearnerStatus> counted =
-                            isInFocus ? members : where(members, each -> each.isConnected() && each.hasOpen(exercise));
+                            isInFocus ? members : filter(members, each -> each.isConnected() && each.hasOpen(exercise));
                     return CommonFailure.in(exercise, counted).stream();
                 })
                 .sorted(Comparator.comparingInt(CommonFailure::learners).reversed())
@@ -140,15 +141,15 @@ public record Dashboard(
                 .toList();
     }
 
-    private static String lastMessage(Inbox sent, Instant now) {
-        return sent.messages().stream()
+    private static String lastMessage(Inbox sentMessages, Instant now) {
+        return sentMessages.messages().stream()
                 .reduce((earlier, later) -> later)
                 .map(last -> Texts.of(
                         "Sent {0} ago: {1}", Wording.duration(Duration.between(last.sent(), now)), last.text()))
                 .orElse("");
     }
 
-    private static List<LearnerStatus> where(List<LearnerStatus> learners, Predicate<LearnerStatus> condition) {
+    private static List<LearnerStatus> filter(List<LearnerStatus> learners, Predicate<LearnerStatus> condition) {
         return learners.stream().filter(condition).toList();
     }
 }

@@ -30,18 +30,18 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
             Optional<Assignment> assignment,
             boolean projector) {
         String chapter = focus.map(Curriculum.Exercise::chapter).orElse("");
-        List<Curriculum.Exercise> shown = curriculum.exercises().stream()
+        List<Curriculum.Exercise> shownExercises = curriculum.exercises().stream()
                 .filter(each -> assignment
-                        .map(due -> due.exercises().contains(each.id()))
+                        .map(currentAssignment -> currentAssignment.exercises().contains(each.id()))
                         .orElse(each.chapter().equals(chapter)))
                 .toList();
-        List<Column> columns = shown.stream()
+        List<Column> columns = shownExercises.stream()
                 .map(each -> new Column(
                         each.id(),
                         each.name(),
                         focus.map(Curriculum.Exercise::id).equals(Optional.of(each.id()))))
                 .toList();
-        GridCells cells = new GridCells(shown);
+        GridCells cells = new GridCells(shownExercises);
         return new Grid(
                 assignment, chapter, columns, projector ? anonymousRows(learners, cells) : namedRows(learners, cells));
     }

@@ -18,13 +18,13 @@ public final class GridCells {
     private static final Cell EMPTY = new Cell("", "", "");
 
     private final List<Curriculum.Exercise> columns;
-    private final Map<Facts, Cell> cache = new HashMap<>();
+    private final Map<CellData, Cell> cache = new HashMap<>();
 
     /** One cell. Its description is empty for an exercise that was never opened, which keeps the HTML of a large grid small. */
     public record Cell(String symbol, String cssClass, String description) {}
 
     /** Everything that a cell shows. */
-    private record Facts(
+    private record CellData(
             String exercise, CellState state, Optional<Effort> effort, boolean isHandedIn, boolean isOpenNow) {}
 
     private record Effort(int checks, int hints, List<String> failedChecks) {}
@@ -35,12 +35,12 @@ public final class GridCells {
 
     List<Cell> of(LearnerStatus status) {
         return columns.stream()
-                .map(exercise -> cache.computeIfAbsent(facts(status, exercise), GridCells::cell))
+                .map(exercise -> cache.computeIfAbsent(cellData(status, exercise), GridCells::cell))
                 .toList();
     }
 
-    private static Facts facts(LearnerStatus status, Curriculum.Exercise exercise) {
-        return new Facts(
+    private static CellData cellData(LearnerStatus status, Curriculum.Exercise exercise) {
+        return new CellData(
                 exercise.name(),
                 status.state(exercise),
                 status.learner().progress(exercise.id()).map(GridCells::effort),
@@ -53,13 +53,13 @@ public final class GridCells {
         return new Effort(progress.checks(), progress.hints(), failed);
     }
 
-    private static Cell cell(Facts facts) {
-        CellState state = facts.state();
-        if (state == CellState.NOT_OPENED && !facts.isHandedIn()) {
+    private static Cell cell(CellData data) {
+        CellState state = data.state();
+        if (state == CellState.NOT_OPENED && !data.isHandedIn()) {
             return EMPTY;
         }
         List<String> phrases = new ArrayList<>(List.of(state.label()));
-        facts.effort().ifPresent(effort -> {
+        data.effort().ifPresent(effort -> {
             phrases.add(Wording.checks(effort.checks()));
             phrases.add(Wording.hints(effort.hints()));
             if (state == CellState.FAILED) {
@@ -67,15 +67,15 @@ public final class GridCells {
             }
         });
         String cssClass = state.cssClass();
-        if (facts.isHandedIn()) {
+        if (data.isHandedIn()) {
             phrases.add("handed in");
             cssClass += " handed-in";
         }
-        if (facts.isOpenNow()) {
+        if (data.isOpenNow()) {
             phrases.add("open now");
             cssClass += " open-now";
         }
-        return new Cell(state.symbol(), cssClass, Texts.of("{0}: {1}", facts.exercise(), phrases));
+        return new Cell(state.symbol(), cssClass, Texts.of("{0}: {1}", data.exercise(), phrases));
     }
 
     private static String failure(String check) {

@@ -27,11 +27,11 @@ public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolea
      * @throws IllegalArgumentException with a message for the teacher
      */
     public static RecordedCase of(Curriculum curriculum, String exerciseId, String name, boolean showsCode) {
-        Curriculum.Exercise exercise = curriculum.exercise(exerciseId).orElseThrow(RecordedCase::unknown);
+        Curriculum.Exercise exercise = curriculum.exercise(exerciseId).orElseThrow(RecordedCase::noSuchAnswer);
         Mistake mistake = mistakes(exercise).stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
-                .orElseThrow(RecordedCase::unknown);
+                .orElseThrow(RecordedCase::noSuchAnswer);
         try {
             Answer answer = answer(curriculum.content(), LessonId.of(exerciseId), name);
             return new RecordedCase(exercise, mistake, showsCode, problem(answer, showsCode ? answer.text() : ""));
@@ -44,7 +44,7 @@ public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolea
         }
     }
 
-    private static IllegalArgumentException unknown() {
+    private static IllegalArgumentException noSuchAnswer() {
         return new IllegalArgumentException("The course has no such wrong answer. Choose one on the class's page.");
     }
 
@@ -53,16 +53,17 @@ public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolea
                 .answers(content.lab(exercise).orElseThrow()).stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst()
-                        .orElseThrow(RecordedCase::unknown);
+                        .orElseThrow(RecordedCase::noSuchAnswer);
     }
 
     private static ProblemView problem(Answer answer, String code) throws IOException {
-        Report all = Report.of(answer.lab(), Recordings.read(answer).run().history());
-        List<Report.Judged> catching = all.judged().stream()
+        Report fullReport =
+                Report.of(answer.lab(), Recordings.read(answer).run().history());
+        List<Report.Judged> catchingChecks = fullReport.judged().stream()
                 .filter(each ->
                         answer.caughtBy().equals(Optional.of(each.check().id())))
                 .toList();
-        Report report = new Report(all.lab(), all.seed(), catching, all.history());
+        Report report = new Report(fullReport.lab(), fullReport.seed(), catchingChecks, fullReport.history());
         return new ProblemView(
                 code,
                 List.of(),
