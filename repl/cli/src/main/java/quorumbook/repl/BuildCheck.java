@@ -27,7 +27,7 @@ final class BuildCheck {
 
     /** Returns the exit code: 0 if no input of the build in that clone is newer than its last build, and otherwise 1. */
     static int run(Path home) throws IOException {
-        FileTime built = Files.getLastModifiedTime(home.resolve("repl/target/app/built"));
+        FileTime buildTime = Files.getLastModifiedTime(home.resolve("repl/target/app/built"));
         List<Path> modules = new ArrayList<>(List.of(home, home.resolve("lessons")));
         for (String parent : PARENTS) {
             try (Stream<Path> folders = Files.walk(home.resolve(parent), 1)) {
@@ -35,7 +35,7 @@ final class BuildCheck {
             }
         }
         for (Path module : modules) {
-            if (hasNewer(module.resolve("pom.xml"), built) || hasNewer(module.resolve("src/main"), built)) {
+            if (hasNewer(module.resolve("pom.xml"), buildTime) || hasNewer(module.resolve("src/main"), buildTime)) {
                 return STALE;
             }
         }
@@ -43,16 +43,16 @@ final class BuildCheck {
     }
 
     /** Whether anything at the path has changed since the build. Folders count too, as deleting a file changes only its folder's time. */
-    private static boolean hasNewer(Path part, FileTime built) throws IOException {
-        if (!Files.exists(part)) {
+    private static boolean hasNewer(Path path, FileTime buildTime) throws IOException {
+        if (!Files.exists(path)) {
             return false;
         }
         // Ignore times in the future. A ZIP from another time zone leaves such times, and they would be newer than
         // every build.
         FileTime future = FileTime.from(Instant.now().plus(CLOCK_SKEW));
-        Predicate<FileTime> isSinceBuild = time -> time.compareTo(built) > 0 && time.compareTo(future) < 0;
-        try (Stream<Path> files =
-                Files.find(part, Integer.MAX_VALUE, (file, read) -> isSinceBuild.test(read.lastModifiedTime()))) {
+        Predicate<FileTime> isSinceBuild = time -> time.compareTo(buildTime) > 0 && time.compareTo(future) < 0;
+        try (Stream<Path> files = Files.find(
+                path, Integer.MAX_VALUE, (file, attributes) -> isSinceBuild.test(attributes.lastModifiedTime()))) {
             return files.findAny().isPresent();
         }
     }

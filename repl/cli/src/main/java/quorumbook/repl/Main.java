@@ -28,16 +28,16 @@ public final class Main {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         // The JVM would exit with 1 for an uncaught error, and that code means that a check has failed.
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> crashed(failure));
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> reportCrashAndExit(failure));
         FixedLocale.applyToThisJvm();
         System.exit(run(arguments));
     }
 
-    private static void crashed(Throwable failure) {
+    private static void reportCrashAndExit(Throwable failure) {
         try {
-            String request = Unexpected.logged(failure);
+            String bugReportRequest = Unexpected.logged(failure);
             PlainScreen.ofStandardStreams().stream(
-                    Screen.Stream.ERR, "Quorumbook has crashed: " + failure + ". " + request + "\n");
+                    Screen.Stream.ERR, "Quorumbook has crashed: " + failure + ". " + bugReportRequest + "\n");
         } finally {
             System.exit(INFRASTRUCTURE_FAILURE);
         }

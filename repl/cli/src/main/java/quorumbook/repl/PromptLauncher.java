@@ -67,21 +67,21 @@ final class PromptLauncher {
                     : defaultPlaces;
             content.lesson(content.syllabus().first()); // Loads the lesson while the terminal is being detected.
             StandardInput input = new StandardInput(System.in);
-            boolean hasOnlyPage = start.opensPage()
+            boolean isWebPageOnly = start.opensPage()
                     && awaitTerminal(terminalDetection).isEmpty()
                     && (StandardInput.isTerminal() || input.isEmpty());
             selectLanguage(
                     content.languages(),
                     start,
                     new LanguageSetting(defaultPlaces.data()),
-                    () -> hasOnlyPage || awaitTerminal(terminalDetection).isPresent());
+                    () -> isWebPageOnly || awaitTerminal(terminalDetection).isPresent());
             AppContext app = AppContext.begin(places, choice);
             Optional<InteractiveScreen> terminal = awaitTerminal(terminalDetection);
             if (terminal.isPresent()) {
                 return interactive(app, content, terminal.get(), start);
             }
 
-            return hasOnlyPage ? pageOnly(app, content, start) : script(app, content, start, input);
+            return isWebPageOnly ? pageOnly(app, content, start) : script(app, content, start, input);
         } catch (RuntimeException e) {
             awaitTerminal(terminalDetection).ifPresent(InteractiveScreen::close);
             throw e;
@@ -118,13 +118,13 @@ final class PromptLauncher {
     }
 
     private static int interactive(
-            AppContext startedProgram, CourseContent content, InteractiveScreen terminal, Prompt.Start start) {
+            AppContext startedApp, CourseContent content, InteractiveScreen terminal, Prompt.Start start) {
         Optional<ClusterSpec> playground = start.playground();
-        Places places = startedProgram.places();
+        Places places = startedApp.places();
         LogSetup.reportUncaughtTo(message -> terminal.showEvent(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
-                AppContext app = startedProgram;
-                Workbook workbook = withJournal(app, content, screen);
+                AppContext app = startedApp;
+                Workbook workbook = workbookWithJournal(app, content, screen);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             app.reportTo(workbook.screen());
             prepare(workbook, start);
@@ -146,10 +146,10 @@ final class PromptLauncher {
     }
 
     /** Runs the workbook with only its web page. Unlike a script, this mode has a learner, so it stores their progress. */
-    private static int pageOnly(AppContext startedProgram, CourseContent content, Prompt.Start start) {
+    private static int pageOnly(AppContext startedApp, CourseContent content, Prompt.Start start) {
         PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
-        try (AppContext app = startedProgram;
-                Workbook workbook = withJournal(app, content, screen);
+        try (AppContext app = startedApp;
+                Workbook workbook = workbookWithJournal(app, content, screen);
                 PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
             app.reportTo(workbook.screen());
             prepare(workbook, start);
@@ -168,7 +168,7 @@ final class PromptLauncher {
         }
     }
 
-    private static Workbook withJournal(AppContext app, CourseContent content, Screen screen) {
+    private static Workbook workbookWithJournal(AppContext app, CourseContent content, Screen screen) {
         return new Workbook(
                 app, content, screen, Optional.of(Journal.at(app.places().journal())), SEEDS, () -> {
                     removeLeftovers(app, screen);
@@ -188,10 +188,10 @@ final class PromptLauncher {
 
     private static String firstInput(Prompt.Start start) {
         String playground = start.playground().isPresent() ? SHOW_PLAYGROUND : "";
-        return start.opensPage() ? (playground + "\n" + openPage(start)).strip() : playground;
+        return start.opensPage() ? (playground + "\n" + openPageCommand(start)).strip() : playground;
     }
 
-    private static String openPage(Prompt.Start start) {
+    private static String openPageCommand(Prompt.Start start) {
         return "/web" + start.port().map(port -> " --port " + port).orElse("");
     }
 
@@ -206,11 +206,10 @@ final class PromptLauncher {
         }
     }
 
-    private static int script(
-            AppContext startedProgram, CourseContent content, Prompt.Start start, StandardInput input) {
+    private static int script(AppContext startedApp, CourseContent content, Prompt.Start start, StandardInput input) {
         Optional<ClusterSpec> playground = start.playground();
         PlainScreen screen = PlainScreen.ofStandardStreams();
-        try (AppContext app = startedProgram;
+        try (AppContext app = startedApp;
                 Workbook workbook = Workbook.inMemory(app, content, screen, SEEDS);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             playground.ifPresent(workbook::startPlayground);
@@ -222,7 +221,7 @@ final class PromptLauncher {
                 return Main.INFRASTRUCTURE_FAILURE;
             }
             if (start.opensPage()) {
-                conversation.submit(openPage(start));
+                conversation.submit(openPageCommand(start));
             }
             return ScriptedRun.run(conversation, input.reader(), screen);
         }
