@@ -142,7 +142,7 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
     }
 
     @Override
-    public ReceiptResultStore ledger() {
+    public ReceiptResultStore resultStore() {
         return ledger;
     }
 

@@ -30,7 +30,7 @@ import quorumbook.repl.grading.store.WriteFailures;
 public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener listener) {
     /** Runs the grading tasks and stores their receipts, on this machine or through a queue. */
     public interface Judge {
-        ReceiptResultStore ledger();
+        ReceiptResultStore resultStore();
 
         /** Returns the factory for the results that are recorded as graded on this machine. */
         Results prepare();
@@ -98,7 +98,7 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
 
     /** Empty if judging was stopped. The imports and the receipts so far are stored, and the next run continues from them. */
     public Optional<Finished> grade(Judge judge, List<String> optionRemarks) throws IOException, InterruptedException {
-        Store store = judge.ledger().store();
+        Store store = judge.resultStore().store();
         GradeRun run = listener.runStep("recording the imports", step -> {
             migrate(store);
             // The imports were read before the folder was locked, so another run may have changed them since.
@@ -109,11 +109,11 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
         listener.imported(run.describeImports());
         Results results = judge.prepare();
         long seed = RunSeed.chooseAndStore(request().out(), store, request().seed());
-        boolean rejudges = judge.ledger().rejudgingVersion().isPresent();
+        boolean rejudges = judge.resultStore().rejudgingVersion().isPresent();
         List<GradingTask> tasks =
                 listener.runStep("listing the work", step -> new WorkPlan(run.gradeClass, store).tasks(seed, rejudges));
         List<AttemptResult> finished = tasks.stream()
-                .flatMap(each -> judge.ledger().finished(each).stream())
+                .flatMap(each -> judge.resultStore().finished(each).stream())
                 .toList();
         Optional<Judged> judged = finished.size() == tasks.size()
                 ? Optional.of(new Judged(finished, StageTimes.empty(), Optional.empty()))

@@ -528,7 +528,7 @@ class TermGradingTest {
                 .toList();
     }
 
-    record FakeJudge(ReceiptResultStore ledger) implements GradeRun.Judge {
+    record FakeJudge(ReceiptResultStore resultStore) implements GradeRun.Judge {
         @Override
         public Results prepare() {
             return new Results(BOOK, new Handmade("", TREE).done().engine(), Clock.systemUTC());
@@ -538,8 +538,9 @@ class TermGradingTest {
         public Optional<GradeRun.Judged> judge(List<GradingTask> papers, Results results) throws IOException {
             List<AttemptResult> all = new ArrayList<>();
             for (GradingTask task : papers) {
-                Optional<AttemptResult> earlier =
-                        ledger.store().judged(task.learner(), task.exercise().toString(), task.sha256());
+                Optional<AttemptResult> earlier = resultStore
+                        .store()
+                        .judged(task.learner(), task.exercise().toString(), task.sha256());
                 if (earlier.isPresent()) {
                     all.add(earlier.get());
                     continue;
@@ -552,7 +553,7 @@ class TermGradingTest {
                 IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));
                 IntStream.range(passes, 5).forEach(check -> result.fail("check-" + check, "yes", "no"));
                 all.add(result.done());
-                ledger.keep(task, RunRecord.withoutEvidence(result.done()));
+                resultStore.keep(task, RunRecord.withoutEvidence(result.done()));
             }
             return Optional.of(new GradeRun.Judged(all, StageTimes.empty(), Optional.empty()));
         }

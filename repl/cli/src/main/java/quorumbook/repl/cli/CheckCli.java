@@ -113,11 +113,11 @@ final class CheckCli implements Callable<Integer> {
     private int check(CourseContent content) throws Exception {
         Places folders = Places.ofThisUser();
         Screen screen = PlainScreen.ofStandardStreams();
-        Optional<LessonId> named = Optional.empty();
-        if (file.isEmpty() && namesFile(content)) {
+        Optional<LessonId> namedExercise = Optional.empty();
+        if (file.isEmpty() && firstArgumentIsFile(content)) {
             file = Optional.of(Usage.checked(spec, () -> SavedText.path(exercise)));
         } else {
-            named = Optional.of(Exercises.named(exercise, content, spec));
+            namedExercise = Optional.of(Exercises.named(exercise, content, spec));
         }
         classPath.apply(spec);
         if (file.isEmpty() && StandardInput.isTerminal()) {
@@ -129,7 +129,8 @@ final class CheckCli implements Callable<Integer> {
                                     "No file was named. Type the solution here, then Ctrl-D (on Windows, Ctrl-Z).")));
         }
         SubmissionText submission = submission();
-        LessonId id = named.orElseGet(() -> Exercises.answeredBy(file.orElseThrow(), submission.text(), content, spec));
+        LessonId id = namedExercise.orElseGet(
+                () -> Exercises.answeredBy(file.orElseThrow(), submission.text(), content, spec));
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));
         try (AppContext app = AppContext.begin(folders, runtime.choice())) {
             app.removeLeftovers(screen);
@@ -142,7 +143,7 @@ final class CheckCli implements Callable<Integer> {
         }
     }
 
-    private boolean namesFile(CourseContent content) {
+    private boolean firstArgumentIsFile(CourseContent content) {
         return content.syllabus().find(exercise).isEmpty() && (exercise.contains(".") || new File(exercise).isFile());
     }
 
@@ -156,11 +157,11 @@ final class CheckCli implements Callable<Integer> {
                     "starting {0}", content.lab(id).orElseThrow().cluster().describe()));
             file.ifPresent(runner::nameFile);
             runner.translateTranscript(content.translator());
-            if (isTestOfIde()) {
+            if (isRunByIdeTest()) {
                 FailedCaseCache cache =
                         new FailedCaseCache(file.flatMap(IdeProject::containing).orElseThrow(), id);
                 runner.followSearches(new SearchFeedback(
-                        news -> screen.stream(Screen.Stream.ERR, news.translatedText() + "\n"),
+                        progressPage -> screen.stream(Screen.Stream.ERR, progressPage.translatedText() + "\n"),
                         screen::busy,
                         claim -> {},
                         cache.read(),
@@ -190,7 +191,7 @@ final class CheckCli implements Callable<Integer> {
 
             screen.show(Page.of(Span.faint(Message.of("seed {0}", attemptSeed))));
             writeFiles(evidence.report(), submission, screen);
-            if (evidence.report().isSolved() && isTestOfIde()) {
+            if (evidence.report().isSolved() && isRunByIdeTest()) {
                 recordPass(content, id, attemptSeed, submission, screen);
             }
             return evidence.report().outcome().exitCode();
@@ -200,11 +201,11 @@ final class CheckCli implements Callable<Integer> {
     private void writeFiles(Report report, String submission, Screen screen) {
         String name = file.map(each -> String.valueOf(each.getFileName())).orElse("");
         Optional<FailurePage> failure = page.flatMap(any -> FailurePage.of(report, SourceFile.of(name, submission)));
-        Optional<Path> written = page.filter(any -> failure.isPresent());
+        Optional<Path> pageToWrite = page.filter(any -> failure.isPresent());
         Path target = Path.of("");
         try {
-            if (written.isPresent()) {
-                target = written.get();
+            if (pageToWrite.isPresent()) {
+                target = pageToWrite.get();
                 AtomicFiles.write(target, failure.orElseThrow().document());
                 screen.show(Page.of(Span.plain(FailurePage.link(target))));
             } else if (page.isPresent() && report.outcome() == Verdict.Outcome.FAIL) {
@@ -213,7 +214,7 @@ final class CheckCli implements Callable<Integer> {
             }
             if (results.isPresent()) {
                 target = results.get();
-                CheckResults.write(report, written, target);
+                CheckResults.write(report, pageToWrite, target);
             }
         } catch (IOException e) {
             throw Usage.wrong(spec, Message.of("Cannot write {0} ({1}).", target, Submission.describeFailure(e)));
@@ -221,7 +222,7 @@ final class CheckCli implements Callable<Integer> {
     }
 
     /** Whether a test in a learner's IDE project started this command. The projects of all releases call it in the same way. */
-    private boolean isTestOfIde() {
+    private boolean isRunByIdeTest() {
         return results.isPresent() && file.flatMap(IdeProject::containing).isPresent();
     }
 

@@ -101,7 +101,7 @@ final class ClassroomCli implements Callable<Integer> {
                     options,
                     InstantSource.system(),
                     warning -> screen.show(Page.of(Span.warning(warning))),
-                    news -> printer.execute(() -> screen.show(Page.of(Span.plain(news)))))) {
+                    notification -> printer.execute(() -> screen.show(Page.of(Span.plain(notification)))))) {
                 screen.stream(Screen.Stream.OUT, instructions(server, options));
                 // Wait until the process is killed. Every acknowledged request is already on the disk, so no signal
                 // handler is needed.
@@ -125,7 +125,7 @@ final class ClassroomCli implements Callable<Integer> {
         String language = Translator.current().isEnglish()
                 ? ""
                 : " --lang " + Translator.current().language();
-        String shared = option("--course", Quorumbook.course(spec))
+        String sharedOptions = option("--course", Quorumbook.course(spec))
                 + option("--roster", roster)
                 + option("--term", term)
                 + language;
@@ -140,7 +140,11 @@ final class ClassroomCli implements Callable<Integer> {
 
                 {4}Ctrl-C ends the class. The same command continues it.
                 """,
-                server.invitation(), server.page(), ShellWord.of(server.submissions()), shared, networkAdvice(options));
+                server.invitation(),
+                server.page(),
+                ShellWord.of(server.submissions()),
+                sharedOptions,
+                networkAdvice(options));
     }
 
     private static String option(String name, Optional<Path> value) {
@@ -154,6 +158,6 @@ final class ClassroomCli implements Callable<Integer> {
         if (options.address().isLoopbackAddress()) {
             return "Only workbooks on this machine can join. For a network, add --listen 0.0.0.0.\n";
         }
-        return ListenArguments.otherAddresses(options, "learners");
+        return ListenArguments.connectionAdvice(options, "learners");
     }
 }

@@ -76,12 +76,12 @@ final class DoctorCli implements Callable<Integer> {
             }
             show(page, Texts.of("servers as {0}", Texts.of(backend.name())), findings);
         }
-        int code = conclude(page, machine, choice);
+        int code = appendConclusion(page, machine, choice);
         screen.show(page.build());
         return code;
     }
 
-    private static int conclude(Page.Builder page, List<Finding> machine, RuntimeChoice choice) {
+    private static int appendConclusion(Page.Builder page, List<Finding> machine, RuntimeChoice choice) {
         List<String> bad = machine.stream()
                 .filter(finding -> finding.level() == Level.BAD)
                 .map(Finding::subject)

@@ -27,7 +27,7 @@ final class DryRun {
             page.line(
                     Span.strong(name),
                     Span.faint(name.equals(intake.learner()) ? "" : " (" + intake.learner() + ")"),
-                    Span.plain(": " + found(intake)));
+                    Span.plain(": " + describeAnswers(intake)));
             intake.remarks().forEach(remark -> page.indented(4, Span.faint("    " + remark)));
         }
         matching.ifPresent(each -> {
@@ -49,7 +49,7 @@ final class DryRun {
                 || matching.stream().anyMatch(each -> !each.unmatched().isEmpty());
     }
 
-    private static String found(Intake intake) {
+    private static String describeAnswers(Intake intake) {
         List<String> readable = intake.exercises().entrySet().stream()
                 .filter(each -> each.getValue() instanceof Handed.Text)
                 .map(Map.Entry::getKey)

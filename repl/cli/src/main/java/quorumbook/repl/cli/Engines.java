@@ -15,16 +15,16 @@ final class Engines {
 
     /** {@code sandbox} is the name of the sandbox that confines the learner's code. */
     static Supplier<Engine> of(AppContext app, String sandbox, CourseContent content) {
-        Versions built = Versions.built();
+        Versions versions = Versions.built();
         // The supplier reads the backend's name each time, because the name changes if containers fail and processes
         // take over.
         Backend backend = app.chosen().backend();
         Optional<String> course = content.customFolder().map(CourseFolder::digest);
         return () -> new Engine(
-                Version.own(),
-                built.zookeeper(),
-                built.kafka(),
-                built.kafkaOnZooKeeper(),
+                Version.ofQuorumbook(),
+                versions.zookeeper(),
+                versions.kafka(),
+                versions.kafkaOnZooKeeper(),
                 backend.name(),
                 sandbox,
                 Runtime.version().toString(),

@@ -31,25 +31,29 @@ final class Exercises {
         content.customFolder().stream()
                 .flatMap(course -> course.labs().stream())
                 .map(lab -> LessonId.of(lab.id().toString()))
-                .filter(own -> (own.toString().equals(name) || own.name().equals(name))
-                        && content.syllabus().find(name).isEmpty())
+                .filter(customId ->
+                        (customId.toString().equals(name) || customId.name().equals(name))
+                                && content.syllabus().find(name).isEmpty())
                 .findFirst()
-                .ifPresent(own -> {
+                .ifPresent(customId -> {
                     throw Usage.wrong(
-                            spec, own + " is not in the course's syllabus.yaml. Add it to the lessons of a track.");
+                            spec,
+                            customId + " is not in the course's syllabus.yaml. Add it to the lessons of a track.");
                 });
-        LessonId id = content.syllabus().find(name).orElseThrow(() -> Usage.wrong(spec, unknown(name, content)));
+        LessonId id = content.syllabus()
+                .find(name)
+                .orElseThrow(() -> Usage.wrong(spec, unknownExerciseMessage(name, content)));
         if (content.lab(id).isEmpty()) {
             throw Usage.wrong(spec, Message.of("{0} is a lesson to read; there is nothing to check.", id));
         }
         return id;
     }
 
-    private static String unknown(String name, CourseContent content) {
-        List<String> near = Nearest.of(name, ids(content));
-        return near.isEmpty() || name.isEmpty()
+    private static String unknownExerciseMessage(String name, CourseContent content) {
+        List<String> similarNames = Nearest.of(name, ids(content));
+        return similarNames.isEmpty() || name.isEmpty()
                 ? Message.of("There is no exercise '{0}'. {1} lab lists them.", name, Platform.LAUNCHER)
-                : Message.of("There is no exercise '{0}'. Did you mean {1}?", name, near.get(0));
+                : Message.of("There is no exercise '{0}'. Did you mean {1}?", name, similarNames.get(0));
     }
 
     /** Returns the exercise that the file's header names, or else the exercise that {@code grade} would derive from the file's name. */

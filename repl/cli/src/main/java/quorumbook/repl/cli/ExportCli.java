@@ -57,7 +57,7 @@ final class ExportCli implements Callable<Integer> {
     private Path target = Path.of("");
 
     @Mixin
-    private final GradedOption graded = new GradedOption();
+    private final GradedOption gradedOption = new GradedOption();
 
     @Option(names = "--force", description = "Overwrite existing files.")
     private boolean force;
@@ -73,14 +73,14 @@ final class ExportCli implements Callable<Integer> {
                         "There is nothing to export for '" + system + "'; there are "
                                 + String.join(", ", PlatformKit.names()) + "."));
         CourseContent content = Quorumbook.loadCourse(spec);
-        AutograderConfig work = Usage.checked(spec, () -> graded.read(content, spec));
-        if (graded.isGiven() && !kit.hasConfiguration()) {
+        AutograderConfig config = Usage.checked(spec, () -> gradedOption.read(content, spec));
+        if (gradedOption.isGiven() && !kit.hasConfiguration()) {
             throw Usage.wrong(spec, "export ci has no configuration. Give these options to quorumbook-ci.sh instead.");
         }
         try {
             boolean isZip = target.toString().toLowerCase(Locale.ROOT).endsWith(".zip");
             PlainScreen.ofStandardStreams()
-                    .show(isZip ? writeZip(kit, content, work) : writeFolder(kit, content, work, target));
+                    .show(isZip ? writeZip(kit, content, config) : writeFolder(kit, content, config, target));
         } catch (IOException e) {
             throw Usage.wrong(
                     spec, "Cannot write to " + target + " (" + e + "). Name a place that can be made or written to.");
@@ -88,21 +88,21 @@ final class ExportCli implements Callable<Integer> {
         return 0;
     }
 
-    private Page writeZip(PlatformKit kit, CourseContent content, AutograderConfig work) throws IOException {
+    private Page writeZip(PlatformKit kit, CourseContent content, AutograderConfig config) throws IOException {
         if (kit != PlatformKit.GRADESCOPE) {
             throw Usage.wrong(spec, "Only Gradescope takes a zip. Name a folder for " + system + ".");
         }
-        if (!graded.namesExercises()) {
+        if (!gradedOption.namesExercises()) {
             throw Usage.wrong(
                     spec, "Say what the autograder grades: add --term FILE --assignment NAME, or --exercise.");
         }
         requireAbsent(Stream.of(target).filter(Files::exists).toList());
-        Set<Software> servers = work.exercises().stream()
+        Set<Software> servers = config.exercises().stream()
                 .flatMap(id -> content.lab(LessonId.of(id)).orElseThrow().cluster().software().stream())
                 .collect(Collectors.toSet());
         Path scratch = Files.createTempDirectory("quorumbook-export");
         try {
-            writeFolder(kit, content, work, scratch.resolve("source"));
+            writeFolder(kit, content, config, scratch.resolve("source"));
             new AutograderZip(Installation.current(), servers)
                     .write(scratch.resolve("source"), scratch.resolve("autograder.zip"));
             Files.createDirectories(target.toAbsolutePath().getParent());
@@ -119,19 +119,19 @@ final class ExportCli implements Callable<Integer> {
                     Span.warning(
                             "Gradescope may refuse a file of more than 100 MB. If it does, export to a folder, and follow its README."));
         }
-        return page.page(settings(content, work, work.rubric())).build();
+        return page.page(settings(content, config, config.rubric())).build();
     }
 
     /** Returns a page with the settings that the teacher has to enter on Gradescope. */
-    private static Page settings(CourseContent content, AutograderConfig work, Optional<Path> rubricFile) {
+    private static Page settings(CourseContent content, AutograderConfig config, Optional<Path> rubricFile) {
         Rubric rubric = RubricOption.read(rubricFile, content);
-        BigDecimal total = work.exercises().stream().map(rubric::max).reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal total = config.exercises().stream().map(rubric::max).reduce(BigDecimal.ZERO, BigDecimal::add);
         Page.Builder page = Page.builder()
-                .line(Span.plain("It grades " + String.join(", ", work.exercises()) + ". Set these on Gradescope:"))
+                .line(Span.plain("It grades " + String.join(", ", config.exercises()) + ". Set these on Gradescope:"))
                 .line(Span.plain("  Autograder points  " + Score.plain(total)))
                 .line(Span.plain("  Container          at least 2 CPUs and 3 GB"))
-                .line(Span.plain("  Timeout            " + work.timeoutMinutes() + " minutes"));
-        work.assignment()
+                .line(Span.plain("  Timeout            " + config.timeoutMinutes() + " minutes"));
+        config.assignment()
                 .ifPresent(each -> page.line(Span.plain("  Due date           " + DueTime.format(each.due())))
                         .line(Span.plain(
                                 "Late work loses %s. A later due date or an extension on Gradescope counts too."
@@ -139,18 +139,19 @@ final class ExportCli implements Callable<Integer> {
         return page.build();
     }
 
-    private Page writeFolder(PlatformKit kit, CourseContent content, AutograderConfig work, Path folder)
+    private Page writeFolder(PlatformKit kit, CourseContent content, AutograderConfig config, Path folder)
             throws IOException {
         Optional<CourseFolder> course = content.customFolder();
         Optional<Path> copy = course.flatMap(any -> kit.courseFolder()).map(folder::resolve);
-        requireAbsent(Stream.concat(kit.presentIn(folder, work).stream(), copy.filter(Files::exists).stream())
+        requireAbsent(Stream.concat(kit.presentIn(folder, config).stream(), copy.filter(Files::exists).stream())
                 .toList());
-        List<Path> written = kit.write(folder, work);
+        List<Path> written = kit.write(folder, config);
         Page.Builder page = Page.builder();
         written.forEach(file -> page.line(Span.code(file.toString())));
         course.ifPresent(
-                own -> page.line(
-                        copy.map(target -> Span.code(copied(own, target).toString()))
+                customCourse -> page.line(
+                        copy.map(target -> Span.code(
+                                        copyCourse(customCourse, target).toString()))
                                 .orElse(
                                         Span.warning(
                                                 "The course was not copied, because learners can change their repository. Put it in a git repository of its own, and set course_repository in course.conf.sh."))));
@@ -159,11 +160,11 @@ final class ExportCli implements Callable<Integer> {
                     Span.warning(
                             "GitHub Classroom is retired and collects no points. The workflow still runs on GitHub Actions. For a new course, use export classroom50."));
         }
-        if (kit == PlatformKit.GRADESCOPE && graded.namesExercises()) {
+        if (kit == PlatformKit.GRADESCOPE && gradedOption.namesExercises()) {
             // The teacher may have written a rubric into the folder.
             page.page(settings(
-                    content, work, Optional.of(folder.resolve("rubric.yaml")).filter(Files::exists)));
-        } else if (work.assignment().isPresent()) {
+                    content, config, Optional.of(folder.resolve("rubric.yaml")).filter(Files::exists)));
+        } else if (config.assignment().isPresent()) {
             page.line(Span.warning("This autograder applies no late rule. Only that of Gradescope does."));
         }
         return page.line(Span.plain("Read " + written.get(written.size() - 1) + " next."))
@@ -180,7 +181,7 @@ final class ExportCli implements Callable<Integer> {
         }
     }
 
-    private Path copied(CourseFolder course, Path target) {
+    private Path copyCourse(CourseFolder course, Path target) {
         if (Files.exists(target) && CourseFolder.overlaps(course.root(), target)) {
             throw Usage.wrong(spec, "The course is in %s itself. Export to another folder.".formatted(target));
         }

@@ -54,13 +54,13 @@ final class FormatOption {
                 .toList();
     }
 
-    GradeRequest.Formats chosen(CommandSpec spec) {
-        List<String> known = new Names();
+    GradeRequest.Formats chosenFormats(CommandSpec spec) {
+        List<String> knownFormats = new Names();
         for (String name : names) {
-            if (!known.contains(name)) {
+            if (!knownFormats.contains(name)) {
                 throw Usage.wrong(
                         spec,
-                        "There is no format '" + name + "'; there are " + String.join(", ", known)
+                        "There is no format '" + name + "'; there are " + String.join(", ", knownFormats)
                                 + ". Pages for a browser are always written.");
             }
         }

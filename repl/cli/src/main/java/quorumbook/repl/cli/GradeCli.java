@@ -77,10 +77,10 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             split = ",",
             paramLabel = "NUMBER",
             description = "Take back these imports, which the report lists. Receipts and marks are kept.")
-    private List<Integer> withdrawn = new ArrayList<>();
+    private List<Integer> withdrawnImports = new ArrayList<>();
 
     @Option(names = "--one", description = "Treat each path as one learner, even if it looks like a class.")
-    private boolean oneEach;
+    private boolean oneLearnerPerPath;
 
     @Option(names = "--dry-run", description = "Show who and what was found. Starts no server and writes nothing.")
     private boolean dryRun;
@@ -154,7 +154,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     @Mixin
     private final TermOption termOption = new TermOption();
 
-    private Optional<RememberedFiles> remembered = Optional.empty();
+    private Optional<RememberedFiles> rememberedFiles = Optional.empty();
     /** The files that the latest request used, by the name of their option. */
     private final Map<String, Path> usedFiles = new LinkedHashMap<>();
 
@@ -210,27 +210,27 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
 
     /** Returns the file given for the option, or else the file from an earlier run that the grades folder remembers. */
     private Optional<Path> file(String option, Optional<Path> given) {
-        if (remembered.isEmpty()) {
-            remembered = Optional.of(new RememberedFiles(
+        if (rememberedFiles.isEmpty()) {
+            rememberedFiles = Optional.of(new RememberedFiles(
                     out,
                     acceptsChanges,
                     submissions,
                     Stream.concat(termOption.assignments().stream(), exercises.stream())
                             .toList()));
         }
-        Optional<Path> file = remembered.get().file(option, given);
+        Optional<Path> file = rememberedFiles.get().file(option, given);
         file.ifPresent(each -> usedFiles.put(option, each));
         return file;
     }
 
     @Override
     public GradeRequest request(CourseContent content) {
-        GradeRequest.Formats chosen = formats.chosen(spec);
+        GradeRequest.Formats chosenFormats = formats.chosenFormats(spec);
         Term term = termOption.read(content, file("--term", termOption.file()));
         List<String> names = termOption.exercises(term, exercises);
-        List<LessonId> named = names.isEmpty() ? List.of() : Exercises.named(names, content, spec);
-        List<String> ids = named.stream().map(LessonId::toString).toList();
-        worksheets = formats.worksheets(oneEach ? List.of() : submissions);
+        List<LessonId> namedExercises = names.isEmpty() ? List.of() : Exercises.named(names, content, spec);
+        List<String> ids = namedExercises.stream().map(LessonId::toString).toList();
+        worksheets = formats.worksheets(oneLearnerPerPath ? List.of() : submissions);
         Optional<Roster> roster = file("--roster", formats.rosterFile().filter(each -> !worksheets.contains(each)))
                 .map(Roster::read);
         // A rubric that the term's file names replaces a rubric that was given to an earlier command.
@@ -242,14 +242,14 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                 content,
                 submissions.stream().filter(each -> !worksheets.contains(each)).toList(),
                 worksheets,
-                withdrawn,
-                oneEach,
+                withdrawnImports,
+                oneLearnerPerPath,
                 out,
                 ids,
                 term,
                 roster,
                 points,
-                chosen,
+                chosenFormats,
                 seed,
                 termOption.asOf(exercises),
                 acceptsChanges);
@@ -263,7 +263,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                     "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
         }
         termOption.requireLikelyDueTimes(term, run.gradeClass());
-        sandbox.word();
+        sandbox.sandboxName();
         if (web && dryRun) {
             throw new GradeRequest.InvalidException(
                     "--dry-run grades nothing that --web could show. Leave one of them out.");
@@ -272,7 +272,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             throw new GradeRequest.InvalidException("--jobs and --time take numbers from 1 on.");
         }
         return Stream.concat(
-                        termOption.monthsLate(term.assignments(), run.gradeClass()).stream(),
+                        termOption.monthsLateWarnings(term.assignments(), run.gradeClass()).stream(),
                         rubric.remark(run).stream())
                 .toList();
     }
@@ -292,7 +292,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private int grade(GradeRun run, List<String> remarks, Optional<QueueOption.Target> target, ProgressScreen screen)
             throws IOException, InterruptedException {
         try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step))) {
-            remembered.orElseThrow().save(store);
+            rememberedFiles.orElseThrow().save(store);
             Optional<GradeRun.Finished> finished = judge(run, remarks, target, store, screen);
             if (finished.isEmpty()) {
                 return STOPPED;
@@ -311,12 +311,17 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             throws IOException, InterruptedException {
         CourseContent content = run.request().content();
         try (AppContext app = AppContext.begin(Places.ofThisUser(), runtime.choice())) {
-            Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
-            ReceiptResultStore ledger = new ReceiptResultStore(
-                    store, content, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
+            Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.ofQuorumbook()) : Optional.empty();
+            ReceiptResultStore resultStore = new ReceiptResultStore(
+                    store, content, sandbox.sandboxName(), Duration.ofSeconds(seconds), rejudgingVersion);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
-                    each, app, GraderVersion.of(Version.own(), content), out, Quorumbook.course(spec), screen));
-            return run.grade(new GradeJudging(app, ledger, sandbox, jobs, workers, out, screen), remarks);
+                    each,
+                    app,
+                    GraderVersion.of(Version.ofQuorumbook(), content),
+                    out,
+                    Quorumbook.course(spec),
+                    screen));
+            return run.grade(new GradeJudging(app, resultStore, sandbox, jobs, workers, out, screen), remarks);
         }
     }
 

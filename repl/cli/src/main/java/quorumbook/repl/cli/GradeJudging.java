@@ -25,7 +25,7 @@ import quorumbook.repl.runtime.AppContext;
 /** Runs the grading tasks of {@code grade}: on this machine, or through the queue if one is configured. */
 record GradeJudging(
         AppContext app,
-        ReceiptResultStore ledger,
+        ReceiptResultStore resultStore,
         SandboxOption sandbox,
         Optional<Integer> jobs,
         Optional<QueueGrading> queue,
@@ -42,7 +42,10 @@ record GradeJudging(
             screen.show(Page.of(
                     Span.warning("--trust, --sandbox and --jobs do not apply to workers. Each worker takes its own.")));
         }
-        return new Results(ledger.content(), Engines.of(app, sandbox.word(), ledger.content()), Clock.systemUTC());
+        return new Results(
+                resultStore.content(),
+                Engines.of(app, sandbox.sandboxName(), resultStore.content()),
+                Clock.systemUTC());
     }
 
     @Override
@@ -51,7 +54,7 @@ record GradeJudging(
             return judgeHere(tasks, results);
         }
         PendingJobs pending =
-                new PendingJobs(tasks, ledger, results, queue.get().version(), Clock.systemUTC());
+                new PendingJobs(tasks, resultStore, results, queue.get().version(), Clock.systemUTC());
         return queue.get().judge(pending)
                 ? Optional.of(new Judged(pending.results(), pending.spent(), Optional.empty()))
                 : Optional.empty();
@@ -60,22 +63,22 @@ record GradeJudging(
     private Optional<Judged> judgeHere(List<GradingTask> tasks, Results results)
             throws IOException, InterruptedException {
         sandbox.require(app, screen);
-        app.pullImages(tasks.stream().flatMap(task -> ledger.content().lab(task.exercise()).stream()), screen);
+        app.pullImages(tasks.stream().flatMap(task -> resultStore.content().lab(task.exercise()).stream()), screen);
         if (tasks.size() >= MIN_TASKS_FOR_ARCHIVES) {
             app.chosen().backend().warmUp(app.run());
         }
-        Limits limits = Limits.defaults().withTotalTime(ledger.timeLimit());
-        Jobs parallelJobs =
-                jobs.map(asked -> Jobs.requested(asked, tasks.size())).orElseGet(() -> Jobs.byDefault(tasks.size()));
+        Limits limits = Limits.defaults().withTotalTime(resultStore.timeLimit());
+        Jobs parallelJobs = jobs.map(requestedJobs -> Jobs.requested(requestedJobs, tasks.size()))
+                .orElseGet(() -> Jobs.byDefault(tasks.size()));
         Grading grading = new Grading(
-                ledger,
+                resultStore,
                 results,
-                () -> sandbox.runner(app, ledger.content(), limits, parallelJobs),
+                () -> sandbox.runner(app, resultStore.content(), limits, parallelJobs),
                 RetryingGrader.timeoutFor(limits.totalTime()),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading), "quorumbook-stopping"));
         List<AttemptResult> all =
-                grading.grade(tasks, parallelJobs.all(), WorkList.ClusterKinds.of(ledger.content(), parallelJobs));
+                grading.grade(tasks, parallelJobs.all(), WorkList.ClusterKinds.of(resultStore.content(), parallelJobs));
         return grading.wasStopped()
                 ? Optional.empty()
                 : Optional.of(new Judged(all, grading.stageTimes(), grading.outageReason()));
@@ -83,7 +86,7 @@ record GradeJudging(
 
     private void stop(Grading grading) {
         if (grading.stop()) {
-            GradeProgress.stopped(screen, out);
+            GradeProgress.showStopped(screen, out);
         }
     }
 }

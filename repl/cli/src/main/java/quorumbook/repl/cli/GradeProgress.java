@@ -54,7 +54,7 @@ final class GradeProgress implements Grading.ProgressListener, GradeListener {
         sentences.forEach(each -> screen.show(Page.of(Span.plain(each))));
     }
 
-    static void stopped(ProgressScreen screen, Path out) {
+    static void showStopped(ProgressScreen screen, Path out) {
         screen.idle();
         screen.show(Page.of(Span.warning(
                 "Stopped. What is judged is kept in " + out + "; type the same command to go on from there.")));

@@ -32,7 +32,7 @@ import quorumbook.repl.page.Span;
 /** Prints the summary of {@code grade} after the files are written. Everything that the teacher has to act on is at the end. */
 final class GradeSummary {
     private static final int MAX_NOTICES = 10;
-    private static final int MAX_OPEN = 3;
+    private static final int MAX_OPEN_RESULTS = 3;
     private static final int MAX_LEARNERS = 4;
     private static final int MAX_TOTALS = 3;
     private static final int SMALL_CLASS = 30;
@@ -43,7 +43,7 @@ final class GradeSummary {
     private GradeSummary() {}
 
     /** Returns the summary. {@code commandWarnings} are warnings that the command may not be what the teacher meant. */
-    static Page page(GradeRun.Finished run, List<String> commandWarnings, boolean isServed) {
+    static Page page(GradeRun.Finished run, List<String> commandWarnings, boolean isWebMarking) {
         Path out = run.scores().request().out();
         ClassScores scores = run.scores();
         GradeOutputs.WriteResult written = run.written();
@@ -66,7 +66,7 @@ final class GradeSummary {
         if (!written.files().isEmpty()) {
             page.line(Span.plain(Message.of("The points are in {0}.", written.files())));
         }
-        if (!isServed) {
+        if (!isWebMarking) {
             page.line(
                     Span.plain("Open the report "),
                     Span.code(out.resolve(ReportPages.INDEX).toString()),
@@ -82,7 +82,7 @@ final class GradeSummary {
                         run.written().warnings(),
                         scores.notices(),
                         scores.findings(),
-                        open(scores))
+                        describeOpenPoints(scores))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -103,7 +103,7 @@ final class GradeSummary {
     }
 
     /** Describes the results whose points are open (undecided). Drafts are skipped, because they have a notice of their own. */
-    private static List<String> open(ClassScores scores) {
+    private static List<String> describeOpenPoints(ClassScores scores) {
         List<AttemptResult> open = scores.shownResults().stream()
                 .filter(Scored::needsReview)
                 .map(Scored::result)
@@ -113,7 +113,9 @@ final class GradeSummary {
             return List.of();
         }
         List<String> lines = new ArrayList<>();
-        open.stream().limit(MAX_OPEN).forEach(each -> lines.add("The points are open for " + describeUnknown(each)));
+        open.stream()
+                .limit(MAX_OPEN_RESULTS)
+                .forEach(each -> lines.add("The points are open for " + describeUnknown(each)));
         lines.add(Message.of(
                 "Points are open in {0} of the results, and nobody is charged for them. Set them with --web.",
                 open.size()));
@@ -172,29 +174,35 @@ final class GradeSummary {
     private static List<Span> row(ClassGrades grades, Total total) {
         List<List<Scored>> rows = grades.entries().stream()
                 .map(entry -> entry.of(total.exercises()).toList())
-                .filter(own -> !own.isEmpty())
+                .filter(learnerResults -> !learnerResults.isEmpty())
                 .toList();
-        List<BigDecimal> settled = rows.stream()
+        List<BigDecimal> decidedPoints = rows.stream()
                 .map(Score::sum)
                 .filter(score -> !score.needsReview())
                 .map(Score::earned)
                 .toList();
-        String mean = settled.isEmpty()
+        String mean = decidedPoints.isEmpty()
                 ? ""
-                : Score.plain(settled.stream()
+                : Score.plain(decidedPoints.stream()
                         .reduce(BigDecimal.ZERO, BigDecimal::add)
-                        .divide(BigDecimal.valueOf(settled.size()), 2, RoundingMode.HALF_UP));
+                        .divide(BigDecimal.valueOf(decidedPoints.size()), 2, RoundingMode.HALF_UP));
         return Stream.of(
                         total.name(),
                         Score.plain(grades.max(total.exercises())),
                         mean,
                         count(
                                 rows,
-                                own -> own.stream()
+                                learnerResults -> learnerResults.stream()
                                         .allMatch(each -> each.result().nothingHandedIn())),
-                        Integer.toString(rows.size() - settled.size()),
-                        count(rows, own -> own.stream().anyMatch(each -> each.is(Adjustment.Flag.LATE))),
-                        count(rows, own -> own.stream().anyMatch(each -> each.is(Adjustment.Flag.OVERRIDDEN))))
+                        Integer.toString(rows.size() - decidedPoints.size()),
+                        count(
+                                rows,
+                                learnerResults ->
+                                        learnerResults.stream().anyMatch(each -> each.is(Adjustment.Flag.LATE))),
+                        count(
+                                rows,
+                                learnerResults ->
+                                        learnerResults.stream().anyMatch(each -> each.is(Adjustment.Flag.OVERRIDDEN))))
                 .map(Span::plain)
                 .toList();
     }

@@ -55,8 +55,8 @@ final class GradedOption {
         List<String> names = Stream.concat(
                         exercises.stream(), assignment.stream().flatMap(each -> each.exercises().stream()))
                 .toList();
-        boolean keepsExamples = names.isEmpty() && content.customFolder().isEmpty();
-        List<String> ids = keepsExamples
+        boolean usesExampleExercises = names.isEmpty() && content.customFolder().isEmpty();
+        List<String> ids = usesExampleExercises
                 ? List.of()
                 : Exercises.named(names, content, spec).stream()
                         .map(LessonId::toString)

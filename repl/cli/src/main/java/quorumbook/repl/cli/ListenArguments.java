@@ -36,17 +36,17 @@ final class ListenArguments {
     }
 
     /** Returns complete lines of advice if clients may not reach the printed address, and otherwise an empty string. */
-    static String otherAddresses(ListenOptions options, String clients) throws IOException {
-        return otherAddresses(options, clients, System.getProperty("os.version", ""));
+    static String connectionAdvice(ListenOptions options, String clientNoun) throws IOException {
+        return connectionAdvice(options, clientNoun, System.getProperty("os.version", ""));
     }
 
-    static String otherAddresses(ListenOptions options, String clients, String kernel) throws IOException {
+    static String connectionAdvice(ListenOptions options, String clientNoun, String kernel) throws IOException {
         if (options.advertise().isEmpty() && kernel.contains("microsoft-standard")) {
             return """
                     Under WSL 2, %s on other machines cannot reach this address by default.
                     Forward the port with netsh interface portproxy, and give the Windows
                     address with --advertise.
-                    """.formatted(clients);
+                    """.formatted(clientNoun);
         }
         List<String> addresses =
                 options.advertise().isEmpty() && options.address().isAnyLocalAddress()
@@ -54,7 +54,7 @@ final class ListenArguments {
                         : List.of();
         return addresses.size() < 2
                 ? ""
-                : "This machine has the addresses " + String.join(", ", addresses) + ".\nIf " + clients
+                : "This machine has the addresses " + String.join(", ", addresses) + ".\nIf " + clientNoun
                         + " cannot connect, name the one of their network with --listen.\n";
     }
 }

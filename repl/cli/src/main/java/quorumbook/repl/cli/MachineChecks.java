@@ -32,7 +32,7 @@ import quorumbook.repl.file.Places;
 final class MachineChecks {
     static final String LIMITS = Texts.of("limits");
 
-    private static final int REFUSAL_MILLIS = 3_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
 
     private MachineChecks() {}
 
@@ -156,7 +156,7 @@ final class MachineChecks {
     /** Checks that a closed port refuses connections. Otherwise every client waits for its timeout on each stopped server. */
     static Finding closedPort(InetSocketAddress address) {
         try (Socket client = new Socket()) {
-            client.connect(address, REFUSAL_MILLIS);
+            client.connect(address, CONNECT_TIMEOUT_MILLIS);
         } catch (SocketTimeoutException e) {
             return new Finding(
                     Level.NOTE,

@@ -108,7 +108,7 @@ final class ProveCli implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        requireFittingOptions();
+        requireCompatibleOptions();
         Places places = Places.ofThisUser();
         CourseContent content = Quorumbook.loadCourse(spec);
         Recordings recordings = Recordings.of(content.customFolder());
@@ -118,7 +118,7 @@ final class ProveCli implements Callable<Integer> {
                         Stream.of(UnsupportedImports.warnings(course), UnmatchedHeadlines.warnings(course.sources())))
                 .flatMap(List::stream)
                 .forEach(warning -> screen.show(Page.of(Span.warning(warning))));
-        List<Answer> answers = selected(
+        List<Answer> answers = selectedAnswers(
                         content.customFolder()
                                 .map(CourseFolder::root)
                                 .orElse(places.home())
@@ -135,7 +135,7 @@ final class ProveCli implements Callable<Integer> {
         ProofOutput output = new ProofOutput(walks.isPresent());
         Consumer<ProofResult> show = result -> screen.show(output.add(result));
         if (replay) {
-            answers.forEach(answer -> show.accept(replayed(answer, recordings)));
+            answers.forEach(answer -> show.accept(replayRecording(answer, recordings)));
         } else if (!runLive(answers, content, recordings, screen, show)) {
             return STOPPED;
         }
@@ -154,7 +154,7 @@ final class ProveCli implements Callable<Integer> {
                 .toList();
     }
 
-    private void requireFittingOptions() {
+    private void requireCompatibleOptions() {
         if (record && replay) {
             throw Usage.wrong(spec, "Only a live run writes a recording: give --record or --replay, not both.");
         }
@@ -173,7 +173,7 @@ final class ProveCli implements Callable<Integer> {
         }
     }
 
-    private List<Answer> selected(Path root, CourseContent content) {
+    private List<Answer> selectedAnswers(Path root, CourseContent content) {
         if (!Files.isDirectory(root)) {
             throw Usage.wrong(spec, "This copy has no answers to prove: there is no folder " + root + ".");
         }
@@ -202,10 +202,12 @@ final class ProveCli implements Callable<Integer> {
     /** The built-in exercises that a custom course lists are tested already, so they run only if they are named. */
     private boolean isSelected(LessonId id, CourseContent content) {
         return !exercises.isEmpty()
-                || content.customFolder().map(own -> own.lab(id).isPresent()).orElse(true);
+                || content.customFolder()
+                        .map(course -> course.lab(id).isPresent())
+                        .orElse(true);
     }
 
-    private ProofResult replayed(Answer answer, Recordings recordings) {
+    private ProofResult replayRecording(Answer answer, Recordings recordings) {
         if (approve) {
             recordings.approvePage(answer);
             recordings.addCodeDigest(answer);
@@ -229,7 +231,9 @@ final class ProveCli implements Callable<Integer> {
                     .run(
                             answers,
                             live -> show.accept(
-                                    record ? recorded(live, recordings, app.places()) : recordings.compare(live)));
+                                    record
+                                            ? storeAndReplay(live, recordings, app.places())
+                                            : recordings.compare(live)));
             return true;
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);
@@ -242,8 +246,8 @@ final class ProveCli implements Callable<Integer> {
     }
 
     /** Stores the recording and replays it at once, so that a changed verdict page is reported now and not only in the next build. */
-    private ProofResult recorded(ProofResult live, Recordings recordings, Places places) {
+    private ProofResult storeAndReplay(ProofResult live, Recordings recordings, Places places) {
         ProofResult stored = recordings.store(live, MachineNames.ofThisMachine(places));
-        return stored.isAsDeclared() ? replayed(live.answer(), recordings) : stored;
+        return stored.isAsDeclared() ? replayRecording(live.answer(), recordings) : stored;
     }
 }

@@ -63,7 +63,7 @@ record QueueGrading(
                 new QueueProgress(screen, onTick));
         try (OnSignal signal = new OnSignal(() -> {
             coordinator.stop();
-            GradeProgress.stopped(screen, out);
+            GradeProgress.showStopped(screen, out);
         })) {
             coordinator.run();
         } finally {
@@ -95,6 +95,6 @@ record QueueGrading(
                         broker.workerFile(),
                         command,
                         broker.workerFile().getFileName(),
-                        ListenArguments.otherAddresses(listen, "workers"));
+                        ListenArguments.connectionAdvice(listen, "workers"));
     }
 }

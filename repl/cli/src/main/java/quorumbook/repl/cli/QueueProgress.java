@@ -20,7 +20,7 @@ final class QueueProgress implements CoordinatorListener {
     /** The progress lines must fit a terminal of 24 rows. */
     private static final int MAX_ROWS = 16;
 
-    private static final int PER_ROW = 3;
+    private static final int WORKERS_PER_ROW = 3;
 
     private final ProgressScreen screen;
     private final GradeProgress verdicts;
@@ -71,9 +71,9 @@ final class QueueProgress implements CoordinatorListener {
 
     private static List<String> compact(List<WorkerTable.Row> workers) {
         List<String> lines = new ArrayList<>();
-        int shown = Math.min(workers.size(), MAX_ROWS * PER_ROW);
-        for (int first = 0; first < shown; first += PER_ROW) {
-            lines.add(workers.subList(first, Math.min(shown, first + PER_ROW)).stream()
+        int shown = Math.min(workers.size(), MAX_ROWS * WORKERS_PER_ROW);
+        for (int first = 0; first < shown; first += WORKERS_PER_ROW) {
+            lines.add(workers.subList(first, Math.min(shown, first + WORKERS_PER_ROW)).stream()
                     .map(worker -> String.format(Locale.ROOT, "  %-18s %5d", worker.name(), worker.judged()))
                     .collect(Collectors.joining()));
         }

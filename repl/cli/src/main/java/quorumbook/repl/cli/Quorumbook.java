@@ -135,12 +135,13 @@ public final class Quorumbook implements Callable<Integer> {
 
     /** Selects the language for reporting a failure that occurs before any command runs. Mistakes in the arguments are ignored. */
     public static void selectLanguage(String[] arguments, Prompt prompt) {
-        CommandLine line = line(prompt);
-        line.getCommandSpec().parser().collectErrors(true);
-        line.getSubcommands()
+        CommandLine commandLine = commandLine(prompt);
+        commandLine.getCommandSpec().parser().collectErrors(true);
+        commandLine
+                .getSubcommands()
                 .values()
                 .forEach(each -> each.getCommandSpec().parser().collectErrors(true));
-        selectLanguage(line.parseArgs(arguments).commandSpec());
+        selectLanguage(commandLine.parseArgs(arguments).commandSpec());
     }
 
     /** Selects the language for all threads. As at the prompt, a language that was not requested is used only in a terminal. */
@@ -163,17 +164,17 @@ public final class Quorumbook implements Callable<Integer> {
     /** Runs the command line and returns the exit code; {@code prompt} is what runs without a sub-command. */
     public static int run(String[] arguments, Prompt prompt) {
         PlainScreen screen = PlainScreen.ofStandardStreams();
-        CommandLine line = line(prompt);
-        line.setOut(new PrintWriter(new ScreenWriter(screen, Screen.Stream.OUT), true));
-        line.setErr(new PrintWriter(new ScreenWriter(screen, Screen.Stream.ERR), true));
-        line.setParameterExceptionHandler((wrong, given) -> {
+        CommandLine commandLine = commandLine(prompt);
+        commandLine.setOut(new PrintWriter(new ScreenWriter(screen, Screen.Stream.OUT), true));
+        commandLine.setErr(new PrintWriter(new ScreenWriter(screen, Screen.Stream.ERR), true));
+        commandLine.setParameterExceptionHandler((usageError, given) -> {
             // Do not print the full usage, which would push the error message off the screen.
-            PrintWriter err = wrong.getCommandLine().getErr();
-            err.println(Usage.explain(wrong));
-            err.println(wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help says what it takes.");
+            PrintWriter err = usageError.getCommandLine().getErr();
+            err.println(Usage.explain(usageError));
+            err.println(usageError.getCommandLine().getCommandSpec().qualifiedName() + " --help says what it takes.");
             return USAGE;
         });
-        line.setExecutionExceptionHandler((failure, command, parsed) -> {
+        commandLine.setExecutionExceptionHandler((failure, command, parsed) -> {
             command.getErr().println(Translator.current().text(errorMessage(failure)));
             return failure instanceof CourseException || failure instanceof TranslationException
                     ? USAGE
@@ -181,19 +182,23 @@ public final class Quorumbook implements Callable<Integer> {
         });
         // This handles a failure that reaches neither handler above. Picocli's own exit code for such a failure would
         // be 1.
-        line.setExitCodeExceptionMapper(failure -> {
-            line.getErr().println(errorMessage(failure));
+        commandLine.setExitCodeExceptionMapper(failure -> {
+            commandLine.getErr().println(errorMessage(failure));
             return INFRASTRUCTURE_FAILURE;
         });
-        return line.execute(arguments);
+        return commandLine.execute(arguments);
     }
 
-    static CommandLine line(Prompt prompt) {
-        CommandLine line = new CommandLine(new Quorumbook(prompt)).registerConverter(Path.class, SavedText::path);
+    static CommandLine commandLine(Prompt prompt) {
+        CommandLine commandLine =
+                new CommandLine(new Quorumbook(prompt)).registerConverter(Path.class, SavedText::path);
         // The --help of each sub-command lists --version too, so each sub-command needs a version provider.
-        line.getSubcommands().values().forEach(each -> each.getCommandSpec().versionProvider(new Version()));
-        HelpPages.install(line);
-        return line;
+        commandLine
+                .getSubcommands()
+                .values()
+                .forEach(each -> each.getCommandSpec().versionProvider(new Version()));
+        HelpPages.install(commandLine);
+        return commandLine;
     }
 
     @Command(name = "help", description = "List the commands, or explain one.", mixinStandardHelpOptions = true)
@@ -203,7 +208,7 @@ public final class Quorumbook implements Callable<Integer> {
         CommandLine command =
                 name.isEmpty() ? ownSpec.commandLine() : ownSpec.subcommands().get(name.get());
         if (command == null) {
-            throw Usage.wrong(ownSpec, Usage.unknown(ownSpec, name.orElseThrow()));
+            throw Usage.wrong(ownSpec, Usage.unknownWordMessage(ownSpec, name.orElseThrow()));
         }
         command.usage(command.getOut());
     }

@@ -19,11 +19,11 @@ final class RememberedFiles {
     private static final StateFile<Content> FILE = new StateFile<>("options.json", Content.class);
 
     private final Path out;
-    private final Map<String, StoredPath> before;
+    private final Map<String, StoredPath> previousFiles;
     private final boolean acceptsChanges;
     private final String command;
     private final boolean repeatsLastCommand;
-    private final Map<String, StoredPath> used = new TreeMap<>();
+    private final Map<String, StoredPath> currentFiles = new TreeMap<>();
 
     /**
      * @param files the remembered files, by the name of their option
@@ -37,12 +37,12 @@ final class RememberedFiles {
      */
     record StoredPath(String relative, String absolute, boolean given) {}
 
-    /** @param named the assignments and exercises that the command names */
-    RememberedFiles(Path out, boolean acceptsChanges, List<Path> submissions, List<String> named) {
+    /** @param selectedNames the assignments and exercises that the command names */
+    RememberedFiles(Path out, boolean acceptsChanges, List<Path> submissions, List<String> selectedNames) {
         this.out = out.toAbsolutePath().normalize();
         this.acceptsChanges = acceptsChanges;
         // The file's size is part of the hash, because Canvas gives each download the same name.
-        command = Sha256.of(named
+        command = Sha256.of(selectedNames
                 + submissions.stream()
                         .map(each -> each.toAbsolutePath().normalize()
                                 + (Files.isRegularFile(each)
@@ -51,7 +51,7 @@ final class RememberedFiles {
                         .toList()
                         .toString());
         Optional<Content> stored = FILE.read(out);
-        before = stored.map(Content::files).orElse(Map.of());
+        previousFiles = stored.map(Content::files).orElse(Map.of());
         repeatsLastCommand =
                 !submissions.isEmpty() && stored.map(Content::command).equals(Optional.of(command));
     }
@@ -62,16 +62,16 @@ final class RememberedFiles {
      * @throws IllegalArgumentException if the remembered file no longer exists
      */
     Optional<Path> file(String option, Optional<Path> given) {
-        Optional<Path> file = given.or(() -> remembered(option));
-        used.remove(option);
+        Optional<Path> file = given.or(() -> rememberedFile(option));
+        currentFiles.remove(option);
         file.map(each -> each.toAbsolutePath().normalize())
-                .ifPresent(
-                        each -> used.put(option, new StoredPath(relative(each), each.toString(), given.isPresent())));
+                .ifPresent(each ->
+                        currentFiles.put(option, new StoredPath(relative(each), each.toString(), given.isPresent())));
         return file;
     }
 
-    private Optional<Path> remembered(String option) {
-        StoredPath stored = before.get(option);
+    private Optional<Path> rememberedFile(String option) {
+        StoredPath stored = previousFiles.get(option);
         // As in releases up to 1.11.0, repeating the command with --accept-changes and without an option drops that
         // option.
         if (stored == null || (acceptsChanges && repeatsLastCommand && stored.given())) {
@@ -96,6 +96,6 @@ final class RememberedFiles {
     }
 
     void save(Store store) throws IOException {
-        FILE.write(store, new Content(used, command));
+        FILE.write(store, new Content(currentFiles, command));
     }
 }

@@ -18,10 +18,10 @@ final class RubricOption {
             names = "--rubric",
             paramLabel = "FILE",
             description = "Points per exercise and check. Default: the rubric that --term names, else 10 each.")
-    private Optional<Path> given = Optional.empty();
+    private Optional<Path> rubricFile = Optional.empty();
 
     Optional<Path> file() {
-        return given;
+        return rubricFile;
     }
 
     static Rubric read(Optional<Path> file, CourseContent content) {
@@ -31,11 +31,11 @@ final class RubricOption {
 
     /** Returns a warning if {@code --rubric} overrides a different rubric that the file of {@code --term} names. */
     Optional<String> remark(GradeRun run) throws IOException {
-        Optional<Path> ofTerm = run.request().term().rubric();
-        if (given.isPresent() && ofTerm.isPresent() && !Files.isSameFile(given.get(), ofTerm.get())) {
+        Optional<Path> termRubric = run.request().term().rubric();
+        if (rubricFile.isPresent() && termRubric.isPresent() && !Files.isSameFile(rubricFile.get(), termRubric.get())) {
             return Optional.of(Message.of(
                     "--rubric: {0} is used in place of {1}, which the term's file names and whose points learners see.",
-                    given.get(), ofTerm.get()));
+                    rubricFile.get(), termRubric.get()));
         }
         return Optional.empty();
     }

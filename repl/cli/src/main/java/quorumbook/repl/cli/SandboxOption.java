@@ -35,21 +35,21 @@ final class SandboxOption {
             paramLabel = "container|none",
             completionCandidates = Kinds.class,
             description = "The sandbox for the learners' code (default: container). none needs --trust.")
-    private Optional<String> word = Optional.empty();
+    private Optional<String> requestedName = Optional.empty();
 
     @Option(names = "--trust", description = "Run the code of the submissions as if it were yours, without a sandbox.")
-    private boolean trusts;
+    private boolean trustsSubmissions;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
     /** Returns "container" or "none". Throws a usage error for another value, and for "none" without {@code --trust}. */
-    String word() {
-        String wanted = word.orElse(trusts ? NONE : CONTAINER);
+    String sandboxName() {
+        String wanted = requestedName.orElse(trustsSubmissions ? NONE : CONTAINER);
         if (!wanted.equals(NONE) && !wanted.equals(CONTAINER)) {
             throw Usage.wrong(spec, "--sandbox takes container or none, not '" + wanted + "'.");
         }
-        if (wanted.equals(NONE) && !trusts) {
+        if (wanted.equals(NONE) && !trustsSubmissions) {
             throw Usage.wrong(
                     spec,
                     "Without a sandbox the code of a submission can do here whatever you can. Say --trust if that is"
@@ -59,7 +59,7 @@ final class SandboxOption {
     }
 
     boolean isContainer() {
-        return word().equals(CONTAINER);
+        return sandboxName().equals(CONTAINER);
     }
 
     /** Pulls the sandbox's image and tests it. If no sandbox is requested, warns of the risk instead. */
@@ -102,7 +102,7 @@ final class SandboxOption {
     }
 
     boolean isGiven() {
-        return trusts || word.isPresent();
+        return trustsSubmissions || requestedName.isPresent();
     }
 
     /** The candidates for shell completion. */

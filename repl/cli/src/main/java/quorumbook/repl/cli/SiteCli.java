@@ -59,7 +59,7 @@ final class SiteCli implements Callable<Integer> {
             paramLabel = "LESSON",
             description = "Write no site. Run the examples of these lessons or tracks on real servers, and store their"
                     + " output beside the lessons. Default: the lessons whose output is missing or out of date.")
-    private List<String> recorded = List.of();
+    private List<String> namesToRecord = List.of();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -77,7 +77,9 @@ final class SiteCli implements Callable<Integer> {
         }
         Places places = Places.ofThisUser();
         CourseContent content = CourseContent.of(places, Quorumbook.course(spec));
-        return folder.isPresent() ? write(folder.get(), content, places) : record(selected(content), content, places);
+        return folder.isPresent()
+                ? write(folder.get(), content, places)
+                : record(selectedLessons(content), content, places);
     }
 
     private int write(Path root, CourseContent content, Places places) throws IOException {
@@ -93,10 +95,11 @@ final class SiteCli implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("The site is at "
                 + root.resolve("index.html").toAbsolutePath().normalize().toUri());
-        List<LessonId> lacking =
+        List<LessonId> lessonsWithoutOutput =
                 needingRecording(content).stream().map(Lesson::id).toList();
-        if (!lacking.isEmpty()) {
-            out.println("These lessons have examples without output: " + lacking + ". `site --record` records it.");
+        if (!lessonsWithoutOutput.isEmpty()) {
+            out.println("These lessons have examples without output: " + lessonsWithoutOutput
+                    + ". `site --record` records it.");
         }
         return 0;
     }
@@ -117,17 +120,17 @@ final class SiteCli implements Callable<Integer> {
                 .toList();
     }
 
-    private List<Lesson> selected(CourseContent content) {
-        if (recorded.isEmpty()) {
+    private List<Lesson> selectedLessons(CourseContent content) {
+        if (namesToRecord.isEmpty()) {
             return needingRecording(content);
         }
-        return recorded.stream()
-                .flatMap(name -> named(name, content).stream())
+        return namesToRecord.stream()
+                .flatMap(name -> lessonsNamed(name, content).stream())
                 .distinct()
                 .toList();
     }
 
-    private List<Lesson> named(String name, CourseContent content) {
+    private List<Lesson> lessonsNamed(String name, CourseContent content) {
         boolean isTrack = content.syllabus().tracks().stream()
                 .anyMatch(track -> track.name().equals(name));
         List<Lesson> lessons = ownLessons(content).stream()

@@ -18,14 +18,14 @@ import quorumbook.repl.grading.store.Progress;
  */
 final class StepProgress implements GradeListener.Step, AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
+    private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
 
     private final ProgressScreen screen;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-progress"));
     private String step;
     private String count = "";
-    private Optional<Duration> shown = Optional.empty();
+    private Optional<Duration> lastShownAt = Optional.empty();
 
     private StepProgress(ProgressScreen screen, String step) {
         this.screen = screen;
@@ -34,9 +34,9 @@ final class StepProgress implements GradeListener.Step, AutoCloseable {
 
     static <T> T during(ProgressScreen screen, String step, GradeListener.Work<T> work) throws IOException {
         StepProgress progress = new StepProgress(screen, step);
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         Future<?> ticks = progress.timer.scheduleAtFixedRate(
-                () -> progress.show(Duration.ofNanos(System.nanoTime() - begun)),
+                () -> progress.show(Duration.ofNanos(System.nanoTime() - startNanos)),
                 TICK.toMillis(),
                 TICK.toMillis(),
                 TimeUnit.MILLISECONDS);
@@ -48,8 +48,8 @@ final class StepProgress implements GradeListener.Step, AutoCloseable {
     }
 
     @Override
-    public synchronized Progress next(String part) {
-        step = part;
+    public synchronized Progress next(String nextStep) {
+        step = nextStep;
         count = "";
         return this;
     }
@@ -61,10 +61,11 @@ final class StepProgress implements GradeListener.Step, AutoCloseable {
 
     private synchronized void show(Duration took) {
         boolean isDue = screen.isRepainted()
-                || shown.filter(last -> took.minus(last).compareTo(BETWEEN_LINES) < 0)
+                || lastShownAt
+                        .filter(last -> took.minus(last).compareTo(LINE_INTERVAL) < 0)
                         .isEmpty();
         if (isDue && !timer.isShutdown()) {
-            shown = Optional.of(took);
+            lastShownAt = Optional.of(took);
             screen.busy(step + count + ", " + GradeProgress.time(took));
         }
     }

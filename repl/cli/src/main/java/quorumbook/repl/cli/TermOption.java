@@ -46,7 +46,7 @@ final class TermOption {
             description = "Let --release go on although most work arrived months after it was due.")
     private boolean dueTimesConfirmed;
 
-    private Optional<Path> used = Optional.empty();
+    private Optional<Path> termFile = Optional.empty();
 
     List<String> assignments() {
         return names;
@@ -56,28 +56,28 @@ final class TermOption {
         return file;
     }
 
-    /** Reads the term from {@code used}: the file given as an option, or the file that the grades folder remembers. */
-    Term read(CourseContent content, Optional<Path> used) {
-        this.used = used;
-        if (used.isEmpty() && !names.isEmpty()) {
+    /** Reads the term from {@code termFile}: the file given as an option, or the file that the grades folder remembers. */
+    Term read(CourseContent content, Optional<Path> termFile) {
+        this.termFile = termFile;
+        if (termFile.isEmpty() && !names.isEmpty()) {
             throw new IllegalArgumentException("--assignment needs --term FILE, which lists the assignments.");
         }
         if (release && names.isEmpty()) {
             throw new IllegalArgumentException("Say what --release is for: add --term FILE --assignment NAME.");
         }
-        return used.map(each -> Term.read(each, content.exerciseIds())).orElse(Term.NONE);
+        return termFile.map(each -> Term.read(each, content.exerciseIds())).orElse(Term.NONE);
     }
 
     /** The exercises to grade: those given with {@code --exercise}, and those of the chosen assignments. Empty means the whole course. */
-    List<String> exercises(Term term, List<String> given) {
-        List<Assignment> assignments = asOf(given).map(term::begun).orElseGet(() -> named(term));
-        return Stream.concat(given.stream(), assignments.stream().flatMap(each -> each.exercises().stream()))
+    List<String> exercises(Term term, List<String> givenExercises) {
+        List<Assignment> assignments = asOf(givenExercises).map(term::begun).orElseGet(() -> named(term));
+        return Stream.concat(givenExercises.stream(), assignments.stream().flatMap(each -> each.exercises().stream()))
                 .toList();
     }
 
     /** The current time if the assignments are chosen by date, and empty if the command names assignments or exercises. */
-    Optional<Instant> asOf(List<String> given) {
-        return names.isEmpty() && given.isEmpty() ? Optional.of(Instant.now()) : Optional.empty();
+    Optional<Instant> asOf(List<String> givenExercises) {
+        return names.isEmpty() && givenExercises.isEmpty() ? Optional.of(Instant.now()) : Optional.empty();
     }
 
     /** Returns the exception's message with the commands to run instead, which repeat the other options of this command. */
@@ -110,18 +110,18 @@ final class TermOption {
     }
 
     /** Returns a warning for each assignment whose due time is probably left over from an earlier academic term. */
-    List<String> monthsLate(List<Assignment> assignments, GradeClass group) {
+    List<String> monthsLateWarnings(List<Assignment> assignments, GradeClass gradeClass) {
         return assignments.stream()
-                .filter(each -> !dueTimesConfirmed && each.isMonthsLate(group.firstArrivals(each)))
+                .filter(each -> !dueTimesConfirmed && each.isMonthsLate(gradeClass.firstArrivals(each)))
                 .map(each -> Message.of(
                         "--term: Most work for {0} arrived months after it was due, at {1}. Check the year and month in {2}.",
-                        each.name(), DueTime.format(each.due()), used.orElseThrow()))
+                        each.name(), DueTime.format(each.due()), termFile.orElseThrow()))
                 .toList();
     }
 
-    /** Stops {@code --release} before it publishes grades that depend on a due time which {@link #monthsLate} reports. */
-    void requireLikelyDueTimes(Term term, GradeClass group) {
-        List<String> warnings = monthsLate(toRelease(term), group);
+    /** Stops {@code --release} before it publishes grades that depend on a due time which {@link #monthsLateWarnings} reports. */
+    void requireLikelyDueTimes(Term term, GradeClass gradeClass) {
+        List<String> warnings = monthsLateWarnings(toRelease(term), gradeClass);
         if (!warnings.isEmpty()) {
             throw new GradeRequest.InvalidException(
                     warnings.get(0) + " Nothing is released. If the time is right, add --confirm-due-times.");
@@ -132,14 +132,15 @@ final class TermOption {
     static Page dueTimes(Term term, List<String> graded) {
         List<List<Span>> rows = new ArrayList<>();
         for (Assignment each : term.assignments()) {
-            String loss = each.late().text();
-            rows.add(List.of(Span.plain(each.name()), Span.plain(DueTime.format(each.due())), Span.plain(loss)));
+            String lateRuleText = each.late().text();
+            rows.add(
+                    List.of(Span.plain(each.name()), Span.plain(DueTime.format(each.due())), Span.plain(lateRuleText)));
             if (!Collections.disjoint(each.exercises(), graded)) {
                 each.extensions()
                         .forEach(extension -> rows.add(List.of(
                                 Span.faint("for " + extension.student()),
                                 Span.faint(DueTime.format(extension.due())),
-                                Span.faint(loss))));
+                                Span.faint(lateRuleText))));
             }
         }
         return rows.isEmpty()
@@ -151,7 +152,9 @@ final class TermOption {
     }
 
     private List<Assignment> named(Term term) {
-        return names.stream().map(name -> named(name, term, used.orElseThrow())).toList();
+        return names.stream()
+                .map(name -> named(name, term, termFile.orElseThrow()))
+                .toList();
     }
 
     /** Finds the assignment by name. {@code file} is the term's file, for the error message. */

@@ -22,16 +22,16 @@ final class Usage {
      * Explains the error. Picocli's suggestions are not used: they miss the typo {@code --wbe}, and offer commands that share only two
      * letters with the typed word.
      */
-    static String explain(ParameterException wrong) {
-        CommandSpec spec = wrong.getCommandLine().getCommandSpec();
-        return wrong.getCommandLine().getUnmatchedArguments().stream()
+    static String explain(ParameterException usageError) {
+        CommandSpec spec = usageError.getCommandLine().getCommandSpec();
+        return usageError.getCommandLine().getUnmatchedArguments().stream()
                 .findFirst()
                 .filter(word -> word.startsWith("-") || !spec.subcommands().isEmpty())
-                .map(word -> unknown(spec, word.replaceFirst("=.*", "")))
-                .orElse(String.valueOf(wrong.getMessage()));
+                .map(word -> unknownWordMessage(spec, word.replaceFirst("=.*", "")))
+                .orElse(String.valueOf(usageError.getMessage()));
     }
 
-    static String unknown(CommandSpec spec, String word) {
+    static String unknownWordMessage(CommandSpec spec, String word) {
         String problem = "Unknown %s: '%s'.".formatted(word.startsWith("-") ? "option" : "command", word);
         if (List.of("list", "ls", "lessons", "exercises").contains(word)) {
             return "%s %s lab lists the exercises.".formatted(problem, Platform.LAUNCHER);
@@ -39,8 +39,10 @@ final class Usage {
         Map<String, String> byBareName = new HashMap<>();
         spec.options().forEach(option -> byBareName.put(option.longestName().substring(2), option.longestName()));
         spec.subcommands().keySet().forEach(name -> byBareName.put(name, name));
-        List<String> near = Nearest.of(word.replaceFirst("^-+", ""), byBareName.keySet());
-        return near.isEmpty() ? problem : "%s Did you mean %s?".formatted(problem, byBareName.get(near.get(0)));
+        List<String> similarNames = Nearest.of(word.replaceFirst("^-+", ""), byBareName.keySet());
+        return similarNames.isEmpty()
+                ? problem
+                : "%s Did you mean %s?".formatted(problem, byBareName.get(similarNames.get(0)));
     }
 
     /** Runs code that reads the user's input, and turns its {@link IllegalArgumentException} into a usage error. */

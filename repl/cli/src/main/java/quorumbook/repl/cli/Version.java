@@ -8,15 +8,15 @@ import quorumbook.labs.cluster.config.Versions;
 final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
-        Versions built = Versions.built();
+        Versions versions = Versions.built();
         return new String[] {
-            "Quorumbook " + own(),
-            "ZooKeeper " + built.zookeeper() + ", Kafka " + built.kafka() + ", and Kafka " + built.kafkaOnZooKeeper()
-                    + " on ZooKeeper"
+            "Quorumbook " + ofQuorumbook(),
+            "ZooKeeper " + versions.zookeeper() + ", Kafka " + versions.kafka() + ", and Kafka "
+                    + versions.kafkaOnZooKeeper() + " on ZooKeeper"
         };
     }
 
-    static String own() {
+    static String ofQuorumbook() {
         return Optional.ofNullable(Version.class.getPackage().getImplementationVersion())
                 .orElse("(unpackaged)");
     }

@@ -78,7 +78,7 @@ final class WorkerCli implements Callable<Integer> {
         }
         // A worker may wait for its broker for days, and the clients would log every attempt to connect.
         System.setProperty("org.slf4j.simpleLogger.log.org.apache.kafka.clients.NetworkClient", "error");
-        String sandboxWord = sandbox.word();
+        String sandboxName = sandbox.sandboxName();
         Screen screen = PlainScreen.ofStandardStreams();
         QueueConnection connection = config.connection(queue, screen);
         CourseContent content = Quorumbook.loadCourse(spec);
@@ -90,9 +90,9 @@ final class WorkerCli implements Callable<Integer> {
             WorkerSetup setup = new WorkerSetup(
                     HostName.get() + "-" + ProcessHandle.current().pid(),
                     slots.all(),
-                    GraderVersion.of(Version.own(), content),
+                    GraderVersion.of(Version.ofQuorumbook(), content),
                     content,
-                    new Results(content, Engines.of(app, sandboxWord, content), Clock.systemUTC()),
+                    new Results(content, Engines.of(app, sandboxName, content), Clock.systemUTC()),
                     limit -> sandbox.runner(app, content, Limits.defaults().withTotalTime(limit), slots));
             screen.show(Page.of(Span.plain("Worker %s judges %d at a time, with servers as %s."
                     .formatted(

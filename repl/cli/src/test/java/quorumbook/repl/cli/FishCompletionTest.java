@@ -8,7 +8,7 @@ class FishCompletionTest {
     private static final String BEGINS =
             "'not __fish_seen_subcommand_from check grade worker classroom replay export prove new translate site doctor ide lab play bench completion help version'";
 
-    private final String script = FishCompletion.of(Quorumbook.line((choice, course) -> 0));
+    private final String script = FishCompletion.of(Quorumbook.commandLine((choice, course) -> 0));
 
     @Test
     void offersSubcommandsAndOptionsBeforeASubcommand() {

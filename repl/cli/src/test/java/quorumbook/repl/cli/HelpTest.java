@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** What the program says of itself, and each of its commands of itself. */
 class HelpTest extends Listening {
     private static final Set<String> COMMANDS =
-            Quorumbook.line((choice, course) -> 0).getSubcommands().keySet();
+            Quorumbook.commandLine((choice, course) -> 0).getSubcommands().keySet();
 
     @Test
     void everyCommandExplainsItself() {
@@ -29,7 +29,7 @@ class HelpTest extends Listening {
             assertThat(said.toString(StandardCharsets.UTF_8)).contains("\n  " + command + "  ");
             assertThat(HelpPages.entries(command + ".examples"))
                     .hasSizeBetween(2, 3)
-                    .allSatisfy(example -> assertThat(Quorumbook.line((choice, course) -> 0)
+                    .allSatisfy(example -> assertThat(Quorumbook.commandLine((choice, course) -> 0)
                                     .parseArgs(example.split(" "))
                                     .unmatched())
                             .isEmpty());

@@ -19,7 +19,7 @@ class ListenArgumentsTest {
     }
 
     private static String advice(String kernel, Optional<String> advertise) throws IOException {
-        return ListenArguments.otherAddresses(
+        return ListenArguments.connectionAdvice(
                 new ListenOptions(InetAddress.getByName("0.0.0.0"), Optional.empty(), advertise), "learners", kernel);
     }
 }

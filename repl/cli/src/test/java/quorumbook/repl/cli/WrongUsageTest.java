@@ -74,7 +74,7 @@ class WrongUsageTest extends Listening {
             CompareAndSetSolution.java | class A {}                            | zookeeper/compare-and-set
             """)
     void aFileNeedsNoExerciseIfItsHeaderOrNameHasOne(Path file, String text, String exercise) {
-        CommandSpec spec = Quorumbook.line((choice, course) -> 0).getCommandSpec();
+        CommandSpec spec = Quorumbook.commandLine((choice, course) -> 0).getCommandSpec();
         assertThat(Exercises.answeredBy(file, text, Quorumbook.loadCourse(spec), spec))
                 .hasToString(exercise);
     }
