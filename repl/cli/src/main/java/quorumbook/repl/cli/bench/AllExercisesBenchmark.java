@@ -28,7 +28,7 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
     private final AppContext app;
     private final CourseContent content;
     private final List<Lab> labs = Catalogue.labs();
-    private Optional<GradedClass> latest = Optional.empty();
+    private Optional<GradedClass> latestRun = Optional.empty();
     private long seed;
 
     AllExercisesBenchmark(AppContext app, CourseContent content) {
@@ -43,15 +43,15 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
 
     @Override
     public String legend() {
-        return latest.map(this::parts).orElse("");
+        return latestRun.map(this::describeTimes).orElse("");
     }
 
-    private String parts(GradedClass graded) {
+    private String describeTimes(GradedClass graded) {
         String attempts = graded.results().stream()
                 .sorted(Comparator.comparing(AttemptResult::exercise))
                 .map(AllExercisesBenchmark::time)
                 .collect(Collectors.joining(", "));
-        return "The last run's attempts: " + attempts + ". Its parts: " + graded.spent() + ".";
+        return "The last run's attempts: " + attempts + ". Its parts: " + graded.stageTimes() + ".";
     }
 
     private static String time(AttemptResult result) {
@@ -88,9 +88,9 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
                 .toList();
         GradedClass graded =
                 GradedClass.of(tasks, Jobs.byDefault(tasks.size()), app, content, UnaryOperator.identity());
-        latest = Optional.of(graded);
+        latestRun = Optional.of(graded);
         return Map.of(
-                ATTEMPTS.name(), ATTEMPTS.unit().of(graded.attempts().toNanos()),
+                ATTEMPTS.name(), ATTEMPTS.unit().of(graded.totalAttemptTime().toNanos()),
                 WALL.name(), WALL.unit().of(graded.took().toNanos()));
     }
 

@@ -14,7 +14,7 @@ import quorumbook.repl.page.Span;
 final class BenchmarkRunner {
     private final SpeedBenchmark benchmark;
     private final List<Figure> figures;
-    private final MeasuredValues ownValues = new MeasuredValues();
+    private final MeasuredValues quorumbookValues = new MeasuredValues();
     private final MeasuredValues baselineValues = new MeasuredValues();
     private Optional<String> failure = Optional.empty();
 
@@ -46,7 +46,7 @@ final class BenchmarkRunner {
                 return;
             }
             progress.phase(title() + ": preparing");
-            benchmark.prepare(names(), words -> progress.phase(title() + ": " + words));
+            benchmark.prepare(names(), phaseText -> progress.phase(title() + ": " + phaseText));
             for (int run = 1; run <= runs; run++) {
                 boolean quorumbookFirst = run % 2 == 1;
                 run(quorumbookFirst, run, runs, progress);
@@ -62,7 +62,7 @@ final class BenchmarkRunner {
     private void run(boolean isQuorumbook, int run, int runs, Progress progress) throws Exception {
         progress.phase(title() + ": " + (isQuorumbook ? "ours" : "the other") + ", run " + run + " of " + runs);
         if (isQuorumbook) {
-            ownValues.add(benchmark.measureQuorumbook(names()));
+            quorumbookValues.add(benchmark.measureQuorumbook(names()));
         } else {
             baselineValues.add(benchmark.measureBaseline(names()));
         }
@@ -81,34 +81,34 @@ final class BenchmarkRunner {
     }
 
     private List<Span> row(Figure figure) {
-        OptionalDouble ownMedian = ownValues.median(figure.name());
+        OptionalDouble quorumbookMedian = quorumbookValues.median(figure.name());
         OptionalDouble baselineMedian = baselineValues.median(figure.name());
         Span name = Span.plain(figure.name());
-        Span what = Span.plain(figure.what());
+        Span what = Span.plain(figure.description());
         Span goal = Span.plain(
                 figure.goal().map(wanted -> wanted.format(figure.unit())).orElse("none"));
-        if (ownMedian.isEmpty()) {
+        if (quorumbookMedian.isEmpty()) {
             Span none = Span.faint("–");
             return List.of(name, what, none, none, none, goal);
         }
         String ratio = baselineMedian.isPresent()
-                ? String.format(Locale.ROOT, "%.3f", ownMedian.getAsDouble() / baselineMedian.getAsDouble())
+                ? String.format(Locale.ROOT, "%.3f", quorumbookMedian.getAsDouble() / baselineMedian.getAsDouble())
                 : "–";
         String baselineText = baselineMedian.isPresent() ? baselineValues.format(figure) : "–";
         if (figure.goal().isEmpty()) {
             return List.of(
                     name,
                     what,
-                    Span.plain(ownValues.format(figure)),
+                    Span.plain(quorumbookValues.format(figure)),
                     Span.plain(baselineText),
                     Span.plain(ratio),
                     goal);
         }
-        boolean met = figure.goal().get().isMet(ownMedian.getAsDouble(), baselineMedian);
+        boolean met = figure.goal().get().isMet(quorumbookMedian.getAsDouble(), baselineMedian);
         return List.of(
                 name,
                 what,
-                Span.plain(ownValues.format(figure)),
+                Span.plain(quorumbookValues.format(figure)),
                 Span.plain(baselineText),
                 met ? Span.good(ratio) : Span.bad(ratio),
                 met ? Span.good("✓ " + goal.text()) : Span.bad("✗ " + goal.text()));

@@ -93,38 +93,42 @@ public final class BenchmarkSuite {
      * @param output receives each benchmark's rows as soon as they are measured, so that an interrupted run loses only one benchmark
      */
     public void run(Set<String> names, int runs, Progress progress, Consumer<Page> output) throws InterruptedException {
-        output.accept(Page.of(Span.faint(machine(runs))));
+        output.accept(Page.of(Span.faint(describeMachine(runs))));
         for (SpeedBenchmark benchmark : benchmarks) {
             BenchmarkRunner runner = new BenchmarkRunner(benchmark, names);
             if (runner.isWanted()) {
                 runner.runAll(runs, progress);
                 Page.Builder page = Page.builder().gap().table(HEADER, runner.rows());
-                runner.failure().ifPresent(trouble -> page.indented(2, Span.bad(trouble)));
+                runner.failure().ifPresent(failure -> page.indented(2, Span.bad(failure)));
                 runner.legend().ifPresent(legend -> page.indented(2, Span.faint(legend)));
                 output.accept(page.build());
             }
         }
-        output.accept(Page.builder().gap().line(Span.faint(load())).build());
+        output.accept(
+                Page.builder().gap().line(Span.faint(describeLoadAverage())).build());
     }
 
     /** Returns an error message that lists the known figures, if one of the names matches no figure. */
     public Optional<String> unknownFigureMessage(Collection<String> names) {
-        Set<String> known = new TreeSet<>();
-        benchmarks.forEach(benchmark -> benchmark.figures().forEach(figure -> known.add(figure.name())));
+        Set<String> knownFigures = new TreeSet<>();
+        benchmarks.forEach(benchmark -> benchmark.figures().forEach(figure -> knownFigures.add(figure.name())));
         return names.stream()
-                .filter(name -> known.stream().noneMatch(each -> each.equals(name) || each.startsWith(name + "-")))
+                .filter(name ->
+                        knownFigures.stream().noneMatch(each -> each.equals(name) || each.startsWith(name + "-")))
                 .findFirst()
-                .map(unknown -> "There is no figure '" + unknown + "'; there are " + String.join(", ", known) + ".");
+                .map(unknown ->
+                        "There is no figure '" + unknown + "'; there are " + String.join(", ", knownFigures) + ".");
     }
 
-    private static String machine(int runs) {
+    private static String describeMachine(int runs) {
         Runtime runtime = Runtime.getRuntime();
         return runtime.availableProcessors() + " processors, " + System.getProperty("os.name") + " "
                 + System.getProperty("os.arch") + ", JDK " + System.getProperty("java.runtime.version") + " ("
-                + System.getProperty("java.vendor") + "); medians of " + runs + " alternating runs. " + load();
+                + System.getProperty("java.vendor") + "); medians of " + runs + " alternating runs. "
+                + describeLoadAverage();
     }
 
-    private static String load() {
+    private static String describeLoadAverage() {
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         return load < 0 ? "" : String.format(Locale.ROOT, "Load average now %.1f.", load);
     }

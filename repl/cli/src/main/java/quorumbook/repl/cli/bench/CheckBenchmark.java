@@ -42,12 +42,12 @@ final class CheckBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         CapturingScreen screen = new CapturingScreen();
-        Workbook open = Workbook.inMemory(app, content, screen, () -> SEED);
-        workbook = Optional.of(open);
-        open.navigator().open(lesson, SEED, 0);
-        progress.phase("starting " + open.session().lab().cluster().describe());
-        open.session().attempt();
-        PromptConversation dialogue = new PromptConversation(open);
+        Workbook openWorkbook = Workbook.inMemory(app, content, screen, () -> SEED);
+        workbook = Optional.of(openWorkbook);
+        openWorkbook.navigator().open(lesson, SEED, 0);
+        progress.phase("starting " + openWorkbook.session().lab().cluster().describe());
+        openWorkbook.session().attempt();
+        PromptConversation dialogue = new PromptConversation(openWorkbook);
         progress.phase("doing the exercise");
         for (String input : dialogue.inputs(content.answer(lesson).orElse(""))) {
             dialogue.submit(input);
@@ -60,9 +60,9 @@ final class CheckBenchmark implements SpeedBenchmark {
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) {
         PromptConversation dialogue = new PromptConversation(workbook.orElseThrow());
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         Turn turn = dialogue.submit("/check");
-        double seconds = figure.unit().of(System.nanoTime() - begun);
+        double seconds = figure.unit().of(System.nanoTime() - startNanos);
         if (turn == Turn.LEAVE || workbook.get().session().latestReport().isEmpty()) {
             throw new IllegalStateException("/check came to no verdict");
         }

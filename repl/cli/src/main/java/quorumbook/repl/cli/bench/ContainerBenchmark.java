@@ -59,17 +59,17 @@ final class ContainerBenchmark implements SpeedBenchmark {
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (Cluster cluster = backend.bringUp(THREE_NODES, run, TIMEOUT, Progress.silent(), started -> {})) {
-            return Map.of(CONTAINERS.name(), Unit.SECONDS.of(System.nanoTime() - begun));
+            return Map.of(CONTAINERS.name(), Unit.SECONDS.of(System.nanoTime() - startNanos));
         }
     }
 
     @Override
     public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
-        long begun = System.nanoTime();
-        try (Rival.Running one = baseline.orElseThrow().launch(KRaft.combined(1), run)) {
-            return Map.of(CONTAINERS.name(), Unit.SECONDS.of(System.nanoTime() - begun));
+        long startNanos = System.nanoTime();
+        try (Rival.Running singleNode = baseline.orElseThrow().launch(KRaft.combined(1), run)) {
+            return Map.of(CONTAINERS.name(), Unit.SECONDS.of(System.nanoTime() - startNanos));
         }
     }
 

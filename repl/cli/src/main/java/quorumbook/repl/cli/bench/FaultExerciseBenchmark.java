@@ -72,39 +72,42 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
-        Workbook open = workbook.orElseThrow();
-        deleteAttemptFiles(open);
-        long begun = System.nanoTime();
-        open.navigator().open(lesson);
-        open.session().attempt();
-        awaitWarmJvms(open);
-        add(AttemptPart.START, Duration.ofNanos(System.nanoTime() - begun));
+        Workbook openWorkbook = workbook.orElseThrow();
+        deleteAttemptFiles(openWorkbook);
+        long startNanos = System.nanoTime();
+        openWorkbook.navigator().open(lesson);
+        openWorkbook.session().attempt();
+        awaitWarmJvms(openWorkbook);
+        add(AttemptPart.START, Duration.ofNanos(System.nanoTime() - startNanos));
         Instant from = Instant.now();
         long ready = System.nanoTime();
-        PromptConversation dialogue = new PromptConversation(open);
+        PromptConversation dialogue = new PromptConversation(openWorkbook);
         for (String input : dialogue.inputs(content.answer(lesson).orElseThrow())) {
             dialogue.submit(input);
         }
         dialogue.submit("/check");
         Duration took = Duration.ofNanos(System.nanoTime() - ready);
-        Report report =
-                open.session().latestReport().orElseThrow(() -> new IllegalStateException("/check came to no verdict"));
+        Report report = openWorkbook
+                .session()
+                .latestReport()
+                .orElseThrow(() -> new IllegalStateException("/check came to no verdict"));
         if (report.outcome() != Verdict.Outcome.PASS) {
             throw new IllegalStateException("our answer came to " + report.outcome());
         }
-        AttemptPart.of(open.session().historyForDisplay().events(), from, from.plus(took))
+        AttemptPart.of(openWorkbook.session().historyForDisplay().events(), from, from.plus(took))
                 .forEach(this::add);
         return Map.of(figure.name(), figure.unit().of(took.toNanos()));
     }
 
     /** Waits for the JVMs that are normally started and warmed up while the learner reads the lesson. */
-    private void awaitWarmJvms(Workbook open) throws InterruptedException {
-        open.session().interpreters().warmUp();
+    private void awaitWarmJvms(Workbook openWorkbook) throws InterruptedException {
+        openWorkbook.session().interpreters().warmUp();
         if (!Eventually.holds(
                 FORK_TIMEOUT,
-                () -> open.session()
+                () -> openWorkbook
+                        .session()
                         .interpreters()
-                        .hasWorkerJvms(open.session().lab().programs()))) {
+                        .hasWorkerJvms(openWorkbook.session().lab().programs()))) {
             throw new IllegalStateException("no JVMs were forked within " + FORK_TIMEOUT.toSeconds() + " s");
         }
     }
@@ -116,15 +119,15 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
 
     @Override
     public void close() {
-        workbook.ifPresent(open -> {
-            try (open) {
-                deleteAttemptFiles(open);
+        workbook.ifPresent(openWorkbook -> {
+            try (openWorkbook) {
+                deleteAttemptFiles(openWorkbook);
             }
         });
     }
 
     /** Deletes the attempt's files. A workbook would retain them as a learner's work, but a benchmark does not need them. */
-    private static void deleteAttemptFiles(Workbook open) {
-        open.session().attemptNow().ifPresent(Attempt::clear);
+    private static void deleteAttemptFiles(Workbook openWorkbook) {
+        openWorkbook.session().attemptNow().ifPresent(Attempt::clear);
     }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
  * @param name the name that {@code bench --only} accepts
  * @param goal empty if the figure only gives context for another figure
  */
-record Figure(String name, String what, Unit unit, Optional<Goal> goal) {
-    Figure(String name, String what, Unit unit, Goal goal) {
-        this(name, what, unit, Optional.of(goal));
+record Figure(String name, String description, Unit unit, Optional<Goal> goal) {
+    Figure(String name, String description, Unit unit, Goal goal) {
+        this(name, description, unit, Optional.of(goal));
     }
 }

@@ -38,9 +38,9 @@ import quorumbook.repl.runtime.AppContext;
  * including the start and stop of all servers, and with each receipt written to disk.
  *
  * @param took the wall-clock time
- * @param spent the time of each stage, summed over all parallel jobs
+ * @param stageTimes the time of each stage, summed over all parallel jobs
  */
-record GradedClass(Duration took, List<AttemptResult> results, StageTimes spent) {
+record GradedClass(Duration took, List<AttemptResult> results, StageTimes stageTimes) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /**
@@ -57,15 +57,15 @@ record GradedClass(Duration took, List<AttemptResult> results, StageTimes spent)
             String java = Runtime.version().toString();
             Engine engine =
                     new Engine("bench", "", "", "", app.chosen().backend().name(), "none", java);
-            Queue<GradedRun> tries = new ConcurrentLinkedQueue<>();
+            Queue<GradedRun> gradedRuns = new ConcurrentLinkedQueue<>();
             Grading grading = new Grading(
-                    new RecordingLedger(
+                    new RecordingResultStore(
                             new ReceiptResultStore(
                                     store,
                                     content,
                                     engine.sandbox(),
                                     Limits.defaults().totalTime()),
-                            tries),
+                            gradedRuns),
                     new Results(content, engine, Clock.systemUTC()),
                     () -> wrapRunner.apply(
                             SubmissionRunner.withoutSandbox(app, content).withSparesFor(jobs)),
@@ -74,7 +74,7 @@ record GradedClass(Duration took, List<AttemptResult> results, StageTimes spent)
             long begun = System.nanoTime();
             List<AttemptResult> results = grading.grade(tasks, jobs.all(), WorkList.ClusterKinds.of(content, jobs));
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
-            mustHavePassed(tries, tasks.size());
+            requireAllPassed(gradedRuns, tasks.size());
             return new GradedClass(took, results, grading.stageTimes());
         } finally {
             Folders.delete(out);
@@ -97,12 +97,12 @@ record GradedClass(Duration took, List<AttemptResult> results, StageTimes spent)
     }
 
     /** The time from a ready cluster to the verdict, summed over all attempts. */
-    Duration attempts() {
+    Duration totalAttemptTime() {
         return results.stream().map(AttemptResult::took).reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static void mustHavePassed(Queue<GradedRun> tries, int all) {
-        for (GradedRun graded : tries) {
+    private static void requireAllPassed(Queue<GradedRun> gradedRuns, int taskCount) {
+        for (GradedRun graded : gradedRuns) {
             AttemptResult result = graded.result();
             if (result.verdict() != Outcome.PASS || result.again()) {
                 throw new ClusterException("our answer to " + result.exercise() + " came to " + result.verdict()
@@ -112,8 +112,8 @@ record GradedClass(Duration took, List<AttemptResult> results, StageTimes spent)
                                 .orElseGet(() -> ": " + whyNotPassed(result)));
             }
         }
-        if (tries.size() != all) {
-            throw new ClusterException("only " + tries.size() + " of " + all + " were graded");
+        if (gradedRuns.size() != taskCount) {
+            throw new ClusterException("only " + gradedRuns.size() + " of " + taskCount + " were graded");
         }
     }
 
@@ -128,16 +128,17 @@ record GradedClass(Duration took, List<AttemptResult> results, StageTimes spent)
     }
 
     /** A result store that delegates to another store, and also collects every graded run. */
-    private record RecordingLedger(Grading.ResultStore ledger, Queue<GradedRun> tries) implements Grading.ResultStore {
+    private record RecordingResultStore(Grading.ResultStore delegate, Queue<GradedRun> gradedRuns)
+            implements Grading.ResultStore {
         @Override
         public Optional<AttemptResult> finished(GradingTask task) {
-            return ledger.finished(task);
+            return delegate.finished(task);
         }
 
         @Override
         public void store(GradingTask task, GradedRun graded) throws IOException {
-            ledger.store(task, graded);
-            tries.add(graded);
+            delegate.store(task, graded);
+            gradedRuns.add(graded);
         }
     }
 }

@@ -23,7 +23,7 @@ import quorumbook.repl.runtime.AppContext;
  * clusters when grading begins, whatever the class's size, so the job's first two submissions are not counted.
  */
 final class GraderWaitBenchmark implements SpeedBenchmark {
-    private static final int UNCOUNTED = 2;
+    private static final int UNCOUNTED_SUBMISSIONS = 2;
     private static final int SUBMISSIONS_PER_JOB = 8;
     /** The number of parallel jobs is chosen as for a class of this size, but only {@link #SUBMISSIONS_PER_JOB} per job are graded. */
     private static final int CLASS_SIZE = 300;
@@ -31,9 +31,9 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     private final AppContext app;
     private final CourseContent content;
     private final LessonId lesson;
-    private final Figure usual;
-    /** Has the same value as {@link #usual}, since both use the same number of jobs. It exists because {@code --only} accepts its name. */
-    private final Figure busy;
+    private final Figure defaultJobsFigure;
+    /** Has the same value as {@link #defaultJobsFigure}, since both use the same number of jobs. It exists because {@code --only} accepts its name. */
+    private final Figure explicitJobsFigure;
 
     private long seed;
 
@@ -41,8 +41,9 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
         this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
-        this.usual = new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, Optional.empty());
-        this.busy = new Figure(
+        this.defaultJobsFigure =
+                new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, Optional.empty());
+        this.explicitJobsFigure = new Figure(
                 "wait-busy-" + lesson.name(),
                 "a grader's wait with --jobs " + Jobs.forThisMachine(),
                 Unit.SECONDS,
@@ -51,7 +52,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
 
     @Override
     public List<Figure> figures() {
-        return List.of(usual, busy);
+        return List.of(defaultJobsFigure, explicitJobsFigure);
     }
 
     @Override
@@ -68,16 +69,16 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
         double wait = meanWait(Jobs.byDefault(CLASS_SIZE));
-        return Map.of(usual.name(), wait, busy.name(), wait);
+        return Map.of(defaultJobsFigure.name(), wait, explicitJobsFigure.name(), wait);
     }
 
     /** The mean wait in seconds. The exercise's own work is not included. */
     private double meanWait(Jobs jobs) throws Exception {
-        Queue<StageTimes> counted = new ConcurrentLinkedQueue<>();
+        Queue<StageTimes> countedTimes = new ConcurrentLinkedQueue<>();
         List<GradingTask> tasks = GradedClass.tasks(content, lesson, SUBMISSIONS_PER_JOB * jobs.all(), () -> ++seed);
-        GradedClass.of(tasks, jobs, app, content, delegate -> new TimingRunner(delegate, counted));
-        StageTimes sum = counted.stream().reduce(StageTimes.empty(), StageTimes::plus);
-        return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / counted.size();
+        GradedClass.of(tasks, jobs, app, content, delegate -> new TimingRunner(delegate, countedTimes));
+        StageTimes sum = countedTimes.stream().reduce(StageTimes.empty(), StageTimes::plus);
+        return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / countedTimes.size();
     }
 
     @Override
@@ -88,19 +89,21 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     /** A runner that records the stage times of one job's submissions, except for the first two. */
     private static final class TimingRunner implements Runner {
         private final Runner delegate;
-        private final Queue<StageTimes> counted;
-        private int judged;
+        private final Queue<StageTimes> countedTimes;
+        private int judgedCount;
 
-        TimingRunner(Runner delegate, Queue<StageTimes> counted) {
+        TimingRunner(Runner delegate, Queue<StageTimes> countedTimes) {
             this.delegate = delegate;
-            this.counted = counted;
+            this.countedTimes = countedTimes;
         }
 
         @Override
         public RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
             RunResult result = delegate.run(task, servers);
-            if (servers == Runner.Servers.REUSED && result instanceof RunResult.Judged run && ++judged > UNCOUNTED) {
-                counted.add(run.runEvidence().spent());
+            if (servers == Runner.Servers.REUSED
+                    && result instanceof RunResult.Judged run
+                    && ++judgedCount > UNCOUNTED_SUBMISSIONS) {
+                countedTimes.add(run.runEvidence().spent());
             }
             return result;
         }

@@ -39,13 +39,13 @@ final class GradingBenchmark implements SpeedBenchmark {
         this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
-        boolean isQuick = lab.cluster() instanceof Ensemble;
-        this.learners = isQuick ? LEARNERS : KAFKA_LEARNERS;
+        boolean isZooKeeperExercise = lab.cluster() instanceof Ensemble;
+        this.learners = isZooKeeperExercise ? LEARNERS : KAFKA_LEARNERS;
         this.figure = new Figure(
                 "grade-" + lesson.name(),
                 "a submission of " + learners,
                 Unit.MILLISECONDS,
-                isQuick ? Optional.of(new Goal.Ratio(1 / 20.0)) : Optional.empty());
+                isZooKeeperExercise ? Optional.of(new Goal.Ratio(1 / 20.0)) : Optional.empty());
     }
 
     /** Whether only the cluster's state is judged. No program runs under faults then, so the servers can be used again at once. */
@@ -80,15 +80,15 @@ final class GradingBenchmark implements SpeedBenchmark {
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
-        return graded(learners, UnaryOperator.identity());
+        return measureGrading(learners, UnaryOperator.identity());
     }
 
     @Override
     public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
-        return graded(BASELINE_SUBMISSIONS_PER_JOB * Jobs.forThisMachine(), NewClusterRunner::new);
+        return measureGrading(BASELINE_SUBMISSIONS_PER_JOB * Jobs.forThisMachine(), NewClusterRunner::new);
     }
 
-    private Map<String, Double> graded(int submissions, UnaryOperator<Runner> runner) throws Exception {
+    private Map<String, Double> measureGrading(int submissions, UnaryOperator<Runner> runner) throws Exception {
         GradedClass graded = GradedClass.of(
                 GradedClass.tasks(content, lesson, submissions, () -> ++seed),
                 Jobs.byDefault(submissions),

@@ -16,13 +16,13 @@ final class Memory {
     private Memory() {}
 
     /** How memory is counted: RSS includes shared pages in full, and PSS divides them among the processes that share them. */
-    enum Count {
+    enum Metric {
         RSS("Rss"),
         PSS("Pss");
 
         private final Pattern line;
 
-        Count(String word) {
+        Metric(String word) {
             this.line = Pattern.compile("(?m)^" + word + ":\\s+(\\d+) kB");
         }
     }
@@ -32,10 +32,10 @@ final class Memory {
     }
 
     /** Returns the total megabytes of all server processes that this JVM has started. */
-    static double ofServers(Count count) throws IOException {
+    static double ofServers(Metric metric) throws IOException {
         double sum = 0;
         for (ProcessHandle server : servers()) {
-            sum += kilobytes(server.pid(), count) / 1024.0;
+            sum += kilobytes(server.pid(), metric) / 1024.0;
         }
         return sum;
     }
@@ -58,10 +58,10 @@ final class Memory {
         return ProcessHandle.current().descendants().filter(isServer).toList();
     }
 
-    private static long kilobytes(long pid, Count count) throws IOException {
+    private static long kilobytes(long pid, Metric metric) throws IOException {
         String text = Files.readString(PROC.resolve(Long.toString(pid)).resolve("smaps_rollup"));
-        Optional<Matcher> found = Optional.of(count.line.matcher(text)).filter(Matcher::find);
-        return Long.parseLong(found.orElseThrow(() -> new IOException("no " + count + " of process " + pid))
+        Optional<Matcher> found = Optional.of(metric.line.matcher(text)).filter(Matcher::find);
+        return Long.parseLong(found.orElseThrow(() -> new IOException("no " + metric + " of process " + pid))
                 .group(1));
     }
 }

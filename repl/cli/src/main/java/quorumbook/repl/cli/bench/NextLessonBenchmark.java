@@ -21,8 +21,9 @@ import quorumbook.repl.workbook.Step;
 final class NextLessonBenchmark implements SpeedBenchmark {
     private static final Figure NEXT =
             new Figure("next-lesson", "/next to usable servers, 10 s after a pass", Unit.SECONDS, new Goal.Below(1));
-    private static final LessonId SOLVED = LessonId.parse("kafka/first-client").orElseThrow();
-    private static final Duration READING = Duration.ofSeconds(10);
+    private static final LessonId SOLVED_EXERCISE =
+            LessonId.parse("kafka/first-client").orElseThrow();
+    private static final Duration READING_TIME = Duration.ofSeconds(10);
 
     private final AppContext app;
     private final CourseContent content;
@@ -65,24 +66,24 @@ final class NextLessonBenchmark implements SpeedBenchmark {
     }
 
     private Map<String, Double> measure(Path home) throws IOException, InterruptedException, TimeoutException {
-        Answer answer = new AnswerFolder(content.answers(SOLVED), content)
-                .answers(content.lab(SOLVED).orElseThrow())
+        Answer answer = new AnswerFolder(content.answers(SOLVED_EXERCISE), content)
+                .answers(content.lab(SOLVED_EXERCISE).orElseThrow())
                 .get(0);
         try (TimedPrompt prompt = TimedPrompt.start(app, home, answer)) {
             prompt.await("first-client> ");
             // Go to the last step, because /next leaves the lesson only from there.
-            prompt.enter(
-                    "/goto " + SOLVED + " " + Step.of(content.lesson(SOLVED)).size());
+            prompt.enter("/goto " + SOLVED_EXERCISE + " "
+                    + Step.of(content.lesson(SOLVED_EXERCISE)).size());
             prompt.load(answer);
             prompt.enter("/check");
             prompt.await("Solved\\.");
-            Eventually.pause(READING, "the learner reads");
+            Eventually.pause(READING_TIME, "the learner reads");
 
             prompt.enter("/next");
-            double untilTheText = prompt.await("topics-and-order> ");
+            double secondsUntilLessonText = prompt.await("topics-and-order> ");
             // /predict waits for the servers but not for the agent JVM, so its reply shows when the servers are usable.
             prompt.enter("/predict order-within partition");
-            return Map.of(NEXT.name(), untilTheText + prompt.await("Locked in"));
+            return Map.of(NEXT.name(), secondsUntilLessonText + prompt.await("Locked in"));
         }
     }
 

@@ -19,16 +19,17 @@ import quorumbook.repl.runtime.AppContext;
 
 /** Measures how long {@code /check} of a program takes: for each exercise's model answer, and a wrong answer of every third exercise. */
 final class ProgramCheckBenchmark implements SpeedBenchmark {
-    private static final Figure AGAIN = seconds("loop-again", "the same failure after an edit, median", 3);
-    private static final Figure AGAIN_ZOOKEEPER = seconds("loop-again-zookeeper", "the same for ZooKeeper", 2);
-    private static final Figure FIRST = seconds("loop-first", "the first failure is shown, median", 7);
+    private static final Figure REPEATED_FAILURE = seconds("loop-again", "the same failure after an edit, median", 3);
+    private static final Figure REPEATED_ZOOKEEPER_FAILURE =
+            seconds("loop-again-zookeeper", "the same for ZooKeeper", 2);
+    private static final Figure FIRST_FAILURE = seconds("loop-first", "the first failure is shown, median", 7);
     private static final Figure TIMEOUT = seconds("loop-timeout", "a timeout is shown, the slower of two", 15);
-    private static final Figure RIGHT = seconds("loop-right", "a right program, median", 7);
-    private static final Figure SLOW =
+    private static final Figure RIGHT_ANSWER = seconds("loop-right", "a right program, median", 7);
+    private static final Figure SLOW_RIGHT_ANSWERS =
             new Figure("loop-right-slow", "right programs over 20 s", Unit.COUNT, new Goal.Below(3));
     private static final int SLOW_SECONDS = 20;
-    private static final int WRONG_EVERY = 3;
-    private static final Set<String> TIMING_OUT = Set.of(
+    private static final int WRONG_ANSWER_INTERVAL = 3;
+    private static final Set<String> ANSWERS_THAT_TIME_OUT = Set.of(
             "zookeeper/lock/waits-for-its-lost-session", "kafka/consumer-groups/reports-only-the-added-partitions");
 
     private static final String SOLVED = "Solved\\.";
@@ -40,7 +41,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
 
     private final AppContext app;
     private final CourseContent content;
-    private final List<String> leftOut = new ArrayList<>();
+    private final List<String> skippedAnswers = new ArrayList<>();
     private Progress progress = Progress.silent();
 
     ProgramCheckBenchmark(AppContext app, CourseContent content) {
@@ -54,7 +55,8 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
 
     @Override
     public List<Figure> figures() {
-        return List.of(AGAIN, AGAIN_ZOOKEEPER, FIRST, TIMEOUT, RIGHT, SLOW);
+        return List.of(
+                REPEATED_FAILURE, REPEATED_ZOOKEEPER_FAILURE, FIRST_FAILURE, TIMEOUT, RIGHT_ANSWER, SLOW_RIGHT_ANSWERS);
     }
 
     @Override
@@ -65,7 +67,9 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
     @Override
     public String legend() {
         return SpeedBenchmark.super.legend()
-                + (leftOut.isEmpty() ? "" : " Left out, because the verdict was not as declared: " + leftOut);
+                + (skippedAnswers.isEmpty()
+                        ? ""
+                        : " Left out, because the verdict was not as declared: " + skippedAnswers);
     }
 
     @Override
@@ -94,7 +98,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
         List<Lab> programs =
                 Catalogue.labs().stream().filter(lab -> lab.programs() > 0).toList();
         MeasuredValues times = new MeasuredValues();
-        Map<String, Double> values = new HashMap<>(Map.of(SLOW.name(), 0.0));
+        Map<String, Double> values = new HashMap<>(Map.of(SLOW_RIGHT_ANSWERS.name(), 0.0));
         for (int index = 0; index < programs.size(); index++) {
             Lab lab = programs.get(index);
             List<Answer> answers =
@@ -103,16 +107,17 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
                     .filter(each -> each.caughtBy().isPresent() && !each.failsOnlyExtended())
                     .toList();
             for (Answer answer : answers) {
-                if (answer.name().equals("answer") && wantsAny(wanted, RIGHT, SLOW)) {
+                if (answer.name().equals("answer") && wantsAny(wanted, RIGHT_ANSWER, SLOW_RIGHT_ANSWERS)) {
                     for (double seconds : check(home, answer, 1)) {
-                        times.add(Map.of(RIGHT.name(), seconds));
-                        values.merge(SLOW.name(), seconds > SLOW_SECONDS ? 1.0 : 0, Double::sum);
+                        times.add(Map.of(RIGHT_ANSWER.name(), seconds));
+                        values.merge(SLOW_RIGHT_ANSWERS.name(), seconds > SLOW_SECONDS ? 1.0 : 0, Double::sum);
                     }
-                } else if (TIMING_OUT.contains(answer.id()) && wantsAny(wanted, TIMEOUT)) {
+                } else if (ANSWERS_THAT_TIME_OUT.contains(answer.id()) && wantsAny(wanted, TIMEOUT)) {
                     check(home, answer, 1).forEach(seconds -> values.merge(TIMEOUT.name(), seconds, Math::max));
                 }
             }
-            if (index % WRONG_EVERY == 1 && wantsAny(wanted, FIRST, AGAIN, AGAIN_ZOOKEEPER)) {
+            if (index % WRONG_ANSWER_INTERVAL == 1
+                    && wantsAny(wanted, FIRST_FAILURE, REPEATED_FAILURE, REPEATED_ZOOKEEPER_FAILURE)) {
                 times.add(failTwice(home, wrong.get(wrong.size() / 2)));
             }
         }
@@ -129,9 +134,10 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
         if (seconds.isEmpty()) {
             return Map.of();
         }
-        Map<String, Double> values = new HashMap<>(Map.of(FIRST.name(), seconds.get(0), AGAIN.name(), seconds.get(1)));
+        Map<String, Double> values =
+                new HashMap<>(Map.of(FIRST_FAILURE.name(), seconds.get(0), REPEATED_FAILURE.name(), seconds.get(1)));
         if (wrong.lab().id().track().equals("zookeeper")) {
-            values.put(AGAIN_ZOOKEEPER.name(), seconds.get(1));
+            values.put(REPEATED_ZOOKEEPER_FAILURE.name(), seconds.get(1));
         }
         return values;
     }
@@ -143,14 +149,15 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
             while (seconds.size() < times) {
                 prompt.load(answer);
                 prompt.enter("/check");
-                double shown = prompt.await(answer.isRight() ? VERDICT : FAILURE_SHOWN);
+                double secondsUntilShown = prompt.await(answer.isRight() ? VERDICT : FAILURE_SHOWN);
                 prompt.await("(?s)(" + VERDICT + ").*" + answer.exercise().name() + "> ");
                 if (!prompt.shows(answer.isRight() ? SOLVED : FAILED)) {
-                    leftOut.add(answer.id() + " in " + home);
+                    skippedAnswers.add(answer.id() + " in " + home);
                     return List.of();
                 }
-                seconds.add(shown);
-                progress.phase(String.format(Locale.ROOT, "%s, check %d: %.1f s", answer.id(), seconds.size(), shown));
+                seconds.add(secondsUntilShown);
+                progress.phase(String.format(
+                        Locale.ROOT, "%s, check %d: %.1f s", answer.id(), seconds.size(), secondsUntilShown));
             }
         }
         return seconds;

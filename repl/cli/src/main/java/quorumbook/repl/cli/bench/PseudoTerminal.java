@@ -27,14 +27,14 @@ final class PseudoTerminal implements AutoCloseable {
                     + "|\u001b[()][A-Z0-9]|\u001b[=>78]|[\r\u0000\u0007\u0008]");
 
     private final Process process;
-    private final long begun;
+    private final long startNanos;
     private final StringBuilder output = new StringBuilder();
     private long lastOutputAt;
     private boolean hasEnded;
 
-    private PseudoTerminal(Process process, long begun) {
+    private PseudoTerminal(Process process, long startNanos) {
         this.process = process;
-        this.begun = begun;
+        this.startNanos = startNanos;
     }
 
     static PseudoTerminal start(List<String> command, Map<String, String> environment, Path folder) throws IOException {
@@ -45,8 +45,8 @@ final class PseudoTerminal implements AutoCloseable {
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().putAll(environment);
-        long begun = System.nanoTime();
-        PseudoTerminal terminal = new PseudoTerminal(builder.start(), begun);
+        long startNanos = System.nanoTime();
+        PseudoTerminal terminal = new PseudoTerminal(builder.start(), startNanos);
         DaemonThreads.start("pseudo-terminal", terminal::readOutput);
         return terminal;
     }
@@ -81,11 +81,11 @@ final class PseudoTerminal implements AutoCloseable {
         while (!shows(pattern)) {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (hasEnded || left <= 0) {
-                throw new TimeoutException("'" + pattern + "' did not appear; on the screen was: " + plain());
+                throw new TimeoutException("'" + pattern + "' did not appear; on the screen was: " + plainOutput());
             }
             wait(left);
         }
-        return lastOutputAt - begun;
+        return lastOutputAt - startNanos;
     }
 
     synchronized void forgetOutput() {
@@ -93,11 +93,11 @@ final class PseudoTerminal implements AutoCloseable {
     }
 
     synchronized boolean shows(Pattern pattern) {
-        Matcher matcher = pattern.matcher(plain());
+        Matcher matcher = pattern.matcher(plainOutput());
         return matcher.find();
     }
 
-    private String plain() {
+    private String plainOutput() {
         return ESCAPES.matcher(output).replaceAll("");
     }
 

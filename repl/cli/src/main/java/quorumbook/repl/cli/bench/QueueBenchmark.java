@@ -30,7 +30,7 @@ final class QueueBenchmark implements SpeedBenchmark {
     private static final int INSTANT_JOBS = 300;
     private static final int WORKERS = 16;
     private static final int JOBS_PER_WORKER = 20;
-    private static final Duration JOB = Duration.ofSeconds(1);
+    private static final Duration JOB_DURATION = Duration.ofSeconds(1);
 
     private final AppContext app;
     private final CourseContent content;
@@ -50,7 +50,7 @@ final class QueueBenchmark implements SpeedBenchmark {
     @Override
     public String legend() {
         return "Simulated: the workers are threads with their own Kafka clients, and a job only waits and returns a real result of %s. The broker is the embedded one, with TLS, and receipts are written. The time is from the start of the first job to the last receipt. Overhead: %d jobs that do not wait, on one worker. Speed-up: jobs per second, with %d jobs of %d s for each worker."
-                .formatted(EXERCISE, INSTANT_JOBS, JOBS_PER_WORKER, JOB.toSeconds());
+                .formatted(EXERCISE, INSTANT_JOBS, JOBS_PER_WORKER, JOB_DURATION.toSeconds());
     }
 
     @Override
@@ -78,11 +78,15 @@ final class QueueBenchmark implements SpeedBenchmark {
         if (wanted.contains(OVERHEAD.name())) {
             values.put(
                     OVERHEAD.name(),
-                    Unit.MILLISECONDS.of(simulated.nanos(1, INSTANT_JOBS, Duration.ZERO)) / INSTANT_JOBS);
+                    Unit.MILLISECONDS.of(simulated.measureNanos(1, INSTANT_JOBS, Duration.ZERO)) / INSTANT_JOBS);
         }
         if (wanted.contains(SPEED_UP.name())) {
-            double alone = simulated.nanos(1, JOBS_PER_WORKER, JOB);
-            values.put(SPEED_UP.name(), WORKERS * alone / simulated.nanos(WORKERS, WORKERS * JOBS_PER_WORKER, JOB));
+            double singleWorkerNanos = simulated.measureNanos(1, JOBS_PER_WORKER, JOB_DURATION);
+            values.put(
+                    SPEED_UP.name(),
+                    WORKERS
+                            * singleWorkerNanos
+                            / simulated.measureNanos(WORKERS, WORKERS * JOBS_PER_WORKER, JOB_DURATION));
         }
         return values;
     }

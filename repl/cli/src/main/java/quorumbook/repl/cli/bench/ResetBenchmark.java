@@ -40,7 +40,7 @@ final class ResetBenchmark implements SpeedBenchmark {
     private final Clusters clusters;
     private final Figure figure;
     private final Figure absoluteFigure;
-    private Optional<Attempt> latest = Optional.empty();
+    private Optional<Attempt> latestAttempt = Optional.empty();
     private long seed;
 
     ResetBenchmark(Backend backend, Run run, Lab lab) {
@@ -97,12 +97,12 @@ final class ResetBenchmark implements SpeedBenchmark {
     }
 
     private double measureReset() throws Exception {
-        Attempt before = latest.orElseThrow();
+        Attempt before = latestAttempt.orElseThrow();
         leaveData(before);
         long begun = System.nanoTime();
         Attempt after = clusters.begin(lab, ++seed, Progress.silent());
         double seconds = figure.unit().of(System.nanoTime() - begun);
-        latest = Optional.of(after);
+        latestAttempt = Optional.of(after);
         if (before.cluster() != after.cluster()) {
             throw new ClusterException("the cluster was not proved clean and another was started");
         }
@@ -125,13 +125,14 @@ final class ResetBenchmark implements SpeedBenchmark {
             // Brokers create the partitions after they have acknowledged the request. Wait for the partitions here,
             // because in a real attempt a check would read them, so this time belongs to the attempt and not to the
             // reset.
-            if (!Eventually.holds(TIMEOUT, () -> serving(admin, topic.name()) == PARTITIONS)) {
+            if (!Eventually.holds(TIMEOUT, () -> countServedPartitions(admin, topic.name()) == PARTITIONS)) {
                 throw new ClusterException("a new topic was not served within " + TIMEOUT.toSeconds() + " s");
             }
         }
     }
 
-    private static int serving(Admin admin, String topic) throws ExecutionException, InterruptedException {
+    private static int countServedPartitions(Admin admin, String topic)
+            throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, PARTITIONS)
                 .boxed()
                 .collect(Collectors.toMap(
@@ -143,7 +144,7 @@ final class ResetBenchmark implements SpeedBenchmark {
     public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
         clusters.close();
         long begun = System.nanoTime();
-        latest = Optional.of(clusters.beginFresh(lab, ++seed, Progress.silent()));
+        latestAttempt = Optional.of(clusters.beginFresh(lab, ++seed, Progress.silent()));
         return Map.of(figure.name(), figure.unit().of(System.nanoTime() - begun));
     }
 

@@ -73,32 +73,32 @@ final class ServerBenchmark implements SpeedBenchmark {
         return measure(wanted, spec -> baseline.launch(spec, run));
     }
 
-    private interface Start {
-        Rival.Running ready(ClusterSpec spec) throws Exception;
+    private interface ClusterStarter {
+        Rival.Running startAndAwait(ClusterSpec spec) throws Exception;
     }
 
-    private static Map<String, Double> measure(Set<String> wanted, Start start) throws Exception {
+    private static Map<String, Double> measure(Set<String> wanted, ClusterStarter starter) throws Exception {
         Map<String, Double> values = new HashMap<>();
         boolean measuresMemory = Memory.isSupported() && wanted.stream().anyMatch(name -> name.startsWith(RSS.name()));
         if (measuresMemory || wanted.contains(ENSEMBLE.name())) {
-            measure(ENSEMBLE, Ensemble.of(3), start, measuresMemory, values);
+            measure(ENSEMBLE, Ensemble.of(3), starter, measuresMemory, values);
         }
         if (measuresMemory || wanted.contains(KAFKA.name())) {
-            measure(KAFKA, KRaft.combined(3), start, measuresMemory, values);
+            measure(KAFKA, KRaft.combined(3), starter, measuresMemory, values);
         }
         return values;
     }
 
     private static void measure(
-            Figure figure, ClusterSpec spec, Start start, boolean measuresMemory, Map<String, Double> values)
+            Figure figure, ClusterSpec spec, ClusterStarter starter, boolean measuresMemory, Map<String, Double> values)
             throws Exception {
         long begun = System.nanoTime();
-        try (Rival.Running cluster = start.ready(spec)) {
+        try (Rival.Running cluster = starter.startAndAwait(spec)) {
             values.put(figure.name(), figure.unit().of(System.nanoTime() - begun));
             if (measuresMemory) {
                 SampleWorkload.runOn(cluster);
-                values.merge(RSS.name(), Memory.ofServers(Memory.Count.RSS), Double::sum);
-                values.merge(PSS.name(), Memory.ofServers(Memory.Count.PSS), Double::sum);
+                values.merge(RSS.name(), Memory.ofServers(Memory.Metric.RSS), Double::sum);
+                values.merge(PSS.name(), Memory.ofServers(Memory.Metric.PSS), Double::sum);
             }
         }
     }

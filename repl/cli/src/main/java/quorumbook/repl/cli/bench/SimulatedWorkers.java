@@ -48,33 +48,38 @@ import quorumbook.repl.grading.store.Store;
  */
 record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId exercise, RunEvidence sample) {
     /** Returns the nanoseconds from the start of the first job to the last receipt. */
-    long nanos(int workers, int jobs, Duration each) throws IOException, InterruptedException, ExecutionException {
-        Stopwatch watch = new Stopwatch();
+    long measureNanos(int workers, int jobs, Duration jobDuration)
+            throws IOException, InterruptedException, ExecutionException {
+        Stopwatch stopwatch = new Stopwatch();
         GraderVersion version = GraderVersion.of("bench", content);
         Results results = new Results(
                 content, new Engine("bench", "", "", "", "processes", Engine.NO_SANDBOX, ""), Clock.systemUTC());
-        QueueConnection asWorker = new QueueConnection(
+        QueueConnection workerConnection = new QueueConnection(
                 broker.address(), CommandConfig.read(broker.workerFile()).settings());
         List<QueueWorker> started = IntStream.range(0, workers)
                 .mapToObj(number -> new QueueWorker(
-                        asWorker,
+                        workerConnection,
                         new WorkerSetup(
                                 "worker-" + number,
                                 1,
                                 version,
                                 content,
                                 results,
-                                limit -> new Waiting(each, sample, watch)),
-                        watch))
+                                limit -> new SleepingRunner(jobDuration, sample, stopwatch)),
+                        stopwatch))
                 .toList();
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
-            ReceiptResultStore ledger = new ReceiptResultStore(
+            ReceiptResultStore resultStore = new ReceiptResultStore(
                     store, content, Engine.NO_SANDBOX, Limits.defaults().totalTime());
             PendingJobs pending = new PendingJobs(
-                    GradedClass.tasks(content, exercise, jobs, () -> 1), ledger, results, version, Clock.systemUTC());
+                    GradedClass.tasks(content, exercise, jobs, () -> 1),
+                    resultStore,
+                    results,
+                    version,
+                    Clock.systemUTC());
             Coordinator coordinator =
-                    new Coordinator(broker.connection(), pending, version, RunTopics.folderId("bench", out), watch);
+                    new Coordinator(broker.connection(), pending, version, RunTopics.folderId("bench", out), stopwatch);
             grade(coordinator, started);
             if (pending.results().stream()
                             .filter(result -> result.trouble().isEmpty())
@@ -82,7 +87,7 @@ record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId e
                     != jobs) {
                 throw new IOException("not all jobs were judged");
             }
-            return watch.last - watch.first.get();
+            return stopwatch.lastReceiptNanos - stopwatch.firstJobNanos.get();
         } finally {
             Folders.delete(out);
         }
@@ -114,10 +119,10 @@ record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId e
         }
     }
 
-    private record Waiting(Duration time, RunEvidence sample, Stopwatch watch) implements Runner {
+    private record SleepingRunner(Duration time, RunEvidence sample, Stopwatch stopwatch) implements Runner {
         @Override
         public RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
-            watch.first.compareAndSet(0, System.nanoTime());
+            stopwatch.firstJobNanos.compareAndSet(0, System.nanoTime());
             Eventually.look(time, time, () -> false, Boolean::booleanValue);
             return new RunResult.Judged(sample);
         }
@@ -127,12 +132,12 @@ record SimulatedWorkers(EmbeddedBroker broker, CourseContent content, LessonId e
     }
 
     private static final class Stopwatch implements CoordinatorListener, WorkerListener {
-        private final AtomicLong first = new AtomicLong();
-        private long last;
+        private final AtomicLong firstJobNanos = new AtomicLong();
+        private long lastReceiptNanos;
 
         @Override
         public void recorded(AttemptResult result) {
-            last = System.nanoTime();
+            lastReceiptNanos = System.nanoTime();
         }
 
         @Override

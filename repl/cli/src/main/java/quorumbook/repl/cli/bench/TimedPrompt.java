@@ -22,7 +22,7 @@ final class TimedPrompt implements AutoCloseable {
 
     private final PseudoTerminal terminal;
     private final Path data;
-    private long entered;
+    private long lastInputNanos;
 
     private TimedPrompt(PseudoTerminal terminal, Path data) {
         this.terminal = terminal;
@@ -68,14 +68,14 @@ final class TimedPrompt implements AutoCloseable {
 
     void enter(String line) throws IOException {
         terminal.forgetOutput();
-        entered = System.nanoTime();
+        lastInputNanos = System.nanoTime();
         terminal.type(line + "\r");
     }
 
     /** Waits for output that matches {@code regex}, and returns the seconds since the last input. */
     double await(String regex) throws InterruptedException, TimeoutException {
         terminal.await(Pattern.compile(regex), TIMEOUT);
-        return Unit.SECONDS.of(System.nanoTime() - entered);
+        return Unit.SECONDS.of(System.nanoTime() - lastInputNanos);
     }
 
     boolean shows(String regex) {

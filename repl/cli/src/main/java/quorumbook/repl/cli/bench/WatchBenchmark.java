@@ -35,8 +35,8 @@ final class WatchBenchmark implements SpeedBenchmark {
     private final CapturingScreen screen = new CapturingScreen();
     private final Path file;
     private Optional<Workbook> workbook = Optional.empty();
-    private Optional<Watching> watching = Optional.empty();
-    private int saved;
+    private Optional<RunningWatch> runningWatch = Optional.empty();
+    private int saveCount;
 
     WatchBenchmark(AppContext app, CourseContent content, Lab lab) {
         this.app = app;
@@ -57,14 +57,14 @@ final class WatchBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
-        Workbook open = Workbook.inMemory(app, content, screen, () -> 1);
-        workbook = Optional.of(open);
-        open.navigator().open(lesson);
-        progress.phase("starting " + open.session().lab().cluster().describe());
-        open.session().attempt();
-        PromptConversation dialogue = new PromptConversation(open);
-        watching = Optional.of(
-                new Watching(dialogue, CompletableFuture.supplyAsync(() -> dialogue.submit("/watch " + file))));
+        Workbook openWorkbook = Workbook.inMemory(app, content, screen, () -> 1);
+        workbook = Optional.of(openWorkbook);
+        openWorkbook.navigator().open(lesson);
+        progress.phase("starting " + openWorkbook.session().lab().cluster().describe());
+        openWorkbook.session().attempt();
+        PromptConversation dialogue = new PromptConversation(openWorkbook);
+        runningWatch = Optional.of(
+                new RunningWatch(dialogue, CompletableFuture.supplyAsync(() -> dialogue.submit("/watch " + file))));
         progress.phase("saving it for the first time");
         for (int run = 0; run < WARM_UPS; run++) {
             measureQuorumbook(wanted);
@@ -76,11 +76,11 @@ final class WatchBenchmark implements SpeedBenchmark {
         Optional<String> answer = content.answer(lesson);
         awaitIdle();
         long begun = System.nanoTime();
-        Files.writeString(file, answer.orElse("") + "\n// saved " + ++saved + "\n");
+        Files.writeString(file, answer.orElse("") + "\n// saved " + ++saveCount + "\n");
         awaitIdle();
         double seconds = figure.unit().of(System.nanoTime() - begun);
         Outcome expected = answer.isPresent() ? Outcome.PASS : Outcome.FAIL;
-        if (workbook.flatMap(open -> open.session().latestReport())
+        if (workbook.flatMap(openWorkbook -> openWorkbook.session().latestReport())
                 .filter(report -> report.outcome() == expected)
                 .isEmpty()) {
             throw new IllegalStateException("the saved file did not come to the verdict that is due");
@@ -90,7 +90,7 @@ final class WatchBenchmark implements SpeedBenchmark {
 
     /** Waits until {@code /watch} is idle. It prints the file's name whenever it begins to wait: at first, and after each verdict. */
     private void awaitIdle() throws InterruptedException {
-        if (!Eventually.holds(TIMEOUT, () -> timesWaited() > saved)) {
+        if (!Eventually.holds(TIMEOUT, () -> timesWaited() > saveCount)) {
             throw new IllegalStateException(
                     "/watch was not ready for the next save within " + TIMEOUT.toSeconds() + " s");
         }
@@ -104,11 +104,11 @@ final class WatchBenchmark implements SpeedBenchmark {
 
     @Override
     public void close() {
-        watching.ifPresent(Watching::stop);
+        runningWatch.ifPresent(RunningWatch::stop);
         workbook.ifPresent(Workbook::close);
     }
 
-    private record Watching(PromptConversation dialogue, CompletableFuture<Turn> end) {
+    private record RunningWatch(PromptConversation dialogue, CompletableFuture<Turn> end) {
         /** Sends Ctrl-C until {@code /watch} returns, because the first Ctrl-C may only interrupt a running check. */
         void stop() {
             try {

@@ -146,12 +146,12 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
         return seconds;
     }
 
-    private double time(Callable<?> change, String shown) throws Exception {
+    private double time(Callable<?> change, String expectedText) throws Exception {
         long begun = System.nanoTime();
         change.call();
-        if (!Eventually.holds(TIMEOUT, () -> page.contains(shown))) {
+        if (!Eventually.holds(TIMEOUT, () -> page.contains(expectedText))) {
             throw new IllegalStateException(
-                    "the page did not show '" + shown + "' within " + TIMEOUT.toSeconds() + " s");
+                    "the page did not show '" + expectedText + "' within " + TIMEOUT.toSeconds() + " s");
         }
         return Unit.SECONDS.of(System.nanoTime() - begun);
     }
