@@ -62,7 +62,8 @@ public final class Main {
             }
             Optional<String> level = LogSetup.level(System.getenv());
             if (level.isEmpty()) {
-                PlainScreen.ofStandardStreams().stream(Screen.Stream.ERR, LogSetup.notALevel(System.getenv()) + "\n");
+                PlainScreen.ofStandardStreams().stream(
+                        Screen.Stream.ERR, LogSetup.invalidLevelMessage(System.getenv()) + "\n");
                 return USAGE;
             }
             startLog(level.get(), arguments);

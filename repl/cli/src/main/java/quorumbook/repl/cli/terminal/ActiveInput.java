@@ -12,8 +12,8 @@ interface ActiveInput {
         }
 
         @Override
-        public void withInputLocked(Runnable painting) {
-            painting.run();
+        public void withInputLocked(Runnable drawing) {
+            drawing.run();
         }
 
         @Override
@@ -27,7 +27,7 @@ interface ActiveInput {
     void printAbove(String text);
 
     /** Runs code that draws elsewhere in the window, and keeps the input line from being redrawn meanwhile. */
-    void withInputLocked(Runnable painting);
+    void withInputLocked(Runnable drawing);
 
     /** Moves the cursor to the start of the input line, after the window was resized. */
     void moveToStart(Size size);

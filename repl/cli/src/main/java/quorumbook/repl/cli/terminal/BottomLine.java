@@ -24,7 +24,7 @@ final class BottomLine {
 
     private final Terminal terminal;
     private Size size = Size.of(0, 0);
-    private String drawn = "";
+    private String drawnText = "";
     private boolean shown;
 
     BottomLine(Terminal terminal) {
@@ -45,20 +45,20 @@ final class BottomLine {
     }
 
     /** Whether the window's size has changed since the row was reserved. */
-    boolean isMisplaced(Size now) {
-        return shown && (now.getRows() != size.getRows() || now.getColumns() != size.getColumns());
+    boolean isMisplaced(Size currentSize) {
+        return shown && (currentSize.getRows() != size.getRows() || currentSize.getColumns() != size.getColumns());
     }
 
     /** Draws the line if it differs from the displayed line. The line must fit the window's width. */
-    void show(String line, Size now) {
+    void show(String line, Size currentSize) {
         if (!shown) {
-            reserve(now);
+            reserve(currentSize);
         }
-        if (!line.equals(drawn)) {
+        if (!line.equals(drawnText)) {
             // Turn off line wrapping, because a font may draw a symbol wider than expected, and the text must not wrap
             // then.
             write(SAVE_CURSOR + LAST_ROW + "\u001b[m\u001b[2K\u001b[?7l" + line + "\u001b[?7h" + RESTORE_CURSOR);
-            drawn = line;
+            drawnText = line;
         }
     }
 
@@ -86,15 +86,15 @@ final class BottomLine {
 
     /** Makes the next {@link #show} draw the line even if its text is unchanged, as is needed after the screen was cleared. */
     void redrawNextTime() {
-        drawn = "";
+        drawnText = "";
     }
 
     /** Adds a free row below the cursor first, so that the status line does not overwrite the input line. */
-    private void reserve(Size now) {
-        size = Size.of(now.getColumns(), now.getRows());
+    private void reserve(Size currentSize) {
+        size = Size.of(currentSize.getColumns(), currentSize.getRows());
         write(DOWN_AND_UP + SAVE_CURSOR + "\u001b[1;" + (size.getRows() - 1) + "r" + RESTORE_CURSOR);
         shown = true;
-        drawn = "";
+        drawnText = "";
     }
 
     private void write(String text) {

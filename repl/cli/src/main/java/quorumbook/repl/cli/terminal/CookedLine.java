@@ -82,8 +82,8 @@ final class CookedLine implements ActiveInput, TypedInput {
     }
 
     @Override
-    public void withInputLocked(Runnable painting) {
-        painting.run();
+    public void withInputLocked(Runnable drawing) {
+        drawing.run();
     }
 
     @Override

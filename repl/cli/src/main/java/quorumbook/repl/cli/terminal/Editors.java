@@ -26,7 +26,7 @@ import quorumbook.repl.page.look.DisplayMode;
  */
 record Editors(Terminal terminal, Attributes original, DisplayMode displayMode, Optional<ExternalEditor> external) {
     /** How long to wait for JLine's last poll of the keyboard to end. Each poll takes 100 ms. */
-    private static final Duration LAST_POLL = Duration.ofMillis(250);
+    private static final Duration LAST_POLL_WAIT = Duration.ofMillis(250);
 
     EditResult edit(Path file, int line, List<Screen.LineNote> notes, Consumer<String> showMessage) {
         try {
@@ -66,7 +66,7 @@ record Editors(Terminal terminal, Attributes original, DisplayMode displayMode, 
     private void stopReading() throws IOException {
         terminal.reader().peek(1);
         try {
-            Eventually.pause(LAST_POLL, "JLine's thread finishes its current poll of the keyboard");
+            Eventually.pause(LAST_POLL_WAIT, "JLine's thread finishes its current poll of the keyboard");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -75,7 +75,7 @@ public final class InteractivePrompt {
 
     private InputSource cookedInput() {
         return offered -> {
-            announce(offered);
+            printStatusAndOffer(offered);
             CookedLine line = new CookedLine(screen.terminal());
             StringBuilder input = new StringBuilder(screen.readLine(
                     new CookedLine(screen.terminal(), conversation.remoteCommands()), conversation.prompt()));
@@ -83,7 +83,7 @@ public final class InteractivePrompt {
                 return offered;
             }
             while (conversation.isUnfinished(input.toString())) {
-                input.append('\n').append(screen.readLine(line, LineEditor.CONTINUED));
+                input.append('\n').append(screen.readLine(line, LineEditor.CONTINUATION_PROMPT));
             }
             return input.toString();
         };
@@ -99,14 +99,14 @@ public final class InteractivePrompt {
                 screen::show);
         enableHistory(line);
         return offered -> {
-            announce(offered);
+            printStatusAndOffer(offered);
             line.offer(offered);
             return screen.readLine(line, conversation.prompt());
         };
     }
 
     /** Prints the status and the input that Enter would run as ordinary lines, if the terminal cannot display them in place. */
-    private void announce(String offered) {
+    private void printStatusAndOffer(String offered) {
         DisplayMode displayMode = screen.displayMode();
         if (!screen.updater().hasStatusLine()) {
             String sentence = StatusFormat.sentence(conversation.status(), displayMode);

@@ -124,12 +124,14 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
 
     @Override
     public void stream(Stream stream, String text) {
-        String shown = Translator.current().value(text);
+        String content = Translator.current().value(text);
         // A program's output stays unchanged, so that it can be copied. Quorumbook's own messages are wrapped between
         // words.
-        boolean isOwnMessage = stream == Stream.ERR && Texts.sourceOf(text).isPresent() && shown.matches("\\S.*\n");
+        boolean isOwnMessage = stream == Stream.ERR && Texts.sourceOf(text).isPresent() && content.matches("\\S.*\n");
         printer.stream(
-                stream, isOwnMessage ? writer.text(Page.of(Span.plain(shown.strip())), columns()) : shown, columns());
+                stream,
+                isOwnMessage ? writer.text(Page.of(Span.plain(content.strip())), columns()) : content,
+                columns());
     }
 
     @Override
@@ -141,7 +143,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
 
     /** Shows a changing page until any key or Ctrl-C is pressed. The last version of the page stays in the scrolling output. */
     @Override
-    public void follow(Callable<Page> shown) throws Exception {
+    public void follow(Callable<Page> content) throws Exception {
         PageFollower follower = new PageFollower(terminal, displayMode, keys);
         Runnable before = ctrlC.replaceAction(() -> {
             if (keyboard == Keyboard.COOKED) {
@@ -154,9 +156,9 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         updater.phase("");
         try {
             if (displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY) {
-                follower.followByAppending(shown, printer::print);
+                follower.followByAppending(content, printer::print);
             } else {
-                printer.print(updater.whileSuspended(() -> follower.followByRedrawing(shown)));
+                printer.print(updater.whileSuspended(() -> follower.followByRedrawing(content)));
             }
         } finally {
             ctrlC.replaceAction(before);

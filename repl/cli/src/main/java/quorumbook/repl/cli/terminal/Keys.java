@@ -33,7 +33,7 @@ final class Keys {
 
     private final Terminal terminal;
     private final Keyboard keyboard;
-    private final BlockingDeque<Integer> typed = new LinkedBlockingDeque<>();
+    private final BlockingDeque<Integer> typedKeys = new LinkedBlockingDeque<>();
     private Listener listener = Listener.INACTIVE;
 
     /** The terminal's input mode. */
@@ -52,7 +52,7 @@ final class Keys {
     /** Starts buffering keys. Ctrl-C, as a key or as a signal, clears the buffer and runs {@code interrupt}. */
     void listen(Runnable interrupt) {
         Runnable onInterrupt = () -> {
-            typed.clear();
+            typedKeys.clear();
             interrupt.run();
         };
         terminal.handle(Terminal.Signal.INT, signal -> onInterrupt.run());
@@ -77,7 +77,7 @@ final class Keys {
     /** Removes and returns the keys that were typed ahead. */
     String takeTyped() {
         StringBuilder ahead = new StringBuilder();
-        for (Integer c = typed.poll(); c != null; c = typed.poll()) {
+        for (Integer c = typedKeys.poll(); c != null; c = typedKeys.poll()) {
             if (c >= 0) {
                 ahead.append((char) c.intValue());
             }
@@ -90,7 +90,7 @@ final class Keys {
         try {
             // In cooked mode there is no listener thread, so read the pending keys here.
             while (keyboard == Keyboard.COOKED && terminal.reader().peek(1) >= 0) {
-                typed.add(terminal.reader().read());
+                typedKeys.add(terminal.reader().read());
             }
         } catch (InterruptedIOException e) {
             Thread.currentThread().interrupt();
@@ -101,13 +101,13 @@ final class Keys {
     }
 
     boolean isEmpty() {
-        return typed.isEmpty();
+        return typedKeys.isEmpty();
     }
 
     /** The next key that the listener has read, or {@link #NONE} after the timeout. */
     int next(Duration timeout) {
         try {
-            Integer key = typed.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            Integer key = typedKeys.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return key == null ? NONE : key;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -117,7 +117,7 @@ final class Keys {
 
     /** Puts a key at the front of the buffer, so that it is read next. */
     void putBack(int key) {
-        typed.addFirst(key);
+        typedKeys.addFirst(key);
     }
 
     /** Puts the keys at the front of the buffer, in their order. */
@@ -136,13 +136,13 @@ final class Keys {
             while (stop.getCount() > 0) {
                 int key = reader.read(READ_TIMEOUT_MILLIS);
                 if (key == NonBlockingReader.EOF) {
-                    typed.add(END);
+                    typedKeys.add(END);
                     return;
                 }
                 if (key == CTRL_C) {
                     onInterrupt.run();
                 } else if (key >= 0) {
-                    typed.add(key);
+                    typedKeys.add(key);
                 }
             }
         } catch (InterruptedException | InterruptedIOException e) {

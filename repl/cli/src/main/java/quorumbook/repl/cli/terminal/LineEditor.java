@@ -24,31 +24,31 @@ import quorumbook.repl.page.timeline.State;
 
 /** JLine's line editor, adapted to share the window with the status line and to accept remote commands from the web page. */
 class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
-    static final String CONTINUED = "  ...> ";
+    static final String CONTINUATION_PROMPT = "  ...> ";
     private static final String ACCEPT_REMOTE = "quorumbook-accept-remote";
     private static final String SKIP_KEY = "quorumbook-skip-key";
     private static final char END_OF_QUEUE = '\uFFFF';
 
-    private final BottomLine bottom;
+    private final BottomLine statusLine;
     private final Runnable onResize;
     private final Supplier<Optional<RemoteCommands>> remoteCommands;
     private Optional<String> remoteCommand = Optional.empty();
     /** The half-typed line that a remote command has replaced; the next prompt begins with it. */
-    private Optional<Buffer> unfinished = Optional.empty();
+    private Optional<Buffer> unfinishedLine = Optional.empty();
 
     LineEditor(
             Terminal terminal,
-            BottomLine bottom,
+            BottomLine statusLine,
             Runnable onResize,
             Supplier<Optional<RemoteCommands>> remoteCommands) {
         super(terminal, "quorumbook", new HashMap<>());
-        this.bottom = bottom;
+        this.statusLine = statusLine;
         this.onResize = onResize;
         this.remoteCommands = remoteCommands;
         widgets.put(ACCEPT_REMOTE, this::acceptRemote);
         widgets.put(SKIP_KEY, this::skipKey);
         widgets.put(CALLBACK_INIT, this::restoreUnfinished);
-        variables.put(SECONDARY_PROMPT_PATTERN, "%P" + CONTINUED);
+        variables.put(SECONDARY_PROMPT_PATTERN, "%P" + CONTINUATION_PROMPT);
         variables.put(ERRORS, 0);
         // Turn off history expansion, because "!" and "\" are ordinary characters in znode paths and Java strings.
         option(Option.DISABLE_EVENT_EXPANSION, true);
@@ -172,7 +172,7 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
     }
 
     private boolean acceptRemote() {
-        unfinished = Optional.of(buf.copy());
+        unfinishedLine = Optional.of(buf.copy());
         buf.clear();
         buf.write(remoteCommand.orElseThrow());
         remoteCommand = Optional.empty();
@@ -181,16 +181,16 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
     }
 
     private boolean restoreUnfinished() {
-        unfinished.ifPresent(buf::copyFrom);
-        unfinished = Optional.empty();
+        unfinishedLine.ifPresent(buf::copyFrom);
+        unfinishedLine = Optional.empty();
         return true;
     }
 
     @Override
-    public void withInputLocked(Runnable painting) {
+    public void withInputLocked(Runnable drawing) {
         lock.lock();
         try {
-            painting.run();
+            drawing.run();
         } finally {
             lock.unlock();
         }
@@ -222,7 +222,7 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
 
     @Override
     protected void redisplay(boolean flush) {
-        if (bottom.isShown() && size.getRows() == terminal.getRows()) {
+        if (statusLine.isShown() && size.getRows() == terminal.getRows()) {
             size = Size.of(size.getColumns(), size.getRows() - 1);
         }
         super.redisplay(flush);
@@ -231,7 +231,7 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
     @Override
     public boolean clearScreen() {
         boolean cleared = super.clearScreen();
-        bottom.redrawNextTime();
+        statusLine.redrawNextTime();
         return cleared;
     }
 

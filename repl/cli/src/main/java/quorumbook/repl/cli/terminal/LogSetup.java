@@ -21,10 +21,11 @@ import quorumbook.repl.file.RollingLog;
 public final class LogSetup {
     private static final String VARIABLE = "QUORUMBOOK_LOG";
     private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
-    private static final String SETTING = "org.slf4j.simpleLogger.";
+    private static final String PROPERTY_PREFIX = "org.slf4j.simpleLogger.";
 
     /** Only these loggers log more detail than {@code info}. Other libraries would log HTTP headers, which hold tokens and passwords. */
-    private static final List<String> DETAILED = List.of("quorumbook", "org.apache.kafka", "org.apache.zookeeper");
+    private static final List<String> DETAILED_LOGGERS =
+            List.of("quorumbook", "org.apache.kafka", "org.apache.zookeeper");
 
     private LogSetup() {}
 
@@ -34,7 +35,7 @@ public final class LogSetup {
         return Optional.of(value.isEmpty() ? "warn" : value).filter(LEVELS::contains);
     }
 
-    public static String notALevel(Map<String, String> environment) {
+    public static String invalidLevelMessage(Map<String, String> environment) {
         return Texts.of(
                 "{0} is '{1}', which is not a log level. Set it to one of {2}, or unset it.",
                 VARIABLE, environment.get(VARIABLE), LEVELS);
@@ -63,11 +64,12 @@ public final class LogSetup {
         System.setProperty("slf4j.provider", "org.slf4j.simple.SimpleServiceProvider");
         System.setProperty("slf4j.internal.verbosity", "WARN");
         System.setProperty(
-                SETTING + "defaultLogLevel", LEVELS.get(Math.min(LEVELS.indexOf(level), LEVELS.indexOf("info"))));
-        DETAILED.forEach(name -> System.setProperty(SETTING + "log." + name, level));
+                PROPERTY_PREFIX + "defaultLogLevel",
+                LEVELS.get(Math.min(LEVELS.indexOf(level), LEVELS.indexOf("info"))));
+        DETAILED_LOGGERS.forEach(name -> System.setProperty(PROPERTY_PREFIX + "log." + name, level));
         // slf4j-simple would truncate a log file. So let slf4j cache System.err, and point System.err to the log while
         // slf4j starts.
-        System.setProperty(SETTING + "cacheOutputStream", "true");
+        System.setProperty(PROPERTY_PREFIX + "cacheOutputStream", "true");
         PrintStream standardError = System.err;
         PrintStream stream = new PrintStream(log, false, StandardCharsets.UTF_8);
         stream.flush(); // creates the file, so that every bug report can have it

@@ -47,13 +47,14 @@ final class PageFollower {
 
     private void render(List<String> rows) {
         int height = Math.max(4, terminal.getRows());
-        int room = Math.min(rows.size(), height - 2);
+        int visibleRows = Math.min(rows.size(), height - 2);
         StringBuilder screen = new StringBuilder("\u001b[H");
-        for (String row : rows.subList(0, room)) {
+        for (String row : rows.subList(0, visibleRows)) {
             screen.append(row).append("\u001b[K\r\n");
         }
-        String left = room < rows.size() ? Texts.of("{0} more rows. ", rows.size() - room) : "";
-        String hint = Columns.cut(displayMode.displayText(Texts.of("{0}Any key ends this.", left)), columns(), "");
+        String moreRowsText = visibleRows < rows.size() ? Texts.of("{0} more rows. ", rows.size() - visibleRows) : "";
+        String hint =
+                Columns.cut(displayMode.displayText(Texts.of("{0}Any key ends this.", moreRowsText)), columns(), "");
         screen.append("\u001b[J\u001b[").append(height).append(";1H").append(hint);
         write(screen.toString());
     }

@@ -71,9 +71,9 @@ final class PagedOutput {
     private void runPager(List<Row> rows, int first) {
         Pager pager = new Pager(keys);
         int top = 0;
-        int shown = first;
-        while (shown < rows.size()) {
-            int left = rows.size() - shown;
+        int shownRows = first;
+        while (shownRows < rows.size()) {
+            int left = rows.size() - shownRows;
             Pager.Scroll scroll = updater.whileTyping(
                     new PagerQuestion(
                             scrollArea,
@@ -86,12 +86,12 @@ final class PagedOutput {
             if (scroll == Pager.Scroll.PAGE_BACK || scroll == Pager.Scroll.ROW_BACK) {
                 top = scroll == Pager.Scroll.ROW_BACK ? Pager.startOfRow(rows, top) : startOfScreen(rows, top);
                 printer.eraseWindow(windowRows());
-                shown = showScreen(rows, top);
+                shownRows = showScreen(rows, top);
             } else {
-                shown = scroll == Pager.Scroll.ROW
-                        ? print(rows, shown, Pager.endOfRow(rows, shown, columns()))
-                        : showScreen(rows, shown);
-                top = Math.max(top, startOfScreen(rows, shown));
+                shownRows = scroll == Pager.Scroll.ROW
+                        ? print(rows, shownRows, Pager.endOfRow(rows, shownRows, columns()))
+                        : showScreen(rows, shownRows);
+                top = Math.max(top, startOfScreen(rows, shownRows));
             }
         }
     }

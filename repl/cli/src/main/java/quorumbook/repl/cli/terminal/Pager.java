@@ -41,26 +41,26 @@ final class Pager {
     /** Drops empty rows, from the end, if the text is a few rows too long. Otherwise the text's top would scroll out of the window. */
     static List<String> withoutSurplusEmptyRows(List<String> rows, int columns, int windowRows) {
         int surplus = rows.stream().mapToInt(row -> heightOf(row, columns)).sum() - (windowRows - 1);
-        List<String> kept = new ArrayList<>(rows);
+        List<String> remainingRows = new ArrayList<>(rows);
         for (int at = rows.size() - 1; at >= 0 && surplus > 0 && surplus <= MAX_EXTRA_ROWS; at--) {
-            if (kept.get(at).isEmpty()) {
-                kept.remove(at);
+            if (remainingRows.get(at).isEmpty()) {
+                remainingRows.remove(at);
                 surplus--;
             }
         }
-        return kept;
+        return remainingRows;
     }
 
     /**
-     * The number of rows that fit into {@code room} lines, starting at {@code from}. A row wider than the window takes several lines. If at
+     * The number of rows that fit into {@code availableLines} lines, starting at {@code from}. A row wider than the window takes several lines. If at
      * most {@link #MAX_EXTRA_ROWS} lines would remain, they are included.
      */
-    static int countFittingRows(List<String> rows, int from, int columns, int room) {
+    static int countFittingRows(List<String> rows, int from, int columns, int availableLines) {
         int taken = 0;
         int end = from;
         while (end < rows.size()) {
             int height = heightOf(rows.get(end), columns);
-            if (taken + height > room && end > from) {
+            if (taken + height > availableLines && end > from) {
                 break;
             }
             taken += height;
@@ -76,16 +76,16 @@ final class Pager {
      * The end index of the screen that starts at {@code from}. Rows that belong together move to the next screen, unless they fill a whole
      * screen.
      */
-    static int endOfScreen(List<Row> rows, int from, int columns, int room) {
-        int end = from + countFittingRows(texts(rows), from, columns, room);
-        boolean pushesFigureOut = end - from > room
+    static int endOfScreen(List<Row> rows, int from, int columns, int availableLines) {
+        int end = from + countFittingRows(texts(rows), from, columns, availableLines);
+        boolean scrollsDiagramOffScreen = end - from > availableLines
                 && rows.subList(from, end).stream().limit(MAX_EXTRA_ROWS).anyMatch(Row::keepsWithNext);
-        int limit = pushesFigureOut ? from + Math.max(1, room) : end;
-        int whole = limit;
-        while (whole > from && rows.get(whole - 1).keepsWithNext()) {
-            whole--;
+        int limit = scrollsDiagramOffScreen ? from + Math.max(1, availableLines) : end;
+        int groupBoundary = limit;
+        while (groupBoundary > from && rows.get(groupBoundary - 1).keepsWithNext()) {
+            groupBoundary--;
         }
-        return whole > from ? whole : limit;
+        return groupBoundary > from ? groupBoundary : limit;
     }
 
     /** The end index of the row at {@code from} and the rows that must stay with it, such as the rows of one step of a diagram. */
@@ -101,14 +101,14 @@ final class Pager {
     }
 
     /** The start index of the screen that ends at {@code end}. The screen has at least one row, and starts with a whole diagram step. */
-    static int startOfScreen(List<Row> rows, int end, int columns, int room) {
+    static int startOfScreen(List<Row> rows, int end, int columns, int availableLines) {
         int start = startOfRow(rows, end);
         while (start > 0) {
             int earlier = startOfRow(rows, start);
             int height = rows.subList(earlier, end).stream()
                     .mapToInt(row -> heightOf(row.text(), columns))
                     .sum();
-            if (height + rows.get(earlier).heading().size() > room) {
+            if (height + rows.get(earlier).heading().size() > availableLines) {
                 break;
             }
             start = earlier;

@@ -3,35 +3,35 @@ package quorumbook.repl.cli.terminal;
 import org.jline.terminal.Size;
 
 /** The pager's question: a temporary line that is shown while the pager waits for a key. */
-record PagerQuestion(ScrollArea flow, String text) implements ActiveInput {
+record PagerQuestion(ScrollArea outputArea, String text) implements ActiveInput {
     PagerQuestion {
-        flow.lock.lock();
+        outputArea.lock.lock();
         try {
-            flow.showTemporaryLine(text);
+            outputArea.showTemporaryLine(text);
         } finally {
-            flow.lock.unlock();
+            outputArea.lock.unlock();
         }
     }
 
     @Override
     public void printAbove(String lines) {
-        flow.write(lines);
-        flow.showTemporaryLine(text);
+        outputArea.write(lines);
+        outputArea.showTemporaryLine(text);
     }
 
     @Override
-    public void withInputLocked(Runnable painting) {
-        painting.run();
+    public void withInputLocked(Runnable drawing) {
+        drawing.run();
     }
 
     @Override
     public void moveToStart(Size size) {
-        flow.eraseTemporaryLine();
+        outputArea.eraseTemporaryLine();
     }
 
     @Override
     public void redraw(Size size) {
-        flow.showTemporaryLine(text);
+        outputArea.showTemporaryLine(text);
     }
 
     @Override

@@ -34,7 +34,8 @@ public final class PlainScreen implements Screen {
 
     /** The screen of a program whose output goes to a pipe or a file. */
     public static PlainScreen ofStandardStreams() {
-        return new PlainScreen(StandardStreams.look(System.getenv(), DisplayMode.Output.PIPE), System.out, System.err);
+        return new PlainScreen(
+                StandardStreams.displayMode(System.getenv(), DisplayMode.Output.PIPE), System.out, System.err);
     }
 
     @Override

@@ -40,13 +40,13 @@ public final class ProgressScreen implements Screen {
     public static ProgressScreen ofStandardStreams(Map<String, String> environment) {
         TerminalProvider provider = Terminals.provider();
         boolean isErrTerminal = provider.isSystemStream(SystemStream.Error);
-        DisplayMode displayMode = StandardStreams.look(
+        DisplayMode displayMode = StandardStreams.displayMode(
                 environment, isErrTerminal ? DisplayMode.Output.TERMINAL : DisplayMode.Output.PIPE);
         boolean areBothTerminals = isErrTerminal && provider.isSystemStream(SystemStream.Output);
-        DisplayMode shown = areBothTerminals
+        DisplayMode effectiveMode = areBothTerminals
                 ? displayMode
                 : new DisplayMode(DisplayMode.Colours.OFF, displayMode.signs(), displayMode.motion());
-        return new ProgressScreen(shown, System.out, System.err, () -> width(provider));
+        return new ProgressScreen(effectiveMode, System.out, System.err, () -> width(provider));
     }
 
     private static int width(TerminalProvider provider) {

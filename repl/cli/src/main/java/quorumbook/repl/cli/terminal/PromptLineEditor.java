@@ -49,16 +49,16 @@ final class PromptLineEditor extends LineEditor {
 
     PromptLineEditor(
             Terminal terminal,
-            BottomLine bottom,
+            BottomLine statusLine,
             Runnable onResize,
             Conversation conversation,
             DisplayMode displayMode,
             Consumer<Page> showPage) {
-        super(terminal, bottom, onResize, conversation::remoteCommands);
+        super(terminal, statusLine, onResize, conversation::remoteCommands);
         this.conversation = conversation;
         this.displayMode = displayMode;
         this.showPage = showPage;
-        setParser(new TypedLine.Reader(conversation));
+        setParser(new TypedLine.InputParser(conversation));
         setCompleter((reader, line, candidates) -> {
             if (line instanceof TypedLine typed) {
                 candidates.addAll(candidates(typed));
@@ -121,7 +121,7 @@ final class PromptLineEditor extends LineEditor {
     }
 
     /** Whether Tab inserts a tab character: in the indentation of a continued line, or in Java that is pasted without bracketed paste. */
-    private boolean isTabText() {
+    private boolean shouldInsertTab() {
         String before = buf.upToCursor();
         int lineStart = before.lastIndexOf('\n') + 1;
         if (lineStart > 0 && before.substring(lineStart).isBlank()) {
@@ -131,19 +131,19 @@ final class PromptLineEditor extends LineEditor {
     }
 
     private boolean completeOrExplain() {
-        if (isTabText()) {
+        if (shouldInsertTab()) {
             buf.write('\t');
             return true;
         }
         // After "(", the method's signature helps more than hundreds of completions. The next Tab shows the
         // completions.
-        if (takeOffer() || isCallBegun() && !position().equals(lastExplainedPosition) && explain()) {
+        if (takeOffer() || isAfterOpeningParenthesis() && !position().equals(lastExplainedPosition) && explain()) {
             return true;
         }
         List<Suggestion> suggestions = conversation.complete(buf.toString(), buf.cursor());
-        boolean again = position().equals(lastTabPosition);
+        boolean isRepeatedTab = position().equals(lastTabPosition);
         boolean done;
-        if (suggestions.isEmpty() || again && isComplete(suggestions)) {
+        if (suggestions.isEmpty() || isRepeatedTab && isComplete(suggestions)) {
             done = explain();
         } else if (displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY && suggestions.size() > 1) {
             done = completeWithoutMenu(suggestions);
@@ -156,10 +156,10 @@ final class PromptLineEditor extends LineEditor {
 
     private boolean isComplete(List<Suggestion> suggestions) {
         TypedLine line = TypedLine.of(buf.toString(), buf.cursor(), suggestions);
-        return suggestions.size() == 1 && line.whole(suggestions.get(0)).equals(line.word());
+        return suggestions.size() == 1 && line.completedWord(suggestions.get(0)).equals(line.word());
     }
 
-    private boolean isCallBegun() {
+    private boolean isAfterOpeningParenthesis() {
         return buf.upToCursor().endsWith("(");
     }
 
@@ -193,7 +193,7 @@ final class PromptLineEditor extends LineEditor {
     private static List<Candidate> candidates(TypedLine line) {
         return line.suggestions().stream()
                 .map(suggestion -> new Candidate(
-                        line.whole(suggestion),
+                        line.completedWord(suggestion),
                         suggestion.text(),
                         emptyToNull(Translator.current().text(suggestion.group())),
                         emptyToNull(Translator.current().text(suggestion.about())),

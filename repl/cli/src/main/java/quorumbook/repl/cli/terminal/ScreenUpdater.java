@@ -38,7 +38,7 @@ final class ScreenUpdater implements AutoCloseable {
     private final BottomLine bottom;
     private final ScheduledThreadPoolExecutor executor;
     private final StringBuilder pendingOutput = new StringBuilder();
-    private final boolean repaints;
+    private final boolean redrawsInPlace;
 
     private volatile Supplier<Status> status = () -> new Status("", List.of());
     private volatile boolean showsStatus;
@@ -48,12 +48,12 @@ final class ScreenUpdater implements AutoCloseable {
     private @Nullable StringBuilder heldNotices;
 
     private Size size;
-    private String announced = "";
+    private String lastShownPhase = "";
     private volatile boolean suspended;
     private int spinnerFrame;
 
     /** The description of the current activity, and its start time. */
-    private record Phase(String words, Instant since) {
+    private record Phase(String description, Instant since) {
         static final Phase NONE = new Phase("", Instant.EPOCH);
     }
 
@@ -62,7 +62,7 @@ final class ScreenUpdater implements AutoCloseable {
         this.displayMode = displayMode;
         this.scrollArea = scrollArea;
         bottom = new BottomLine(terminal);
-        repaints = displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
+        redrawsInPlace = displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
         size = terminal.getSize();
         executor = DaemonThreads.scheduler("screen", 1);
         Future<?> unused =
@@ -91,20 +91,20 @@ final class ScreenUpdater implements AutoCloseable {
         }
     }
 
-    void phase(String words) {
-        if (words.isEmpty()) {
+    void phase(String description) {
+        if (description.isEmpty()) {
             phase = Phase.NONE;
             scrollArea.lock.lock();
             try {
-                announced = "";
+                lastShownPhase = "";
                 if (!isTyping()) {
                     scrollArea.eraseTemporaryLine();
                 }
             } finally {
                 scrollArea.lock.unlock();
             }
-        } else if (!words.equals(phase.words())) {
-            phase = new Phase(words, Instant.now());
+        } else if (!description.equals(phase.description())) {
+            phase = new Phase(description, Instant.now());
         }
     }
 
@@ -202,7 +202,7 @@ final class ScreenUpdater implements AutoCloseable {
 
     /** Whether the window can have a status line. If not, the prompt prints the status. */
     boolean hasStatusLine() {
-        return repaints && BottomLine.fits(terminal, terminal.getSize());
+        return redrawsInPlace && BottomLine.fits(terminal, terminal.getSize());
     }
 
     private void tick() {
@@ -254,7 +254,7 @@ final class ScreenUpdater implements AutoCloseable {
     }
 
     private void renderBottom() {
-        if (!repaints) {
+        if (!redrawsInPlace) {
             return;
         }
         Size now = terminal.getSize();
@@ -271,8 +271,8 @@ final class ScreenUpdater implements AutoCloseable {
         } else {
             // Read the status at every update. The servers' state in it is already delayed, and the display must lag by
             // at most half a second.
-            String phaseWords = isTyping() ? phase.words() : "";
-            bottom.show(StatusFormat.line(status.get(), phaseWords, displayMode, size.getColumns() - 1), size);
+            String phaseText = isTyping() ? phase.description() : "";
+            bottom.show(StatusFormat.line(status.get(), phaseText, displayMode, size.getColumns() - 1), size);
         }
         if (resized) {
             activeInput.redraw(size);
@@ -282,13 +282,13 @@ final class ScreenUpdater implements AutoCloseable {
     private void renderPhase() {
         Phase current = phase;
         Duration elapsed = Duration.between(current.since(), Instant.now());
-        if (current.equals(Phase.NONE) || elapsed.compareTo(SPINNER_DELAY) < 0 && announced.isEmpty()) {
+        if (current.equals(Phase.NONE) || elapsed.compareTo(SPINNER_DELAY) < 0 && lastShownPhase.isEmpty()) {
             return;
         }
-        if (!repaints) {
-            if (!current.words().equals(announced)) {
+        if (!redrawsInPlace) {
+            if (!current.description().equals(lastShownPhase)) {
                 scrollArea.freshLine();
-                scrollArea.write(displayMode.displayText(Texts.of("{0} …", current.words())) + "\n");
+                scrollArea.write(displayMode.displayText(Texts.of("{0} …", current.description())) + "\n");
             }
         } else {
             String spin = displayMode.signs() == DisplayMode.Symbols.GLYPHS
@@ -297,12 +297,15 @@ final class ScreenUpdater implements AutoCloseable {
             String seconds = elapsed.toSeconds() >= 2 ? " " + elapsed.toSeconds() + " s" : "";
             // Leave the last column free. A full row would wrap, and each frame of the spinner would stay on the
             // screen.
-            int room = size.getColumns() - 1 - spin.length() - seconds.length();
+            int availableColumns = size.getColumns() - 1 - spin.length() - seconds.length();
             scrollArea.showTemporaryLine(spin
-                    + Columns.cut(displayMode.displayText(current.words()), room, displayMode.displayText("…"))
+                    + Columns.cut(
+                            displayMode.displayText(current.description()),
+                            availableColumns,
+                            displayMode.displayText("…"))
                     + seconds);
         }
-        announced = current.words();
+        lastShownPhase = current.description();
     }
 
     /** Releases the status line's row from a shutdown hook, in case the process exits without {@link #close}. */

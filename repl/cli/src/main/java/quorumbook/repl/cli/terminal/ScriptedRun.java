@@ -53,12 +53,12 @@ public final class ScriptedRun {
      * the script, such as an added call of main, gets the last line number.
      */
     private static int consumeLines(String input, List<String> lines) {
-        List<String> own = input.lines().map(String::strip).toList();
-        int start = Collections.indexOfSubList(lines, own);
+        List<String> inputLines = input.lines().map(String::strip).toList();
+        int start = Collections.indexOfSubList(lines, inputLines);
         if (start < 0) {
             return lines.size();
         }
-        Collections.fill(lines.subList(start, start + own.size()), "");
+        Collections.fill(lines.subList(start, start + inputLines.size()), "");
         return start + 1;
     }
 

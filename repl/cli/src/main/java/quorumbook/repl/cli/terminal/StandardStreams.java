@@ -10,7 +10,7 @@ import quorumbook.repl.page.look.DisplayMode;
 final class StandardStreams {
     private StandardStreams() {}
 
-    static DisplayMode look(Map<String, String> environment, DisplayMode.Output output) {
+    static DisplayMode displayMode(Map<String, String> environment, DisplayMode.Output output) {
         DisplayMode displayMode = DisplayMode.of(environment, output);
         return canEncodeGlyphs(System.getProperties())
                 ? displayMode

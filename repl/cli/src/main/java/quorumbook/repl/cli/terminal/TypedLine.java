@@ -20,16 +20,18 @@ record TypedLine(String line, int cursor, int from, List<Suggestion> suggestions
     }
 
     /** The whole word as it would be after this suggestion is applied. */
-    String whole(Suggestion suggestion) {
+    String completedWord(Suggestion suggestion) {
         return line.substring(from, Math.max(from, suggestion.from())) + suggestion.text();
     }
 
     String commonPrefix() {
-        String common = suggestions.isEmpty() ? "" : whole(suggestions.get(0));
+        String common = suggestions.isEmpty() ? "" : completedWord(suggestions.get(0));
         for (Suggestion suggestion : suggestions) {
-            String whole = whole(suggestion);
+            String completed = completedWord(suggestion);
             int same = 0;
-            while (same < common.length() && same < whole.length() && common.charAt(same) == whole.charAt(same)) {
+            while (same < common.length()
+                    && same < completed.length()
+                    && common.charAt(same) == completed.charAt(same)) {
                 same++;
             }
             common = common.substring(0, same);
@@ -73,7 +75,7 @@ record TypedLine(String line, int cursor, int from, List<Suggestion> suggestions
     }
 
     /** Tells JLine whether an input is complete, and computes suggestions only when JLine parses for completion. */
-    record Reader(Conversation conversation) implements Parser {
+    record InputParser(Conversation conversation) implements Parser {
         @Override
         public ParsedLine parse(String line, int cursor, ParseContext context) {
             if (context == ParseContext.ACCEPT_LINE && !line.isBlank() && conversation.isUnfinished(line)) {
