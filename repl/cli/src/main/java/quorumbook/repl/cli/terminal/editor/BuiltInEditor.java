@@ -43,11 +43,11 @@ public final class BuiltInEditor extends CodeNano {
     private final List<Screen.LineNote> notes;
     private final DisplayMode displayMode;
     private final KeyReader reader = new KeyReader(bindingReader);
-    private final EditingKeys editing = new EditingKeys(code, reader);
+    private final EditingKeys editingKeys = new EditingKeys(code, reader);
     private Mode mode = Mode.EDIT;
     private boolean leavesAfterSave;
     private String notice = "";
-    private String searched = "";
+    private String searchInput = "";
     private EditResult result = EditResult.NOT_SAVED;
 
     private enum Mode {
@@ -117,7 +117,7 @@ public final class BuiltInEditor extends CodeNano {
         }
         List<String> lines = List.of(recovered.orElse(file.savedText()).split("\n", -1));
         int line = Math.max(0, Math.min(firstLine, lines.size()) - 1);
-        String text = code.expanded(lines.get(line));
+        String text = code.expandTabs(lines.get(line));
         int top =
                 Math.max(0, line - (size.getRows() - RESERVED_ROWS - noteRows().size()));
         code.restore(
@@ -131,9 +131,9 @@ public final class BuiltInEditor extends CodeNano {
             mode = Mode.EDIT;
         }
         Operation next = switch (mode) {
-            case EDIT -> command(key);
-            case FIND -> find(key);
-            case CONFIRM_EXIT, CONFIRM_REPLACE -> answer(key);
+            case EDIT -> handleEditKey(key);
+            case FIND -> handleFindKey(key);
+            case CONFIRM_EXIT, CONFIRM_REPLACE -> handleConfirmationKey(key);
         };
         // Nano puts the cursor after editMessage, and counts each character as one column. So pass spaces as wide as
         // the status.
@@ -143,7 +143,7 @@ public final class BuiltInEditor extends CodeNano {
         return next;
     }
 
-    private Operation command(Keystroke key) {
+    private Operation handleEditKey(Keystroke key) {
         switch (key.name()) {
             case "Ctrl-S", "Ctrl-O" -> {
                 leavesAfterSave = false;
@@ -157,14 +157,14 @@ public final class BuiltInEditor extends CodeNano {
                 mode = Mode.CONFIRM_EXIT;
             }
             case "Ctrl-F", "Ctrl-W" -> {
-                searched = "";
+                searchInput = "";
                 mode = Mode.FIND;
             }
             case "Ctrl-L" -> {
                 return Operation.CLEAR_SCREEN;
             }
             default -> {
-                if (editing.press(key)) {
+                if (editingKeys.press(key)) {
                     file.writeRecoveryFile(code.text());
                     code.afterChange();
                 }
@@ -175,22 +175,22 @@ public final class BuiltInEditor extends CodeNano {
     }
 
     /** Handles a key while the user types a search term. Enter without a term repeats the last search. */
-    private Operation find(Keystroke key) {
+    private Operation handleFindKey(Keystroke key) {
         if (!key.name().equals("Enter")) {
-            searched = key.name().equals("Backspace")
-                    ? searched.replaceFirst(".$", "")
-                    : searched + key.text().replaceAll("\\R", "");
+            searchInput = key.name().equals("Backspace")
+                    ? searchInput.replaceFirst(".$", "")
+                    : searchInput + key.text().replaceAll("\\R", "");
             return REPAINT;
         }
         mode = Mode.EDIT;
-        searchTerm = searched.isEmpty() ? searchTerm : searched;
+        searchTerm = searchInput.isEmpty() ? searchTerm : searchInput;
         if (searchTerm != null && !code.text().toLowerCase(Locale.ROOT).contains(searchTerm.toLowerCase(Locale.ROOT))) {
             notice = Texts.of("The file does not contain \"{0}\".", searchTerm);
         }
         return Operation.NEXT_SEARCH;
     }
 
-    private Operation answer(Keystroke key) {
+    private Operation handleConfirmationKey(Keystroke key) {
         if (key.text().equalsIgnoreCase("y")
                 || (mode == Mode.CONFIRM_EXIT && key.name().matches("Enter|Ctrl-S"))) {
             return saveFile();
@@ -241,7 +241,7 @@ public final class BuiltInEditor extends CodeNano {
     private String status() {
         return switch (mode) {
             case EDIT -> notice;
-            case FIND -> Texts.of("Find: {0}", searched);
+            case FIND -> Texts.of("Find: {0}", searchInput);
             case CONFIRM_EXIT -> Texts.of("Save your changes?");
             case CONFIRM_REPLACE -> Texts.of("Another program has changed this file. Replace it, and keep a backup?");
         };

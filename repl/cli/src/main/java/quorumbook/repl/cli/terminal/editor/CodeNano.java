@@ -98,7 +98,7 @@ abstract class CodeNano extends Nano {
         private boolean canWrap() {
             int width = terminal.getColumns() - MARGINS;
             return getLines().stream()
-                    .map(this::expanded)
+                    .map(this::expandTabs)
                     .allMatch(line -> Columns.of(line) <= Math.max(width, line.length()));
         }
 
@@ -108,16 +108,16 @@ abstract class CodeNano extends Nano {
 
         /** The text of the line before the cursor, with tabs expanded to spaces. */
         String beforeCursor() {
-            return Columns.cut(expanded(current()), cursor(), "");
+            return Columns.cut(expandTabs(currentLine()), cursor(), "");
         }
 
-        String expanded(String line) {
+        String expandTabs(String line) {
             return line.contains("\t")
                     ? new AttributedStringBuilder().tabs(tabs).append(line).toString()
                     : line;
         }
 
-        private String current() {
+        private String currentLine() {
             return getLines().get(getLine());
         }
 
@@ -158,7 +158,7 @@ abstract class CodeNano extends Nano {
         /** Never stops inside a wide character. */
         @Override
         public void moveToChar(int column, CursorMovement direction) {
-            int start = Columns.of(Columns.cut(expanded(current()), column, ""));
+            int start = Columns.of(Columns.cut(expandTabs(currentLine()), column, ""));
             super.moveToChar(start < column && direction == CursorMovement.RIGHT ? column + 1 : start, direction);
         }
 
@@ -179,7 +179,7 @@ abstract class CodeNano extends Nano {
          * the insertion or deletion, nano stores a column again.
          */
         private void useIndexAsCursor() {
-            if (current().codePoints().allMatch(point -> point != '\t' && Character.isBmpCodePoint(point))) {
+            if (currentLine().codePoints().allMatch(point -> point != '\t' && Character.isBmpCodePoint(point))) {
                 super.moveToChar(beforeCursor().length(), CursorMovement.STILL);
             }
         }

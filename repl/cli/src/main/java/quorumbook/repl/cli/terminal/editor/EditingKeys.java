@@ -20,7 +20,7 @@ final class EditingKeys {
     private final KeyReader keys;
     private final Deque<Snapshot> undo = new ArrayDeque<>();
     private final List<String> cutLines = new ArrayList<>();
-    private Keystroke previous = new Keystroke("", "");
+    private Keystroke previousKey = new Keystroke("", "");
 
     EditingKeys(CodeBuffer code, KeyReader keys) {
         this.code = code;
@@ -32,11 +32,11 @@ final class EditingKeys {
         Snapshot before = code.snapshot();
         apply(key);
         boolean changed = !before.lines().equals(code.getLines());
-        boolean continuesWord = key.text().matches("\\w") && previous.text().matches("\\w");
+        boolean continuesWord = key.text().matches("\\w") && previousKey.text().matches("\\w");
         if (changed && !continuesWord && !key.name().equals("Ctrl-Z")) {
             addUndoStep(before);
         }
-        previous = key;
+        previousKey = key;
         return changed;
     }
 
@@ -81,8 +81,8 @@ final class EditingKeys {
     /** Inserts a character. A closing brace removes one level of indentation, unless the user has changed the line's indentation. */
     private void type(String character) {
         if (character.equals("}") && code.getLine() > 0) {
-            int automatic = indentAfter(code.expanded(code.getLines().get(code.getLine() - 1)));
-            if (code.beforeCursor().equals(" ".repeat(automatic))) {
+            int automaticIndent = indentAfter(code.expandTabs(code.getLines().get(code.getLine() - 1)));
+            if (code.beforeCursor().equals(" ".repeat(automaticIndent))) {
                 code.backspace(Math.min(INDENT, code.cursor()));
             }
         }
@@ -103,7 +103,7 @@ final class EditingKeys {
         if (isLast && lines.get(line).isEmpty()) {
             return;
         }
-        if (!previous.name().equals("Ctrl-K")) {
+        if (!previousKey.name().equals("Ctrl-K")) {
             cutLines.clear();
         }
         cutLines.add(isLast ? lines.set(line, "") : lines.remove(line));

@@ -25,12 +25,12 @@ import quorumbook.repl.page.Screen.EditResult;
  * @param variable the environment variable that has the command
  */
 public record ExternalEditor(String variable, String command) {
-    private static final String IN_TERMINAL = "vi|n?vim|nano|pico|emacs|micro|joe|mcedit|kak|hx|mg|ne";
+    private static final String TERMINAL_EDITORS = "vi|n?vim|nano|pico|emacs|micro|joe|mcedit|kak|hx|mg|ne";
     private static final String VS_CODE = "code|code-insiders|codium|cursor";
     private static final Pattern WAIT_OPTION = Pattern.compile("\\s(?:-w|--wait)\\b");
 
     /** If the command exits sooner, the editor is probably still open: no user opens and closes an editor so fast. */
-    private static final Duration AT_ONCE = Duration.ofSeconds(2);
+    private static final Duration MIN_EDIT_TIME = Duration.ofSeconds(2);
 
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
@@ -46,7 +46,7 @@ public record ExternalEditor(String variable, String command) {
 
     /** Runs the command on this process's terminal, and waits for it. Empty if the editor did not start. */
     public Optional<EditResult> edit(Path file, int line, Consumer<String> showMessage) throws IOException {
-        if (!program().matches(IN_TERMINAL) && !returnsAtOnce()) {
+        if (!program().matches(TERMINAL_EDITORS) && !returnsAtOnce()) {
             showMessage.accept(Texts.of("Waiting for {0} to close the file.", command));
         }
         List<Object> before = version(file);
@@ -55,9 +55,10 @@ public record ExternalEditor(String variable, String command) {
         if (Files.exists(file) && !version(file).equals(before)) {
             return Optional.of(EditResult.SAVED);
         }
-        boolean atOnce = returnsAtOnce() || (!waits() && Instant.now().isBefore(start.plus(AT_ONCE)));
+        boolean returnedAtOnce =
+                returnsAtOnce() || (!waitsUntilClosed() && Instant.now().isBefore(start.plus(MIN_EDIT_TIME)));
         if (status == 0) {
-            return Optional.of(atOnce ? EditResult.STILL_OPEN : EditResult.NOT_SAVED);
+            return Optional.of(returnedAtOnce ? EditResult.STILL_OPEN : EditResult.NOT_SAVED);
         }
         if (status > NOT_FOUND) {
             // A signal ended the editor, usually Ctrl-C.
@@ -66,15 +67,16 @@ public record ExternalEditor(String variable, String command) {
         showMessage.accept(Texts.of(
                 "Your editor ({0}) ended with exit code {1}. The environment variable {2} selects it.",
                 command, status, variable));
-        return atOnce || status >= NOT_EXECUTABLE ? Optional.empty() : Optional.of(EditResult.NOT_SAVED);
+        return returnedAtOnce || status >= NOT_EXECUTABLE ? Optional.empty() : Optional.of(EditResult.NOT_SAVED);
     }
 
-    private boolean waits() {
-        return program().matches(IN_TERMINAL) || WAIT_OPTION.matcher(command).find();
+    private boolean waitsUntilClosed() {
+        return program().matches(TERMINAL_EDITORS)
+                || WAIT_OPTION.matcher(command).find();
     }
 
     private boolean returnsAtOnce() {
-        return program().matches(VS_CODE + "|subl|zed") && !waits();
+        return program().matches(VS_CODE + "|subl|zed") && !waitsUntilClosed();
     }
 
     /** A value that changes when the file is saved. It includes the content, because some file systems have coarse timestamps. */
@@ -105,7 +107,7 @@ public record ExternalEditor(String variable, String command) {
     /** The arguments that open the file at the line. An unknown editor gets no line number, which it might mistake for a second file. */
     List<String> arguments(Path file, int line) {
         String program = program();
-        if (program.matches(IN_TERMINAL + "|[gm]vim|emacsclient|gedit")) {
+        if (program.matches(TERMINAL_EDITORS + "|[gm]vim|emacsclient|gedit")) {
             return List.of("+" + line, file.toString());
         }
         if (program.matches(VS_CODE)) {

@@ -30,7 +30,7 @@ public record KeyReader(BindingReader reader) {
                 name,
                 switch (name) {
                     case "Character" -> Character.toString(first);
-                    case "Paste" -> pasted();
+                    case "Paste" -> readPastedText();
                     default -> "";
                 });
     }
@@ -47,8 +47,8 @@ public record KeyReader(BindingReader reader) {
     }
 
     /** Reads the rest of an escape sequence, and returns all that follows its Escape. */
-    public String finishSequence(String begun) {
-        StringBuilder sequence = new StringBuilder(begun);
+    public String finishSequence(String prefix) {
+        StringBuilder sequence = new StringBuilder(prefix);
         while (isUnfinished(sequence.toString()) && reader.peekCharacter(REST_OF_SEQUENCE_MILLIS) >= 0) {
             sequence.appendCodePoint(read());
         }
@@ -78,7 +78,7 @@ public record KeyReader(BindingReader reader) {
         };
     }
 
-    private String pasted() {
+    private String readPastedText() {
         StringBuilder text = new StringBuilder();
         while (text.indexOf(END_OF_PASTE, text.length() - END_OF_PASTE.length()) < 0) {
             text.appendCodePoint(read());
