@@ -8,24 +8,24 @@ import java.util.concurrent.CopyOnWriteArraySet;
  * classes that JShell compiles to call {@link #stopCheck} at each method entry and backward jump. JShell prescribes this class's name.
  */
 public final class $Cancel$ {
-    private static final Set<Thread> STOPPED = new CopyOnWriteArraySet<>();
+    private static final Set<Thread> STOPPED_THREADS = new CopyOnWriteArraySet<>();
 
     private $Cancel$() {}
 
     /** Makes {@code thread} throw {@link Stop} at every later check in instrumented code. */
     public static void stop(Thread thread) {
-        STOPPED.removeIf(each -> !each.isAlive());
-        STOPPED.add(thread);
+        STOPPED_THREADS.removeIf(each -> !each.isAlive());
+        STOPPED_THREADS.add(thread);
     }
 
     /** Undoes {@link #stop} for a thread of a pool or a client, which has left the stopped code and may run other code later. */
     public static void release(Thread thread) {
-        STOPPED.remove(thread);
+        STOPPED_THREADS.remove(thread);
     }
 
     /** Called by instrumented code. */
     public static void stopCheck() {
-        if (STOPPED.contains(Thread.currentThread())) {
+        if (STOPPED_THREADS.contains(Thread.currentThread())) {
             throw new Stop();
         }
     }
