@@ -25,7 +25,7 @@ public final class GivenDatabase {
      * connection open until the worker stops.
      */
     public static void create(String name, String script) throws SQLException {
-        Connection connection = untraced(name).getConnection();
+        Connection connection = untracedDataSource(name).getConnection();
         TracedJdbc.closeOnStop(WorkerInstance.ofCaller().orElseThrow(), connection);
         try (Statement statement = connection.createStatement()) {
             statement.execute(script);
@@ -34,12 +34,12 @@ public final class GivenDatabase {
 
     /** The traced data source that the learner's program uses. */
     public static DataSource dataSource(String name) {
-        return TracedJdbc.of(untraced(name), WorkerInstance.ofCaller().orElseThrow());
+        return TracedJdbc.of(untracedDataSource(name), WorkerInstance.ofCaller().orElseThrow());
     }
 
     /** The first column of each row, or on failure the exception's text, since a table is briefly missing while a program alters it. */
     public static String query(String name, String sql) {
-        try (Connection connection = untraced(name).getConnection();
+        try (Connection connection = untracedDataSource(name).getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             StringJoiner values = new StringJoiner(", ");
@@ -52,7 +52,7 @@ public final class GivenDatabase {
         }
     }
 
-    private static DataSource untraced(String name) {
+    private static DataSource untracedDataSource(String name) {
         JdbcDataSource source = new JdbcDataSource();
         source.setURL("jdbc:h2:mem:" + name + SETTINGS);
         return source;

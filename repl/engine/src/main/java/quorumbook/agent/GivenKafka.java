@@ -28,7 +28,7 @@ import quorumbook.agent.worker.WorkerLogs;
 /** Creates the learner's {@code admin}, and producers and consumers of strings that connect to the exercise's brokers. */
 public final class GivenKafka {
     /** The clients to close later. The references are weak, because this class is not notified when the learner closes a producer. */
-    private static final Set<AutoCloseable> OPEN =
+    private static final Set<AutoCloseable> OPEN_CLIENTS =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private GivenKafka() {}
@@ -50,23 +50,23 @@ public final class GivenKafka {
         return SnippetRunner.share("admin", registerForClosing(Admin.create(configuration(Map.of()))));
     }
 
-    /** A producer of strings. {@code more} overrides or adds to its configuration. */
-    public static KafkaProducer<String, String> producer(Map<String, ?> more) {
+    /** A producer of strings. {@code overrides} overrides or adds to its configuration. */
+    public static KafkaProducer<String, String> producer(Map<String, ?> overrides) {
         KafkaProducer<String, String> producer = WorkerLogs.isCapturing() || ProducerLimits.areSet()
-                ? new TracedProducer<>(configuration(more), new StringSerializer(), new StringSerializer())
-                : new KafkaProducer<>(configuration(more), new StringSerializer(), new StringSerializer());
+                ? new TracedProducer<>(configuration(overrides), new StringSerializer(), new StringSerializer())
+                : new KafkaProducer<>(configuration(overrides), new StringSerializer(), new StringSerializer());
         return registerForClosing(producer);
     }
 
     /** A consumer of strings in that group. It starts at the earliest offset if the group has no committed offset. */
-    public static KafkaConsumer<String, String> consumer(String group, Map<String, ?> more) {
+    public static KafkaConsumer<String, String> consumer(String group, Map<String, ?> overrides) {
         Map<String, Object> configuration = new HashMap<>();
         configuration.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         configuration.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        configuration.putAll(more);
+        configuration.putAll(overrides);
         Map<String, Object> all = configuration(configuration);
         KafkaSettings.imposedOnNextClient(
-                more.containsKey(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)
+                overrides.containsKey(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)
                         ? Set.of()
                         : Set.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG));
         KafkaConsumer<String, String> consumer = WorkerLogs.isCapturing()
@@ -76,10 +76,10 @@ public final class GivenKafka {
         return consumer;
     }
 
-    private static Map<String, Object> configuration(Map<String, ?> more) {
+    private static Map<String, Object> configuration(Map<String, ?> overrides) {
         Map<String, Object> configuration = new HashMap<>();
         configuration.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, Given.bootstrapServers());
-        configuration.putAll(more);
+        configuration.putAll(overrides);
         return configuration;
     }
 
@@ -89,14 +89,14 @@ public final class GivenKafka {
             instance.get().onStop(() -> close(client));
             return client;
         }
-        OPEN.add(client);
+        OPEN_CLIENTS.add(client);
         // The predefined admin must outlive the learner's program, because the prompt uses it.
         if (!(client instanceof Admin)) {
             ProgramResources.track(client);
         }
         Given.kafkaOpened(() -> {
-            List.copyOf(OPEN).forEach(GivenKafka::close);
-            OPEN.clear();
+            List.copyOf(OPEN_CLIENTS).forEach(GivenKafka::close);
+            OPEN_CLIENTS.clear();
         });
         return client;
     }
