@@ -26,24 +26,24 @@ public final class AddressGuard {
 
     /** @throws IllegalArgumentException if the connect string has an address that {@link #isForeign} rejects */
     static void refuseConnectString(String connectString) {
-        refuse(connectString.replaceFirst("/.*", ""), "connectString()");
+        refuseIfForeign(connectString.replaceFirst("/.*", ""), "connectString()");
     }
 
     /** @param configuration the text that a Kafka client logs when it is created */
     static void refuseKafkaConfiguration(String configuration) {
         Matcher servers = BOOTSTRAP_SERVERS.matcher(configuration);
         while (servers.find()) {
-            refuse(servers.group(1), "bootstrapServers()");
+            refuseIfForeign(servers.group(1), "bootstrapServers()");
         }
     }
 
-    private static void refuse(String addresses, String instead) {
+    private static void refuseIfForeign(String addresses, String suggestedCall) {
         for (String each : addresses.split(",")) {
             String address = each.strip();
             if (isForeign(address, Workers.environment())) {
                 // Also send a notice, because Curator or the learner's own retry loop may swallow the exception.
-                Notice.FOREIGN_ADDRESS.send(address, instead);
-                throw new IllegalArgumentException(Notice.FOREIGN_ADDRESS.inEnglish(address, instead));
+                Notice.FOREIGN_ADDRESS.send(address, suggestedCall);
+                throw new IllegalArgumentException(Notice.FOREIGN_ADDRESS.inEnglish(address, suggestedCall));
             }
         }
     }
@@ -69,21 +69,21 @@ public final class AddressGuard {
 
     /** Checks plain sockets too, through the default proxy selector, which a {@code Socket} queries before it connects. */
     public static void guardSockets() {
-        Optional<ProxySelector> before = Optional.ofNullable(ProxySelector.getDefault());
+        Optional<ProxySelector> previousSelector = Optional.ofNullable(ProxySelector.getDefault());
         ProxySelector.setDefault(new ProxySelector() {
             @Override
             public List<Proxy> select(URI uri) {
                 String address = uri.getHost() + ":" + uri.getPort();
                 TutorialAddress.of(address)
                         .filter(tutorial -> tutorial.port() != COMMON_SERVER_PORT)
-                        .ifPresent(tutorial ->
-                                refuse(address, tutorial.isOfZooKeeper() ? "connectString()" : "bootstrapServers()"));
-                return before.map(selector -> selector.select(uri)).orElse(List.of(Proxy.NO_PROXY));
+                        .ifPresent(tutorial -> refuseIfForeign(
+                                address, tutorial.isOfZooKeeper() ? "connectString()" : "bootstrapServers()"));
+                return previousSelector.map(selector -> selector.select(uri)).orElse(List.of(Proxy.NO_PROXY));
             }
 
             @Override
             public void connectFailed(URI uri, SocketAddress address, IOException failure) {
-                before.ifPresent(selector -> selector.connectFailed(uri, address, failure));
+                previousSelector.ifPresent(selector -> selector.connectFailed(uri, address, failure));
             }
         });
     }

@@ -87,7 +87,7 @@ final class AgentLogger extends LegacyAbstractLogger {
         } else if (source == Source.KAFKA_CONFIG) {
             AddressGuard.refuseKafkaConfiguration(message);
             if (WorkerLogs.isCapturing()) {
-                KafkaSettings.logged(message);
+                KafkaSettings.recordFromLog(message);
             }
         } else if (source == Source.ENSEMBLE_TRACKER) {
             if (arguments != null && arguments[0] instanceof Properties config) {

@@ -30,30 +30,31 @@ public final class KafkaSettings {
 
     private static final Pattern GENERATED_ID = Pattern.compile("(producer|consumer|adminclient)-.*");
 
-    private static final ThreadLocal<Set<String>> IMPOSED = ThreadLocal.withInitial(Set::of);
+    private static final ThreadLocal<Set<String>> NAMES_SET_BY_EXERCISE = ThreadLocal.withInitial(Set::of);
 
     private KafkaSettings() {}
 
     /** Records that the exercise, and not the program, has chosen these settings for the next client that this thread creates. */
     public static void imposedOnNextClient(Set<String> names) {
-        IMPOSED.set(names);
+        NAMES_SET_BY_EXERCISE.set(names);
     }
 
-    static void logged(String message) {
+    static void recordFromLog(String message) {
         switch (message.substring(0, Math.max(0, message.indexOf(" values: ")))) {
-            case "ProducerConfig" -> note(ClientType.PRODUCER, ProducerConfig.configDef(), message);
-            case "ConsumerConfig" -> note(ClientType.CONSUMER, ConsumerConfig.configDef(), message);
-            case "ShareConsumerConfig" -> note(ClientType.SHARE_CONSUMER, ConsumerConfig.configDef(), message);
-            case "AdminClientConfig" -> note(ClientType.ADMIN, AdminClientConfig.configDef(), message);
+            case "ProducerConfig" -> recordSettings(ClientType.PRODUCER, ProducerConfig.configDef(), message);
+            case "ConsumerConfig" -> recordSettings(ClientType.CONSUMER, ConsumerConfig.configDef(), message);
+            case "ShareConsumerConfig" ->
+                recordSettings(ClientType.SHARE_CONSUMER, ConsumerConfig.configDef(), message);
+            case "AdminClientConfig" -> recordSettings(ClientType.ADMIN, AdminClientConfig.configDef(), message);
             default -> {}
         }
     }
 
-    private static void note(ClientType type, ConfigDef definition, String message) {
+    private static void recordSettings(ClientType type, ConfigDef definition, String message) {
         ClientTrace.current()
                 .created(new ClientActivity.Config(
                         System.nanoTime(), type, parse(message, definition), LearnerFrames.callers()));
-        IMPOSED.remove();
+        NAMES_SET_BY_EXERCISE.remove();
     }
 
     static List<Setting> parse(String message, ConfigDef definition) {
@@ -67,11 +68,11 @@ public final class KafkaSettings {
                     && key.type != ConfigDef.Type.PASSWORD
                     && !SECURITY.matcher(name).matches()
                     && !(name.equals("client.id") && GENERATED_ID.matcher(value).matches())) {
-                Origin chosen = IMPOSED.get().contains(name) ? Origin.LAB : Origin.PROGRAM;
+                Origin nonDefaultOrigin = NAMES_SET_BY_EXERCISE.get().contains(name) ? Origin.LAB : Origin.PROGRAM;
                 settings.add(new Setting(
                         name,
                         value,
-                        value.equalsIgnoreCase(String.valueOf(key.defaultValue)) ? Origin.DEFAULT : chosen));
+                        value.equalsIgnoreCase(String.valueOf(key.defaultValue)) ? Origin.DEFAULT : nonDefaultOrigin));
             }
         }
         return settings;

@@ -25,7 +25,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     /** System property of a JVM that has the learner's own libraries. Other JVMs do not search their jars for a backend. */
     public static final String OWN_LIBRARIES = "quorumbook.agent.ownLibraries";
 
-    private static final List<String> CLIENTS =
+    private static final List<String> CLIENT_PACKAGES =
             List.of("org.apache.kafka.", "org.apache.zookeeper.", "org.apache.curator.", "io.netty.");
 
     /** A provider to ignore: it comes from the workbook's own class path, with settings that turn it off. */
@@ -75,7 +75,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     private static boolean isRequestedByClient() {
         return LearnerFrames.callerOfSlf4j()
                 .filter(caller -> !LearnerFrames.isLearnerFrame(caller))
-                .filter(caller -> CLIENTS.stream().anyMatch(caller.getClassName()::startsWith))
+                .filter(caller -> CLIENT_PACKAGES.stream().anyMatch(caller.getClassName()::startsWith))
                 .isPresent();
     }
 
