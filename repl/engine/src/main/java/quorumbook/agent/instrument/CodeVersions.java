@@ -34,7 +34,7 @@ public final class CodeVersions {
     }
 
     /** The owners whose code has run, and for which {@link #end} has not been called since. */
-    public static Set<String> started() {
+    public static Set<String> startedOwners() {
         return Collections.unmodifiableSet(HAS_ENDED_BY_OWNER.keySet());
     }
 

@@ -22,7 +22,7 @@ public final class ProgramInstances {
     };
 
     private static final class State {
-        private volatile boolean hasBegunStatics;
+        private volatile boolean hasStartedStaticInitializers;
         private volatile @Nullable Object instance;
     }
 
@@ -35,7 +35,7 @@ public final class ProgramInstances {
         /** Drops the instance, so that the next use of the program initializes it again. */
         public void clear() {
             STATES.get(type).instance = null;
-            STATES.get(type).hasBegunStatics = false;
+            STATES.get(type).hasStartedStaticInitializers = false;
         }
     }
 
@@ -78,8 +78,8 @@ public final class ProgramInstances {
     public static void initialize(Class<?> type) {
         State state = STATES.get(type);
         synchronized (state) {
-            if (!state.hasBegunStatics && GeneratedNames.isProgram(type.getName())) {
-                state.hasBegunStatics = true;
+            if (!state.hasStartedStaticInitializers && GeneratedNames.isProgram(type.getName())) {
+                state.hasStartedStaticInitializers = true;
                 boolean hasSucceeded = false;
                 try {
                     reflectively(() -> accessible(type.getDeclaredMethod(GeneratedNames.STATIC_INITIALIZER))
@@ -87,7 +87,7 @@ public final class ProgramInstances {
                     hasSucceeded = true;
                     ProgramResources.track(new Reference(type));
                 } finally {
-                    state.hasBegunStatics = hasSucceeded;
+                    state.hasStartedStaticInitializers = hasSucceeded;
                 }
             }
         }
@@ -95,7 +95,7 @@ public final class ProgramInstances {
 
     /** Like {@link #initialize}, but does not wait for running initializers. For a static nested class that a library creates by name. */
     public static void initializeWithoutWaiting(Class<?> type) {
-        if (!STATES.get(type).hasBegunStatics) {
+        if (!STATES.get(type).hasStartedStaticInitializers) {
             initialize(type);
         }
     }

@@ -16,21 +16,21 @@ import quorumbook.agent.thread.StoppableTask;
 
 /** Tracks the threads, executors, clients and shutdown hooks that the learner's code has created at the prompt. */
 public final class ProgramResources {
-    private static final ThreadLocal<StoppableTask> SNIPPET = new InheritableThreadLocal<>();
+    private static final ThreadLocal<StoppableTask> CURRENT_SNIPPET = new InheritableThreadLocal<>();
 
     /** Its initializer registers the current thread, once for each thread that runs the learner's code. */
     private static final ThreadLocal<Boolean> IS_TRACKED = ThreadLocal.withInitial(() -> {
         if (Thread.currentThread().getClass().getName().endsWith("VirtualThread")) {
             track(Thread.currentThread());
         } else {
-            noteSnippetOfThread();
+            recordSnippetOfThread();
         }
         return true;
     });
 
     // The lock of the class guards these three fields.
     private static final IdentityHashMap<Thread, StoppableTask> SNIPPET_BY_THREAD = new IdentityHashMap<>();
-    private static final IdentityHashMap<Object, Resource> ALL = new IdentityHashMap<>();
+    private static final IdentityHashMap<Object, Resource> RESOURCES = new IdentityHashMap<>();
     private static int sizeAfterPruning;
 
     /**
@@ -65,23 +65,23 @@ public final class ProgramResources {
 
     /** Registers a resource. The learner's instrumented classes call this. A thread that is never started is a shutdown hook. */
     public static void track(Object value) {
-        boolean isWorkerJvm = CodeVersions.started().isEmpty();
+        boolean isWorkerJvm = CodeVersions.startedOwners().isEmpty();
         if (!isWorkerJvm) {
-            Set<String> creators = ownersOn(Thread.currentThread());
+            Set<String> creators = ownersOnStackOf(Thread.currentThread());
             if (value instanceof ProgramInstances.Reference instance) {
                 creators = Set.of(GeneratedNames.ownerOf(instance.type().getName()));
             }
-            add(new Resource(value, SNIPPET.get(), creators, new AtomicBoolean()));
+            add(new Resource(value, CURRENT_SNIPPET.get(), creators, new AtomicBoolean()));
         }
     }
 
     private static synchronized void add(Resource resource) {
         // A loop that opens and closes clients must not fill the heap.
-        if (ALL.size() > 2 * sizeAfterPruning) {
-            ALL.values().removeIf(Resource::hasEnded);
-            sizeAfterPruning = ALL.size();
+        if (RESOURCES.size() > 2 * sizeAfterPruning) {
+            RESOURCES.values().removeIf(Resource::hasEnded);
+            sizeAfterPruning = RESOURCES.size();
         }
-        ALL.putIfAbsent(resource.value(), resource);
+        RESOURCES.putIfAbsent(resource.value(), resource);
     }
 
     /** Called with the receiver of each method named {@code start}. */
@@ -93,7 +93,8 @@ public final class ProgramResources {
 
     /** Called with the receiver of each method named {@code close} or {@code cancel}. */
     public static synchronized void closing(Object receiver) {
-        Optional.ofNullable(ALL.get(receiver)).ifPresent(each -> each.isClosed().set(true));
+        Optional.ofNullable(RESOURCES.get(receiver))
+                .ifPresent(each -> each.isClosed().set(true));
     }
 
     /**
@@ -106,13 +107,13 @@ public final class ProgramResources {
 
     /** Attributes the resources that this thread and its child threads create to that snippet. */
     public static void beginSnippet(StoppableTask snippet) {
-        SNIPPET.set(snippet);
-        noteSnippetOfThread();
+        CURRENT_SNIPPET.set(snippet);
+        recordSnippetOfThread();
     }
 
-    private static synchronized void noteSnippetOfThread() {
+    private static synchronized void recordSnippetOfThread() {
         SNIPPET_BY_THREAD.keySet().removeIf(thread -> !thread.isAlive());
-        SNIPPET_BY_THREAD.put(Thread.currentThread(), SNIPPET.get());
+        SNIPPET_BY_THREAD.put(Thread.currentThread(), CURRENT_SNIPPET.get());
     }
 
     /** Whether the thread belongs to the snippet. False if the thread has not run the learner's code. */
@@ -121,7 +122,7 @@ public final class ProgramResources {
     }
 
     /** The programs, snippets and classes of the learner that are on the thread's stack. */
-    public static Set<String> ownersOn(Thread thread) {
+    public static Set<String> ownersOnStackOf(Thread thread) {
         return Stream.of(thread.getStackTrace())
                 .filter(frame -> "learner".equals(frame.getClassLoaderName()))
                 .map(frame -> GeneratedNames.ownerOf(frame.getClassName()))
@@ -129,10 +130,10 @@ public final class ProgramResources {
     }
 
     public static synchronized List<Resource> select(Predicate<Resource> wanted) {
-        return ALL.values().stream().filter(wanted).toList();
+        return RESOURCES.values().stream().filter(wanted).toList();
     }
 
     public static synchronized void forget(Predicate<Resource> wanted) {
-        ALL.values().removeIf(wanted);
+        RESOURCES.values().removeIf(wanted);
     }
 }

@@ -52,7 +52,7 @@ final class Shutdown {
     }
 
     static boolean runsLearnerCode(Thread thread) {
-        return !ProgramResources.ownersOn(thread).isEmpty();
+        return !ProgramResources.ownersOnStackOf(thread).isEmpty();
     }
 
     boolean isAnythingRunning() {

@@ -87,7 +87,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     SnippetLoader withOnly(Set<String> keptClasses) {
         boolean isInUse = Stream.of(snippets, sources)
                 .flatMap(each -> each.entrySet().stream())
-                .anyMatch(each -> CodeVersions.started().contains(GeneratedNames.ownerOf(each.getKey()))
+                .anyMatch(each -> CodeVersions.startedOwners().contains(GeneratedNames.ownerOf(each.getKey()))
                         && mayHaveObjects(each.getKey(), each.getValue()));
         return isInUse ? this : successor(sources, name -> keptClasses.containsAll(GeneratedNames.mentionedIn(name)));
     }

@@ -76,7 +76,7 @@ public final class SnippetRunner {
 
     /** Stops all snippets and programs except the current ones, and returns the reply to {@code CommandType.END_VERSION}. */
     public byte[] endVersion(List<String> current, List<String> kept) throws InterruptedException {
-        Set<String> ended = new HashSet<>(CodeVersions.started());
+        Set<String> ended = new HashSet<>(CodeVersions.startedOwners());
         ended.removeIf(owner -> !GeneratedNames.isGenerated(owner));
         current.stream().map(GeneratedNames::ownerOf).forEach(ended::remove);
         Map<Field, Object> variables = loader.variables(current::contains);
@@ -101,7 +101,7 @@ public final class SnippetRunner {
                 && !SnippetLoader.namesOfVariables(variables, resource::equals).isEmpty();
         Shutdown shutdown = new Shutdown(
                 each -> !Collections.disjoint(each.creators(), owners) && !staysOpen.test(each.value()),
-                each -> !Collections.disjoint(ProgramResources.ownersOn(each), owners));
+                each -> !Collections.disjoint(ProgramResources.ownersOnStackOf(each), owners));
         boolean wasRunning = shutdown.isAnythingRunning();
         shutdown.askToEnd();
         owners.forEach(CodeVersions::end);
