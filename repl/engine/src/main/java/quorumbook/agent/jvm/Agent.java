@@ -37,9 +37,9 @@ public final class Agent {
     private final FrameOutput out = new FrameOutput(new FileOutputStream(FileDescriptor.out));
     private final StandardOutput stdout = new StandardOutput(out);
     private final StandardInput stdin = new StandardInput(out);
-    private final ThreadUsage threads = new ThreadUsage(() -> send(Channel.THREADS, new byte[0]));
+    private final ThreadUsage threadUsage = new ThreadUsage(() -> send(Channel.THREADS, new byte[0]));
     private final CommandHandler commands = new CommandHandler(Optional.empty(), stdin, this::drain);
-    private final BlockingQueue<byte[]> pending = new LinkedBlockingQueue<>();
+    private final BlockingQueue<byte[]> pendingCommands = new LinkedBlockingQueue<>();
     private Optional<TunnelListener> tunnel = Optional.empty();
 
     private Agent() {}
@@ -65,7 +65,7 @@ public final class Agent {
         });
         InstanceCommands.sendResultsTo(result -> send(Channel.RESULT, result.bytes()));
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "quorumbook-leave"));
-        Daemons.start("quorumbook-commands", this::performAll);
+        Daemons.start("quorumbook-commands", this::executeCommands);
         out.greet();
         try {
             readFrames();
@@ -83,17 +83,17 @@ public final class Agent {
     }
 
     private void readFrames() throws IOException {
-        int received = 0;
+        int commandsReceived = 0;
         Optional<Frame> next = in.read();
         while (next.isPresent()) {
             Frame frame = next.get();
             switch (frame.channel()) {
                 case COMMAND -> {
-                    received++;
-                    pending.add(frame.payload());
+                    commandsReceived++;
+                    pendingCommands.add(frame.payload());
                 }
                 case INPUT -> stdin.addLine(frame.payload());
-                case STOP -> commands.stop(received);
+                case STOP -> commands.stop(commandsReceived);
                 case REPORT_ACK -> ReportSender.acknowledged(frame.payload());
                 case LOG -> WorkerLogs.send(ByteBuffer.wrap(frame.payload()).getInt());
                 case TUNNEL -> tunnel().receive(frame.payload());
@@ -111,13 +111,13 @@ public final class Agent {
         return tunnel.get();
     }
 
-    private void performAll() {
+    private void executeCommands() {
         try {
             while (true) {
-                byte[] command = pending.take();
-                threads.beforeCommand(CommandType.values()[command[0]]);
+                byte[] command = pendingCommands.take();
+                threadUsage.beforeCommand(CommandType.values()[command[0]]);
                 byte[] reply = commands.perform(command);
-                threads.afterCommand();
+                threadUsage.afterCommand();
                 out.write(Channel.REPLY, reply);
             }
         } catch (OutOfMemoryError e) {

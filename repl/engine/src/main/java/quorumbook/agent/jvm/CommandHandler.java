@@ -26,10 +26,10 @@ final class CommandHandler {
     private final StandardInput stdin;
     private final Runnable onTaskEnded;
 
-    private volatile Optional<StoppableTask> running = Optional.empty();
+    private volatile Optional<StoppableTask> runningTask = Optional.empty();
     // Incremented by the thread that executes commands, and read by the thread that reads frames.
-    private final AtomicInteger currentNumber = new AtomicInteger();
-    private volatile int stoppedNumber;
+    private final AtomicInteger currentCommandNumber = new AtomicInteger();
+    private volatile int stoppedCommandNumber;
     private boolean guardsSockets;
     private boolean isWorker;
 
@@ -41,16 +41,16 @@ final class CommandHandler {
     }
 
     /** Stops the command with that number. If the command is still queued, it is stopped when it starts. */
-    void stop(int latest) {
-        stoppedNumber = latest;
-        if (currentNumber.get() == latest) {
-            running.ifPresent(StoppableTask::stop);
+    void stop(int commandNumber) {
+        stoppedCommandNumber = commandNumber;
+        if (currentCommandNumber.get() == commandNumber) {
+            runningTask.ifPresent(StoppableTask::stop);
         }
     }
 
     /** Executes the command, and returns the reply. Commands are numbered from 1 in the order of their arrival. */
     byte[] perform(byte[] command) throws InterruptedException {
-        currentNumber.incrementAndGet();
+        currentCommandNumber.incrementAndGet();
         try (DataInputStream in = Payload.open(command)) {
             CommandType op = CommandType.values()[in.readByte()];
             return switch (op) {
@@ -106,14 +106,14 @@ final class CommandHandler {
     }
 
     private byte[] perform(StoppableTask task, TaskThread thread) throws InterruptedException {
-        running = Optional.of(task);
-        if (stoppedNumber == currentNumber.get()) {
+        runningTask = Optional.of(task);
+        if (stoppedCommandNumber == currentCommandNumber.get()) {
             task.stop();
         }
         try {
             return task.run(snippets.loader(), thread);
         } finally {
-            running = Optional.empty();
+            runningTask = Optional.empty();
             onTaskEnded.run();
         }
     }

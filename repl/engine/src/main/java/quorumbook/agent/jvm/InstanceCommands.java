@@ -17,14 +17,14 @@ import quorumbook.agent.worker.Workers;
 
 /** Executes the commands that open, call and stop the {@link WorkerInstance}s of this JVM. */
 final class InstanceCommands {
-    private static final Map<Integer, Hosted> RUNNING = new ConcurrentHashMap<>();
+    private static final Map<Integer, HostedInstance> INSTANCES_BY_ID = new ConcurrentHashMap<>();
 
-    private static volatile Consumer<InstanceResult> results = result -> {};
+    private static volatile Consumer<InstanceResult> resultSink = result -> {};
 
     /** Each instance has its own handler, and so its own class loader. */
-    private record Hosted(WorkerInstance instance, CommandHandler handler) {
+    private record HostedInstance(WorkerInstance instance, CommandHandler handler) {
         void start(InstanceCall call) {
-            instance.start(call.arguments(), () -> results.accept(new InstanceResult(call.instance(), run(call))));
+            instance.start(call.arguments(), () -> resultSink.accept(new InstanceResult(call.instance(), run(call))));
         }
 
         private byte[] run(InstanceCall call) {
@@ -49,26 +49,27 @@ final class InstanceCommands {
     private InstanceCommands() {}
 
     static void sendResultsTo(Consumer<InstanceResult> receiver) {
-        results = receiver;
+        resultSink = receiver;
     }
 
     /** Creates a worker instance, and replies with the number of threads in this JVM. */
     static byte[] open(DataInputStream in, StandardInput stdin) throws IOException {
         int id = in.readInt();
         WorkerInstance instance = Workers.open(id, Environment.read(in));
-        RUNNING.put(id, new Hosted(instance, new CommandHandler(Optional.of(instance), stdin, () -> {})));
+        INSTANCES_BY_ID.put(
+                id, new HostedInstance(instance, new CommandHandler(Optional.of(instance), stdin, () -> {})));
         return Payload.of(ReplyType.VALUE, Long.toString(ThreadUsage.currentCount()));
     }
 
     static byte[] call(DataInputStream in) throws IOException {
         InstanceCall call = InstanceCall.read(in);
-        Optional.ofNullable(RUNNING.get(call.instance())).ifPresent(hosted -> hosted.start(call));
+        Optional.ofNullable(INSTANCES_BY_ID.get(call.instance())).ifPresent(hosted -> hosted.start(call));
         return Payload.done();
     }
 
     static byte[] stop(DataInputStream in) throws IOException {
         int id = in.readInt();
-        RUNNING.remove(id);
+        INSTANCES_BY_ID.remove(id);
         Workers.stop(id);
         return Payload.done();
     }

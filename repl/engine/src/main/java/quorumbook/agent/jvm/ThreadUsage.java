@@ -20,7 +20,7 @@ final class ThreadUsage {
     private static final int THREADS_PER_CONNECTION = 2;
 
     private static final int SAMPLE_MILLIS = 200;
-    private static final int FILE_TYPE = 0xF000;
+    private static final int FILE_TYPE_MASK = 0xF000;
     private static final int SOCKET = 0xC000;
 
     private static final boolean IS_SANDBOXED = System.getProperty(PortableCalls.PID) != null;
@@ -31,7 +31,7 @@ final class ThreadUsage {
     private boolean hostsInstances;
     private boolean runsLearnerCode;
     private boolean isPolling;
-    private boolean exceeded;
+    private boolean isOverLimit;
 
     ThreadUsage(Runnable onExceeded) {
         this.onExceeded = onExceeded;
@@ -39,7 +39,7 @@ final class ThreadUsage {
 
     /** The current count. Call it on one of the agent's threads, whose thread group includes the groups of the learner's code. */
     static long currentCount() {
-        return Thread.activeCount() + (IS_SANDBOXED ? 0 : THREADS_PER_CONNECTION * sockets());
+        return Thread.activeCount() + (IS_SANDBOXED ? 0 : THREADS_PER_CONNECTION * socketCount());
     }
 
     /**
@@ -85,9 +85,9 @@ final class ThreadUsage {
 
     private void sample() {
         if (runsLearnerCode) {
-            boolean before = exceeded;
-            exceeded = upperBound() > MAX_THREADS && currentCount() > MAX_THREADS;
-            if (exceeded && !before) {
+            boolean wasOverLimit = isOverLimit;
+            isOverLimit = upperBound() > MAX_THREADS && currentCount() > MAX_THREADS;
+            if (isOverLimit && !wasOverLimit) {
                 onExceeded.run();
             }
         }
@@ -95,20 +95,22 @@ final class ThreadUsage {
 
     /** A cheap estimate that counts every open file as a socket, which saves two system calls per file. */
     private static long upperBound() {
-        String[] open = IS_SANDBOXED ? null : new File("/dev/fd").list();
-        return Thread.activeCount() + (open == null ? 0L : (long) THREADS_PER_CONNECTION * open.length);
+        String[] descriptors = IS_SANDBOXED ? null : new File("/dev/fd").list();
+        return Thread.activeCount() + (descriptors == null ? 0L : (long) THREADS_PER_CONNECTION * descriptors.length);
     }
 
     /** The number of open sockets. Always 0 on Windows, which has no {@code /dev/fd}. */
-    private static long sockets() {
-        File[] open = new File("/dev/fd").listFiles();
-        return open == null ? 0 : Stream.of(open).filter(ThreadUsage::isSocket).count();
+    private static long socketCount() {
+        File[] descriptors = new File("/dev/fd").listFiles();
+        return descriptors == null
+                ? 0
+                : Stream.of(descriptors).filter(ThreadUsage::isSocket).count();
     }
 
     private static boolean isSocket(File descriptor) {
         try {
             return !descriptor.isFile()
-                    && ((int) Files.getAttribute(descriptor.toPath(), "unix:mode") & FILE_TYPE) == SOCKET;
+                    && ((int) Files.getAttribute(descriptor.toPath(), "unix:mode") & FILE_TYPE_MASK) == SOCKET;
         } catch (IOException | UnsupportedOperationException e) {
             // The descriptor was closed meanwhile.
             return false;
