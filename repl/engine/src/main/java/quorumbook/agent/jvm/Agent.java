@@ -66,7 +66,7 @@ public final class Agent {
         InstanceCommands.sendResultsTo(result -> send(Channel.RESULT, result.bytes()));
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "quorumbook-leave"));
         Daemons.start("quorumbook-commands", this::executeCommands);
-        out.greet();
+        out.writeGreeting();
         try {
             readFrames();
         } catch (OutOfMemoryError e) {

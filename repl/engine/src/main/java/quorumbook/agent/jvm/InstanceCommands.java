@@ -24,7 +24,7 @@ final class InstanceCommands {
     /** Each instance has its own handler, and so its own class loader. */
     private record HostedInstance(WorkerInstance instance, CommandHandler handler) {
         void start(InstanceCall call) {
-            instance.start(call.arguments(), () -> resultSink.accept(new InstanceResult(call.instance(), run(call))));
+            instance.start(call.arguments(), () -> resultSink.accept(new InstanceResult(call.instanceId(), run(call))));
         }
 
         private byte[] run(InstanceCall call) {
@@ -63,7 +63,7 @@ final class InstanceCommands {
 
     static byte[] call(DataInputStream in) throws IOException {
         InstanceCall call = InstanceCall.read(in);
-        Optional.ofNullable(INSTANCES_BY_ID.get(call.instance())).ifPresent(hosted -> hosted.start(call));
+        Optional.ofNullable(INSTANCES_BY_ID.get(call.instanceId())).ifPresent(hosted -> hosted.start(call));
         return Payload.done();
     }
 

@@ -18,10 +18,10 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
     public static final int MAX_CALLS = 2_000;
     public static final int MAX_RECORDS = 40;
     public static final int MAX_THREADS = 8;
-    public static final int MAX_FRAMES = 3;
-    public static final int MAX_VALUE = 60;
+    public static final int MAX_STACK_FRAMES = 3;
+    public static final int MAX_VALUE_LENGTH = 60;
     private static final int MAX_SETTINGS = 120;
-    private static final int MAX_TEXT = 200;
+    private static final int MAX_TEXT_LENGTH = 200;
 
     /** Mirrors {@code ClientSettings.Type}, which is not on the agent's class path. */
     public enum ClientType {
@@ -55,8 +55,8 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
     /** @param times how often the call was made in a row; the end time is that of the last repetition */
     public record Call(
             int id,
-            long began,
-            long ended,
+            long startNanos,
+            long endNanos,
             int times,
             String operation,
             String details,
@@ -73,7 +73,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
         return configs.isEmpty() && calls.isEmpty();
     }
 
-    public static String cut(String text, int length) {
+    public static String truncate(String text, int length) {
         return text.length() > length ? text.substring(0, length) + "…" : text;
     }
 
@@ -107,18 +107,18 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
     private static Config readConfig(DataInput in) throws IOException {
         return new Config(
                 in.readLong(),
-                readOneOf(in, ClientType.values()),
+                readEnum(in, ClientType.values()),
                 readAll(
                         in,
                         MAX_SETTINGS,
-                        stream -> new Setting(readText(in), readText(in), readOneOf(in, Origin.values()))),
+                        stream -> new Setting(readText(in), readText(in), readEnum(in, Origin.values()))),
                 readFrames(in));
     }
 
     private static void writeCall(DataOutput out, Call call) throws IOException {
         out.writeInt(call.id);
-        out.writeLong(call.began);
-        out.writeLong(call.ended);
+        out.writeLong(call.startNanos);
+        out.writeLong(call.endNanos);
         out.writeInt(call.times);
         writeText(out, call.operation);
         writeText(out, call.details);
@@ -142,12 +142,13 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
                 in.readInt(),
                 readText(in),
                 readText(in),
-                readOneOf(in, State.values()),
+                readEnum(in, State.values()),
                 readText(in),
                 readAll(
                         in,
                         MAX_RECORDS,
-                        stream -> new Item(readText(in), in.readInt(), in.readLong(), cut(readText(in), MAX_VALUE))),
+                        stream -> new Item(
+                                readText(in), in.readInt(), in.readLong(), truncate(readText(in), MAX_VALUE_LENGTH))),
                 readFrames(in),
                 readText(in));
     }
@@ -161,11 +162,11 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
     }
 
     static void writeText(DataOutput out, String text) throws IOException {
-        Wire.writeText(out, cut(text, MAX_TEXT));
+        Wire.writeText(out, truncate(text, MAX_TEXT_LENGTH));
     }
 
     static String readText(DataInput in) throws IOException {
-        return cut(Wire.readText(in), MAX_TEXT);
+        return truncate(Wire.readText(in), MAX_TEXT_LENGTH);
     }
 
     private static void writeFrames(DataOutput out, List<StackTraceElement> frames) throws IOException {
@@ -174,12 +175,12 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
 
     private static List<StackTraceElement> readFrames(DataInput in) throws IOException {
         return Stream.of(RemoteThrowable.readStack(in))
-                .filter(frame -> frame.toString().length() <= LogEntry.MAX_TEXT)
-                .limit(MAX_FRAMES)
+                .filter(frame -> frame.toString().length() <= LogEntry.MAX_TEXT_LENGTH)
+                .limit(MAX_STACK_FRAMES)
                 .toList();
     }
 
-    private static <T> T readOneOf(DataInput in, T[] values) throws IOException {
+    private static <T> T readEnum(DataInput in, T[] values) throws IOException {
         int index = in.readUnsignedByte();
         if (index >= values.length) {
             throw new IOException("unknown constant in a log: " + index);

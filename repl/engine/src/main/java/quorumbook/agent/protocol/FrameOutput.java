@@ -21,7 +21,7 @@ public final class FrameOutput {
         return GREETING.getBytes(StandardCharsets.US_ASCII);
     }
 
-    public synchronized void greet() throws IOException {
+    public synchronized void writeGreeting() throws IOException {
         out.write(greeting());
         out.flush();
     }

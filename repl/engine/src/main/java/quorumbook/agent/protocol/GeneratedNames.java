@@ -19,13 +19,13 @@ public final class GeneratedNames {
     /** The method that has the static initializers of a program's class. */
     public static final String STATIC_INITIALIZER = "$initialize";
 
-    private static final String CLASS = "(?:REPL[./])?\\$JShell\\$\\w+";
-    private static final Pattern BEFORE_A_MEMBER =
-            Pattern.compile("(?:" + CLASS + "[.$]|quorumbook\\.Workbook\\.)(?=\\p{javaJavaIdentifierStart})");
-    private static final Pattern ALONE = Pattern.compile(CLASS);
+    private static final String CLASS_NAME_REGEX = "(?:REPL[./])?\\$JShell\\$\\w+";
+    private static final Pattern CLASS_NAME_BEFORE_MEMBER = Pattern.compile(
+            "(?:" + CLASS_NAME_REGEX + "[.$]|quorumbook\\.Workbook\\.)(?=\\p{javaJavaIdentifierStart})");
+    private static final Pattern CLASS_NAME_ALONE = Pattern.compile(CLASS_NAME_REGEX);
 
     /** Matches a generated class's name, with a snippet's version, but without the suffix that {@code PromptFacade} adds. */
-    private static final Pattern MENTION = Pattern.compile("REPL[./]\\$JShell\\$(?:0\\d+|[1-9]\\w*)");
+    private static final Pattern GENERATED_CLASS_NAME = Pattern.compile("REPL[./]\\$JShell\\$(?:0\\d+|[1-9]\\w*)");
 
     private static final Pattern OWNER = Pattern.compile("REPL\\.\\$JShell\\$\\d+|[^$]+");
 
@@ -33,7 +33,9 @@ public final class GeneratedNames {
 
     /** Removes generated class names from the text. Members keep their simple names, and the class itself becomes {@code Program}. */
     public static String removedFrom(String text) {
-        return ALONE.matcher(BEFORE_A_MEMBER.matcher(text).replaceAll("")).replaceAll("Program");
+        return CLASS_NAME_ALONE
+                .matcher(CLASS_NAME_BEFORE_MEMBER.matcher(text).replaceAll(""))
+                .replaceAll("Program");
     }
 
     /** Whether the name is that of a program's top-level class, as opposed to a class nested in it. */
@@ -59,12 +61,13 @@ public final class GeneratedNames {
 
     /** Appends a suffix to each name of a snippet's outermost class in the text. The function receives the name with dots, not slashes. */
     public static String withSuffixes(String text, UnaryOperator<String> suffix) {
-        return MENTION.matcher(text)
+        return GENERATED_CLASS_NAME
+                .matcher(text)
                 .replaceAll(name -> "$0" + suffix.apply(name.group().replace('/', '.')));
     }
 
     public static boolean isGenerated(String className) {
-        return MENTION.matcher(className).lookingAt();
+        return GENERATED_CLASS_NAME.matcher(className).lookingAt();
     }
 
     /** The outermost classes of snippets and programs that a class file or a command refers to. */
@@ -73,7 +76,8 @@ public final class GeneratedNames {
     }
 
     public static Set<String> mentionedIn(String text) {
-        return MENTION.matcher(text)
+        return GENERATED_CLASS_NAME
+                .matcher(text)
                 .results()
                 .map(each -> each.group().replace('/', '.'))
                 .collect(Collectors.toSet());

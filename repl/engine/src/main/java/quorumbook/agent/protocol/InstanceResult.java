@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** The result of an {@link InstanceCall}: the reply to its last required step. */
-public record InstanceResult(int instance, byte[] reply) {
+public record InstanceResult(int instanceId, byte[] reply) {
     public byte[] bytes() {
         return ByteBuffer.allocate(Integer.BYTES + reply.length)
-                .putInt(instance)
+                .putInt(instanceId)
                 .put(reply)
                 .array();
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param nanos the {@link System#nanoTime} of the worker's JVM
  */
 public record LogEntry(long nanos, Kind kind, String text, Optional<RemoteThrowable> thrown) {
-    public static final int MAX_TEXT = 1_000;
+    public static final int MAX_TEXT_LENGTH = 1_000;
     private static final int MAX_FRAMES = 8;
 
     /** A printed line, or the origin of an exception. Mirrors {@code OutputEntry.Kind}, which is not on the agent's class path. */
@@ -27,23 +27,23 @@ public record LogEntry(long nanos, Kind kind, String text, Optional<RemoteThrowa
 
     /** Truncates the text and the stack trace. This happens in both the sender and the receiver, since the sender may be untrusted. */
     public LogEntry {
-        text = cut(text);
-        thrown = thrown.map(LogEntry::limited);
+        text = truncate(text);
+        thrown = thrown.map(LogEntry::truncateThrowable);
     }
 
-    private static String cut(String text) {
-        return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text;
+    private static String truncate(String text) {
+        return text.length() > MAX_TEXT_LENGTH ? text.substring(0, MAX_TEXT_LENGTH) + "…" : text;
     }
 
-    private static RemoteThrowable limited(RemoteThrowable thrown) {
+    private static RemoteThrowable truncateThrowable(RemoteThrowable thrown) {
         return new RemoteThrowable(
-                cut(thrown.className()),
-                thrown.message().map(LogEntry::cut),
+                truncate(thrown.className()),
+                thrown.message().map(LogEntry::truncate),
                 Stream.of(thrown.stack())
-                        .filter(frame -> frame.toString().length() <= MAX_TEXT)
+                        .filter(frame -> frame.toString().length() <= MAX_TEXT_LENGTH)
                         .limit(MAX_FRAMES)
                         .toArray(StackTraceElement[]::new),
-                thrown.cause().map(LogEntry::limited));
+                thrown.cause().map(LogEntry::truncateThrowable));
     }
 
     void write(DataOutput out) throws IOException {

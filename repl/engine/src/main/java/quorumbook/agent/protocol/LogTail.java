@@ -15,24 +15,24 @@ public final class LogTail {
     private final Deque<LogEntry> lines = new ArrayDeque<>();
     private final Deque<LogEntry> exceptions = new ArrayDeque<>();
     private int characters;
-    private long omitted;
+    private long omittedCount;
 
     public void add(LogEntry entry) {
         (entry.thrown().isPresent() ? exceptions : lines).add(entry);
         characters += entry.text().length();
         while (lines.size() > MAX_LINES || characters > MAX_CHARACTERS) {
             characters -= lines.remove().text().length();
-            omitted++;
+            omittedCount++;
         }
         if (exceptions.size() > MAX_EXCEPTIONS) {
             exceptions.remove();
-            omitted++;
+            omittedCount++;
         }
     }
 
     public void add(LogBatch batch) {
         batch.entries().forEach(this::add);
-        omitted += batch.omitted();
+        omittedCount += batch.omitted();
     }
 
     public List<LogEntry> entries() {
@@ -41,7 +41,7 @@ public final class LogTail {
                 .toList();
     }
 
-    public long omitted() {
-        return omitted;
+    public long omittedCount() {
+        return omittedCount;
     }
 }

@@ -26,7 +26,7 @@ final class SqlText {
             case "addBatch" -> batch.add(sql(arguments));
             case "clearBatch" -> batch.clear();
             case "executeBatch", "executeLargeBatch" -> {
-                String all = ClientActivity.cut(String.join("; ", batch), MAX_LENGTH);
+                String all = ClientActivity.truncate(String.join("; ", batch), MAX_LENGTH);
                 batch.clear();
                 return all.isEmpty() ? Optional.empty() : Optional.of(all);
             }
@@ -48,6 +48,6 @@ final class SqlText {
         for (int index = 1; index < parts.length; index++) {
             filled.append(parameters.getOrDefault(index, "?")).append(parts[index]);
         }
-        return ClientActivity.cut(filled.toString().strip().replaceAll("\\s+", " "), MAX_LENGTH);
+        return ClientActivity.truncate(filled.toString().strip().replaceAll("\\s+", " "), MAX_LENGTH);
     }
 }

@@ -113,7 +113,7 @@ public final class ClientTrace {
         Call call = calls.get(id);
         return put(new Call(
                 id,
-                call.began(),
+                call.startNanos(),
                 System.nanoTime(),
                 call.times() + 1,
                 call.operation(),
@@ -150,7 +150,7 @@ public final class ClientTrace {
             itemCount += items.size();
             put(new Call(
                     id,
-                    call.began(),
+                    call.startNanos(),
                     System.nanoTime(),
                     call.times(),
                     call.operation(),
@@ -181,7 +181,7 @@ public final class ClientTrace {
             return text(decoded(bytes));
         }
         return value == null || value instanceof String || value instanceof Long || value instanceof Integer
-                ? ClientActivity.cut(String.valueOf(value), ClientActivity.MAX_VALUE)
+                ? ClientActivity.truncate(String.valueOf(value), ClientActivity.MAX_VALUE_LENGTH)
                 : value.getClass().getSimpleName();
     }
 
@@ -190,10 +190,10 @@ public final class ClientTrace {
      * is decoded, allowing for four bytes per character.
      */
     private static String decoded(byte[] bytes) {
-        int length = Math.min(bytes.length, 4 * (ClientActivity.MAX_VALUE + 1));
+        int length = Math.min(bytes.length, 4 * (ClientActivity.MAX_VALUE_LENGTH + 1));
         String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
         boolean isBinary = text.chars()
-                .limit(ClientActivity.MAX_VALUE)
+                .limit(ClientActivity.MAX_VALUE_LENGTH)
                 .anyMatch(each -> each == 0xFFFD || (Character.isISOControl(each) && "\t\r\n".indexOf(each) < 0));
         return isBinary ? "0x" + HexFormat.of().formatHex(bytes, 0, length) : text;
     }

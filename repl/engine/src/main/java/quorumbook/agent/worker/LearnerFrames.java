@@ -57,7 +57,7 @@ public final class LearnerFrames {
     public static List<StackTraceElement> callers() {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
                 .filter(LearnerFrames::isLearnerFrame)
-                .limit(ClientActivity.MAX_FRAMES)
+                .limit(ClientActivity.MAX_STACK_FRAMES)
                 .toList());
     }
 

@@ -38,7 +38,7 @@ final class ThreadSamples {
                 called.isEmpty() ? "" : name(called.get(called.size() - 1)),
                 stack.stream()
                         .filter(LearnerFrames::isLearnerFrame)
-                        .limit(ClientActivity.MAX_FRAMES)
+                        .limit(ClientActivity.MAX_STACK_FRAMES)
                         .toList()));
     }
 

@@ -14,7 +14,7 @@ import quorumbook.agent.protocol.SentRequest;
 /** Buffers one worker's output and exceptions until they are sent. Writing to it never waits for the workbook. */
 final class WorkerLog {
     /** Enough for the longest allowed line, even at four bytes per character. */
-    private static final int MAX_LINE_BYTES = 4 * LogEntry.MAX_TEXT;
+    private static final int MAX_LINE_BYTES = 4 * LogEntry.MAX_TEXT_LENGTH;
 
     private final int instance;
     private final RequestTrace requests = new RequestTrace();
@@ -86,6 +86,12 @@ final class WorkerLog {
         LogTail taken = unsent;
         unsent = new LogTail();
         return new LogBatch(
-                instance, System.nanoTime(), fetched, taken.omitted(), taken.entries(), sent, clients.take(threads));
+                instance,
+                System.nanoTime(),
+                fetched,
+                taken.omittedCount(),
+                taken.entries(),
+                sent,
+                clients.take(threads));
     }
 }

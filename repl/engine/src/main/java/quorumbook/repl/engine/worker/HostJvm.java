@@ -46,7 +46,7 @@ final class HostJvm {
     static HostJvm in(WorkerJvm workerJvm) {
         HostJvm host = new HostJvm(workerJvm);
         workerJvm.sendReportsTo(report -> host.route(report.instance(), worker -> worker.reported(report)));
-        workerJvm.sendResultsTo(result -> host.route(result.instance(), worker -> worker.ended(result.reply())));
+        workerJvm.sendResultsTo(result -> host.route(result.instanceId(), worker -> worker.ended(result.reply())));
         DaemonThreads.start(
                 "quorumbook-host-exit", () -> host.exited(workerJvm.jvm().awaitExit()));
         return host;
@@ -98,7 +98,7 @@ final class HostJvm {
     synchronized void call(InstanceCall call) {
         send(call.command())
                 .filter(reply -> reply.length == 0 || reply[0] != ReplyType.DONE.ordinal())
-                .ifPresent(reply -> route(call.instance(), worker -> worker.ended(reply)));
+                .ifPresent(reply -> route(call.instanceId(), worker -> worker.ended(reply)));
     }
 
     synchronized void delayReturn(int id) {

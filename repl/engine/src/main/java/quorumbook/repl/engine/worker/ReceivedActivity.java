@@ -53,7 +53,7 @@ final class ReceivedActivity {
                                 settings(config, lines(config.callers(), map).findFirst())))
                         .toList(),
                 calls.values().stream()
-                        .map(call -> Map.entry(origin.plusNanos(call.began()), call(call, map)))
+                        .map(call -> Map.entry(origin.plusNanos(call.startNanos()), call(call, map)))
                         .toList(),
                 threads.stream()
                         .map(thread -> new ThreadState(
@@ -83,7 +83,7 @@ final class ReceivedActivity {
                 call.operation(),
                 call.details(),
                 call.times(),
-                TimeUnit.NANOSECONDS.toMicros(call.ended() - call.began()),
+                TimeUnit.NANOSECONDS.toMicros(call.endNanos() - call.startNanos()),
                 ClientCall.State.valueOf(call.state().name()),
                 call.result(),
                 call.records().stream()

@@ -104,9 +104,9 @@ final class ReceivedLog {
         List<ProgramLog.TimedEntry> output = new ArrayList<>();
         for (LogEntry entry : tail.entries()) {
             Instant at = origin.plusNanos(entry.nanos());
-            if (output.isEmpty() && tail.omitted() > 0) {
+            if (output.isEmpty() && tail.omittedCount() > 0) {
                 output.add(new ProgramLog.TimedEntry(
-                        at, new OutputEntry(OutputEntry.Kind.OMITTED, Long.toString(tail.omitted()), List.of())));
+                        at, new OutputEntry(OutputEntry.Kind.OMITTED, Long.toString(tail.omittedCount()), List.of())));
             }
             output.add(new ProgramLog.TimedEntry(
                     at,
