@@ -56,10 +56,10 @@ final class CommandHandler {
             return switch (op) {
                 case LOAD -> snippets.load(Wire.readClasses(in));
                 case LOAD_SOURCES -> snippets.loadSources(Wire.readClasses(in));
-                case INVOKE -> perform(snippets.snippet(Wire.readText(in), Wire.readText(in)));
-                case INVOKE_PROGRAM -> perform(snippets.program(Wire.readText(in), Wire.readText(in)));
-                case VALUE -> perform(snippets.value(Wire.readText(in), Wire.readText(in)));
-                case COPY -> snippets.copy(Wire.readText(in), Wire.readText(in));
+                case INVOKE -> perform(snippets.snippetTask(Wire.readText(in), Wire.readText(in)));
+                case INVOKE_PROGRAM -> perform(snippets.programTask(Wire.readText(in), Wire.readText(in)));
+                case VALUE -> perform(snippets.valueTask(Wire.readText(in), Wire.readText(in)));
+                case COPY -> snippets.serializeField(Wire.readText(in), Wire.readText(in));
                 case RUN ->
                     perform(
                             ToolRunner.task(Wire.readText(in), Wire.readList(in, Wire::readText), stdin),

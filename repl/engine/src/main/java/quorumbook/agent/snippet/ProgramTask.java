@@ -27,7 +27,7 @@ final class ProgramTask extends SnippetTask {
     /** Tries one interrupt before a forced stop, so that the thread survives: it may hold a lock that an earlier snippet acquired. */
     @Override
     protected Optional<Duration> requestEnd(Thread running) throws InterruptedException {
-        shutdown.askToEnd();
+        shutdown.requestEnd();
         running.interrupt();
         return Optional.of(INTERRUPT_TIMEOUT);
     }

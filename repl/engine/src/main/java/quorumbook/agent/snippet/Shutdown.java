@@ -33,7 +33,7 @@ final class Shutdown {
 
     private final Predicate<Resource> ownsResource;
     private final Predicate<Thread> ownsThread;
-    private boolean hasAsked;
+    private boolean hasRequestedEnd;
 
     /** @param ownsThread selects threads to stop in addition to those among the resources */
     Shutdown(Predicate<Resource> ownsResource, Predicate<Thread> ownsThread) {
@@ -64,14 +64,14 @@ final class Shutdown {
      * Runs the shutdown hooks, or wakes up the consumers if there are no hooks. This must precede any interrupt, because a consumer that is
      * closed on an interrupted thread may not leave its group.
      */
-    synchronized void askToEnd() throws InterruptedException {
-        if (hasAsked) {
+    synchronized void requestEnd() throws InterruptedException {
+        if (hasRequestedEnd) {
             return;
         }
-        hasAsked = true;
+        hasRequestedEnd = true;
         List<Thread> threads = new ArrayList<>(threads());
         threads.forEach(thread -> thread.setUncaughtExceptionHandler((ended, causedByTheStop) -> {}));
-        List<Thread> hooks = all(Thread.class).stream()
+        List<Thread> hooks = resourcesOfType(Thread.class).stream()
                 .filter(Runtime.getRuntime()::removeShutdownHook)
                 .filter(hook -> hook.getState() == Thread.State.NEW)
                 .toList();
@@ -81,7 +81,7 @@ final class Shutdown {
             hooks.forEach(Thread::start);
             threads.addAll(hooks);
             join(threads, HOOK_TIMEOUT);
-        } else if (!all(AutoCloseable.class).stream()
+        } else if (!resourcesOfType(AutoCloseable.class).stream()
                 .filter(Shutdown::wakeUp)
                 .toList()
                 .isEmpty()) {
@@ -92,8 +92,10 @@ final class Shutdown {
     /** Polls until {@link #threads} is empty. A join is not enough, because {@link TaskThread#SHARED} leaves the code but does not exit. */
     private void awaitReturn(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
-        for (List<Thread> left = threads(); !left.isEmpty() && System.nanoTime() < end; left = threads()) {
-            join(left, POLL_INTERVAL);
+        for (List<Thread> remainingThreads = threads();
+                !remainingThreads.isEmpty() && System.nanoTime() < end;
+                remainingThreads = threads()) {
+            join(remainingThreads, POLL_INTERVAL);
         }
     }
 
@@ -109,33 +111,36 @@ final class Shutdown {
 
     /** Completes the shutdown, and returns the notices that the caller may show to the learner. */
     List<Notice> finish() throws InterruptedException {
-        askToEnd();
+        requestEnd();
         List<Notice> notices = new ArrayList<>();
-        List<ProgramInstances.Reference> programs = all(ProgramInstances.Reference.class);
+        List<ProgramInstances.Reference> programs = resourcesOfType(ProgramInstances.Reference.class);
         // If this code has initialized a program, the program's fields may hold the clients and executors that are
         // closed below.
         boolean mayBreakProgram = !programs.isEmpty() && isAnythingRunning();
-        all(ExecutorService.class).forEach(ExecutorService::shutdownNow);
-        all(Timer.class).forEach(Timer::cancel);
-        Set<Thread> asked = stopThreads();
-        List<Thread> closing = all(AutoCloseable.class).stream()
+        resourcesOfType(ExecutorService.class).forEach(ExecutorService::shutdownNow);
+        resourcesOfType(Timer.class).forEach(Timer::cancel);
+        Set<Thread> stoppedThreads = stopThreads();
+        List<Thread> closingThreads = resourcesOfType(AutoCloseable.class).stream()
                 .filter(each -> !(each instanceof ExecutorService))
                 .map(each -> Daemons.start("quorumbook-closing", () -> close(each)))
                 .toList();
-        join(closing, CLIENT_CLOSE_TIMEOUT);
-        List<Thread> left = threadsLeft();
-        asked.stream().filter(Predicate.not(left::contains)).forEach($Cancel$::release);
-        if (!left.isEmpty()) {
-            Notice.THREADS_LEFT.send(left.stream().map(Thread::getName).sorted().collect(Collectors.joining(", ")));
+        join(closingThreads, CLIENT_CLOSE_TIMEOUT);
+        List<Thread> remainingThreads = threadsLeft();
+        stoppedThreads.stream()
+                .filter(Predicate.not(remainingThreads::contains))
+                .forEach($Cancel$::release);
+        if (!remainingThreads.isEmpty()) {
+            Notice.THREADS_LEFT.send(
+                    remainingThreads.stream().map(Thread::getName).sorted().collect(Collectors.joining(", ")));
         }
-        if (!closing.isEmpty()) {
+        if (!closingThreads.isEmpty()) {
             notices.add(Notice.CLIENTS_CLOSED);
         }
         if (mayBreakProgram) {
             programs.forEach(ProgramInstances.Reference::clear);
             notices.add(Notice.FIELDS_RESET);
         }
-        if (left.isEmpty()) {
+        if (remainingThreads.isEmpty()) {
             ProgramResources.forget(ownsResource.and(each -> !(each.value() instanceof ProgramInstances.Reference)));
         }
         return notices;
@@ -152,7 +157,7 @@ final class Shutdown {
 
     /** Drops the program instances and forgets the resources. Call it only for code that will never run again. */
     void releaseInstances() {
-        all(ProgramInstances.Reference.class).forEach(ProgramInstances.Reference::clear);
+        resourcesOfType(ProgramInstances.Reference.class).forEach(ProgramInstances.Reference::clear);
         ProgramResources.forget(ownsResource);
     }
 
@@ -184,17 +189,17 @@ final class Shutdown {
     }
 
     List<Thread> threads() {
-        Stream<Thread> virtual = ProgramResources.select(each -> each.value() instanceof Thread).stream()
+        Stream<Thread> trackedThreads = ProgramResources.select(each -> each.value() instanceof Thread).stream()
                 .map(each -> (Thread) each.value());
-        Stream<Thread> others = Stream.concat(Thread.getAllStackTraces().keySet().stream(), virtual)
+        Stream<Thread> others = Stream.concat(Thread.getAllStackTraces().keySet().stream(), trackedThreads)
                 .filter(ownsThread);
-        return Stream.concat(all(Thread.class).stream(), others)
+        return Stream.concat(resourcesOfType(Thread.class).stream(), others)
                 .filter(Thread::isAlive)
                 .distinct()
                 .toList();
     }
 
-    private <T> List<T> all(Class<T> type) {
+    private <T> List<T> resourcesOfType(Class<T> type) {
         return ProgramResources.select(ownsResource).stream()
                 .map(Resource::value)
                 .filter(type::isInstance)

@@ -26,14 +26,14 @@ import quorumbook.agent.worker.WorkerInstance;
 
 /** Defines the learner's classes: the snippets that JShell compiled, and the source files that javac compiled. */
 final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
-    private static final String WORKBOOK = "quorumbook.Workbook";
+    private static final String WORKBOOK_CLASS = "quorumbook.Workbook";
 
     /** Group 1 is the name of a class that the snippet declares, as the learner wrote it. */
     private static final Pattern SNIPPET = Pattern.compile("REPL\\.\\$JShell\\$\\w+(?:\\$(.+))?");
 
     private final Map<String, byte[]> snippets = new ConcurrentHashMap<>();
     private final Map<String, byte[]> sources = new ConcurrentHashMap<>();
-    private final Map<String, String> byWrittenName = new ConcurrentHashMap<>();
+    private final Map<String, String> classNameByWrittenName = new ConcurrentHashMap<>();
     private final Map<String, Object> clients = new ConcurrentHashMap<>();
 
     private final Optional<WorkerInstance> instance;
@@ -52,7 +52,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         snippets.put(name, bytes);
         Matcher snippet = SNIPPET.matcher(name);
         if (snippet.matches() && snippet.group(1) != null) {
-            byWrittenName.put(snippet.group(1), name);
+            classNameByWrittenName.put(snippet.group(1), name);
         }
     }
 
@@ -73,9 +73,9 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
             clients.forEach(this::setClient);
             return this;
         }
-        List<String> lost = namesOfVariables(variables(any -> true), this::hasDefinedClassOf);
-        if (!lost.isEmpty()) {
-            Notice.VARIABLES_LOST.send(String.join(", ", lost));
+        List<String> lostVariables = namesOfVariables(variables(any -> true), this::hasDefinedClassOf);
+        if (!lostVariables.isEmpty()) {
+            Notice.VARIABLES_LOST.send(String.join(", ", lostVariables));
         }
         return successor(classes, any -> true);
     }
@@ -95,7 +95,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     private static boolean mayHaveObjects(String className, byte[] classFile) {
         return isClassOfSnippet(className)
                 ? new String(classFile, StandardCharsets.ISO_8859_1).contains("lambda$")
-                : !className.equals(WORKBOOK);
+                : !className.equals(WORKBOOK_CLASS);
     }
 
     /** Whether this is the wrapper class that JShell generates for a snippet, as opposed to a class that the snippet declares. */
@@ -113,8 +113,8 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         next.sources.putAll(nextSources);
         next.snippets.putAll(snippets);
         next.snippets.keySet().removeIf(isKept.negate());
-        next.byWrittenName.putAll(byWrittenName);
-        next.byWrittenName.values().removeIf(isKept.negate());
+        next.classNameByWrittenName.putAll(classNameByWrittenName);
+        next.classNameByWrittenName.values().removeIf(isKept.negate());
         variables(isKept).forEach((variable, value) -> {
             if (!hasDefinedClassOf(value)) {
                 next.set(variable, value);
@@ -129,9 +129,9 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     }
 
     /** The sorted names of the variables whose values match, without JShell's temporary variables such as {@code $1}. */
-    static List<String> namesOfVariables(Map<Field, Object> variables, Predicate<Object> hasValue) {
+    static List<String> namesOfVariables(Map<Field, Object> variables, Predicate<Object> valueFilter) {
         return variables.entrySet().stream()
-                .filter(each -> hasValue.test(each.getValue()))
+                .filter(each -> valueFilter.test(each.getValue()))
                 .map(each -> each.getKey().getName())
                 .filter(name -> !name.startsWith("$"))
                 .distinct()
@@ -169,9 +169,9 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
                 .forEach(each -> set(each, null));
     }
 
-    private void set(Field earlier, @Nullable Object value) {
+    private void set(Field oldField, @Nullable Object value) {
         try {
-            Field variable = loadClass(earlier.getDeclaringClass().getName()).getField(earlier.getName());
+            Field variable = loadClass(oldField.getDeclaringClass().getName()).getField(oldField.getName());
             variable.setAccessible(true);
             variable.set(null, value);
         } catch (ReflectiveOperationException | LinkageError e) {
@@ -182,9 +182,9 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
 
     void setClient(String variable, Object client) {
         clients.put(variable, client);
-        if (sources.containsKey(WORKBOOK)) {
+        if (sources.containsKey(WORKBOOK_CLASS)) {
             try {
-                loadClass(WORKBOOK).getField(variable).set(null, client);
+                loadClass(WORKBOOK_CLASS).getField(variable).set(null, client);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }
@@ -198,7 +198,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     private Class<?> findByWrittenName(String name) throws ClassNotFoundException {
         String actual = sources.containsKey("REPL." + name)
                 ? "REPL." + name
-                : byWrittenName.get(name.substring(name.lastIndexOf('.') + 1));
+                : classNameByWrittenName.get(name.substring(name.lastIndexOf('.') + 1));
         if (actual == null) {
             throw new ClassNotFoundException(name);
         }
@@ -210,7 +210,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         byte @Nullable [] bytes = sources.containsKey(name) ? sources.get(name) : snippets.get(name);
-        if (bytes == null && name.equals(SnippetTask.UNRESOLVED)) {
+        if (bytes == null && name.equals(SnippetTask.UNRESOLVED_EXCEPTION)) {
             bytes = unresolvedReferenceAs(name);
         }
         if (bytes == null) {
@@ -233,7 +233,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         Class<?> type = UnresolvedReference.class;
         try (InputStream in = Objects.requireNonNull(type.getResourceAsStream(type.getSimpleName() + ".class"))) {
             return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)
-                    .replace(constant(type.getName()), constant(name))
+                    .replace(constantPoolForm(type.getName()), constantPoolForm(name))
                     .getBytes(StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
@@ -241,7 +241,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     }
 
     /** A class name as the constant pool stores it: two bytes of length, then the name with slashes (JVMS 4.4.7). */
-    private static String constant(String className) {
+    private static String constantPoolForm(String className) {
         return "\0" + (char) className.length() + className.replace('.', '/');
     }
 }

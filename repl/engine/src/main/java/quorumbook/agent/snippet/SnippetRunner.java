@@ -75,16 +75,16 @@ public final class SnippetRunner {
     }
 
     /** Stops all snippets and programs except the current ones, and returns the reply to {@code CommandType.END_VERSION}. */
-    public byte[] endVersion(List<String> current, List<String> kept) throws InterruptedException {
-        Set<String> ended = new HashSet<>(CodeVersions.startedOwners());
-        ended.removeIf(owner -> !GeneratedNames.isGenerated(owner));
-        current.stream().map(GeneratedNames::ownerOf).forEach(ended::remove);
-        Map<Field, Object> variables = loader.variables(current::contains);
-        end(ended, variables);
-        List<String> lost = SnippetLoader.namesOfVariables(variables, value -> isOwnedBy(ended, value));
-        loader.clearVariablesOf(ended);
-        loader = loader.withOnly(Set.copyOf(kept));
-        return Payload.of(ReplyType.VALUE, String.join(" ", lost));
+    public byte[] endVersion(List<String> currentClasses, List<String> keptClasses) throws InterruptedException {
+        Set<String> endedOwners = new HashSet<>(CodeVersions.startedOwners());
+        endedOwners.removeIf(owner -> !GeneratedNames.isGenerated(owner));
+        currentClasses.stream().map(GeneratedNames::ownerOf).forEach(endedOwners::remove);
+        Map<Field, Object> variables = loader.variables(currentClasses::contains);
+        end(endedOwners, variables);
+        List<String> lostVariables = SnippetLoader.namesOfVariables(variables, value -> isOwnedBy(endedOwners, value));
+        loader.clearVariablesOf(endedOwners);
+        loader = loader.withOnly(Set.copyOf(keptClasses));
+        return Payload.of(ReplyType.VALUE, String.join(" ", lostVariables));
     }
 
     public byte[] endSources(List<String> classes) throws InterruptedException {
@@ -103,7 +103,7 @@ public final class SnippetRunner {
                 each -> !Collections.disjoint(each.creators(), owners) && !staysOpen.test(each.value()),
                 each -> !Collections.disjoint(ProgramResources.ownersOnStackOf(each), owners));
         boolean wasRunning = shutdown.isAnythingRunning();
-        shutdown.askToEnd();
+        shutdown.requestEnd();
         owners.forEach(CodeVersions::end);
         var unused = shutdown.finish();
         boolean hasStopped = shutdown.threads().isEmpty();
@@ -148,22 +148,22 @@ public final class SnippetRunner {
         return Payload.done();
     }
 
-    public StoppableTask snippet(String className, String method) throws ReflectiveOperationException {
+    public StoppableTask snippetTask(String className, String method) throws ReflectiveOperationException {
         return new SnippetTask(call(className, method));
     }
 
     /** Stopping this task also stops the threads and closes the clients that it has created. */
-    public StoppableTask program(String className, String method) throws ReflectiveOperationException {
+    public StoppableTask programTask(String className, String method) throws ReflectiveOperationException {
         lastProgram = Optional.of(new ProgramTask(call(className, method)));
         return lastProgram.get();
     }
 
-    public StoppableTask value(String className, String fieldName) throws ReflectiveOperationException {
+    public StoppableTask valueTask(String className, String fieldName) throws ReflectiveOperationException {
         Field field = field(className, fieldName);
         return new SnippetTask(() -> ValueText.of(field.get(null)));
     }
 
-    public byte[] copy(String className, String fieldName) throws ReflectiveOperationException {
+    public byte[] serializeField(String className, String fieldName) throws ReflectiveOperationException {
         return Payload.of(
                 ReplyType.VALUE, ValueCopy.write(field(className, fieldName).get(null)));
     }

@@ -16,9 +16,9 @@ import quorumbook.agent.worker.WorkerLogs;
 /** Runs one snippet, and replies with its value or its exception. */
 class SnippetTask extends StoppableTask {
     /** The exception for an unresolved reference. It is used by name, because it is in jdk.jshell, which a JRE does not have. */
-    static final String UNRESOLVED = "jdk.jshell.spi.SPIResolutionException";
+    static final String UNRESOLVED_EXCEPTION = "jdk.jshell.spi.SPIResolutionException";
 
-    private static final int ATTEMPTS_BETWEEN_STOPS = 10;
+    private static final int ATTEMPTS_BETWEEN_FORCED_STOPS = 10;
 
     private final Callable<String> snippet;
 
@@ -38,7 +38,7 @@ class SnippetTask extends StoppableTask {
             // The exception is a result of the interrupt.
             return stopped();
         }
-        if (cause.getClass().getName().equals(UNRESOLVED)) {
+        if (cause.getClass().getName().equals(UNRESOLVED_EXCEPTION)) {
             return Payload.of(ReplyType.UNRESOLVED, out -> writeUnresolved(out, cause));
         }
         WorkerLogs.threw(LogEntry.Kind.CALL, cause);
@@ -63,14 +63,14 @@ class SnippetTask extends StoppableTask {
     }
 
     @Override
-    protected void requestStop(Thread running, int times) {
-        stop(running, times);
+    protected void requestStop(Thread running, int earlierAttempts) {
+        stop(running, earlierAttempts);
     }
 
     /** Interrupts the thread first, and stops it by force if that was not enough. */
-    static void stop(Thread running, int times) {
+    static void stop(Thread running, int earlierAttempts) {
         // Repeat the forced stop periodically, since the learner's code may catch Throwable.
-        if (times % ATTEMPTS_BETWEEN_STOPS == 1) {
+        if (earlierAttempts % ATTEMPTS_BETWEEN_FORCED_STOPS == 1) {
             $Cancel$.stop(running);
             forceToStop(running);
         }

@@ -32,13 +32,13 @@ final class ValueText {
             escape(text, character, '\'');
             text.append('\'');
         } else if (value != null && value.getClass().isArray()) {
-            array(text, value);
+            appendArray(text, value);
         } else {
             text.append(value);
         }
     }
 
-    private static void array(StringBuilder text, Object array) {
+    private static void appendArray(StringBuilder text, Object array) {
         int dimensions = 0;
         Class<?> element = array.getClass();
         while (element.isArray()) {
