@@ -15,7 +15,7 @@ public final class StandardInput extends InputStream {
     // Guarded by this.
     private final Deque<byte[]> lines = new ArrayDeque<>();
     private byte[] line = new byte[0];
-    private int next;
+    private int position;
     private boolean ended;
     private boolean wasRead;
 
@@ -24,8 +24,8 @@ public final class StandardInput extends InputStream {
     }
 
     /** Adds a line, including its line break. An empty array means the end of input. */
-    public synchronized void addLine(byte[] typed) {
-        lines.add(typed);
+    public synchronized void addLine(byte[] typedLine) {
+        lines.add(typedLine);
         notifyAll();
     }
 
@@ -45,12 +45,12 @@ public final class StandardInput extends InputStream {
         wasRead = false;
         lines.clear();
         line = new byte[0];
-        next = 0;
+        position = 0;
     }
 
     @Override
     public synchronized int read() throws IOException {
-        return fill() ? line[next++] & 0xff : -1;
+        return fill() ? line[position++] & 0xff : -1;
     }
 
     @Override
@@ -61,20 +61,20 @@ public final class StandardInput extends InputStream {
         if (!fill()) {
             return -1;
         }
-        int count = Math.min(length, line.length - next);
-        System.arraycopy(line, next, bytes, from, count);
-        next += count;
+        int count = Math.min(length, line.length - position);
+        System.arraycopy(line, position, bytes, from, count);
+        position += count;
         return count;
     }
 
     @Override
     public synchronized int available() {
-        return line.length - next;
+        return line.length - position;
     }
 
     private boolean fill() throws IOException {
         wasRead = true;
-        if (next < line.length) {
+        if (position < line.length) {
             return true;
         }
         if (lines.isEmpty() && !ended) {
@@ -82,7 +82,7 @@ public final class StandardInput extends InputStream {
         }
         awaitLine();
         line = lines.isEmpty() ? new byte[0] : lines.remove();
-        next = 0;
+        position = 0;
         return line.length > 0;
     }
 

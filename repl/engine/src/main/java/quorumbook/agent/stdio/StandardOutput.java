@@ -18,7 +18,7 @@ public final class StandardOutput {
 
     // Guarded by this.
     private final byte[] buffer = new byte[1 << 15];
-    private int filled;
+    private int bufferedBytes;
     private Channel channel = Channel.OUT;
     private boolean sending;
 
@@ -30,15 +30,15 @@ public final class StandardOutput {
         Daemons.start("quorumbook-stdout", this::send);
     }
 
-    public PrintStream stream(Channel to) {
-        return new PrintStream(new ChannelStream(to), true, StandardCharsets.UTF_8);
+    public PrintStream stream(Channel targetChannel) {
+        return new PrintStream(new ChannelStream(targetChannel), true, StandardCharsets.UTF_8);
     }
 
     /** Returns once everything printed so far was sent, or {@code millis} have passed. */
     public synchronized void drain(long millis) throws InterruptedException {
         long end = System.nanoTime() + millis * 1_000_000;
         long left = millis;
-        while ((filled > 0 || sending) && left > 0) {
+        while ((bufferedBytes > 0 || sending) && left > 0) {
             wait(left);
             left = (end - System.nanoTime()) / 1_000_000;
         }
@@ -49,21 +49,21 @@ public final class StandardOutput {
         try {
             while (true) {
                 int length;
-                Channel to;
+                Channel targetChannel;
                 synchronized (this) {
                     sending = false;
                     notifyAll();
-                    while (filled == 0) {
+                    while (bufferedBytes == 0) {
                         wait();
                     }
-                    length = filled;
-                    to = channel;
+                    length = bufferedBytes;
+                    targetChannel = channel;
                     System.arraycopy(buffer, 0, chunk, 0, length);
-                    filled = 0;
+                    bufferedBytes = 0;
                     sending = true;
                     notifyAll();
                 }
-                frames.write(to, chunk, length);
+                frames.write(targetChannel, chunk, length);
             }
         } catch (IOException | InterruptedException e) {
             // The workbook has exited.
@@ -71,22 +71,22 @@ public final class StandardOutput {
         }
     }
 
-    private synchronized void put(Channel to, byte[] bytes, int from, int length) {
+    private synchronized void put(Channel targetChannel, byte[] bytes, int from, int length) {
         int at = from;
         int left = length;
         boolean interrupted = false;
         while (left > 0) {
-            while (filled == buffer.length || filled > 0 && channel != to) {
+            while (bufferedBytes == buffer.length || bufferedBytes > 0 && channel != targetChannel) {
                 try {
                     wait();
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
             }
-            channel = to;
-            int count = Math.min(left, buffer.length - filled);
-            System.arraycopy(bytes, at, buffer, filled, count);
-            filled += count;
+            channel = targetChannel;
+            int count = Math.min(left, buffer.length - bufferedBytes);
+            System.arraycopy(bytes, at, buffer, bufferedBytes, count);
+            bufferedBytes += count;
             at += count;
             left -= count;
             notifyAll();
@@ -98,20 +98,20 @@ public final class StandardOutput {
 
     /** Writes into the shared buffer on behalf of one channel. */
     private final class ChannelStream extends OutputStream {
-        private final Channel to;
+        private final Channel targetChannel;
 
-        ChannelStream(Channel to) {
-            this.to = to;
+        ChannelStream(Channel targetChannel) {
+            this.targetChannel = targetChannel;
         }
 
         @Override
         public void write(int value) {
-            put(to, new byte[] {(byte) value}, 0, 1);
+            put(targetChannel, new byte[] {(byte) value}, 0, 1);
         }
 
         @Override
         public void write(byte[] bytes, int from, int length) {
-            put(to, bytes, from, length);
+            put(targetChannel, bytes, from, length);
         }
     }
 }
