@@ -32,11 +32,11 @@ class SnippetTask extends StoppableTask {
     }
 
     @Override
-    protected byte[] failed(Throwable thrown) {
+    protected byte[] failureReply(Throwable thrown) {
         Throwable cause = unwrapped(thrown);
         if (isStopping()) {
             // The exception is a result of the interrupt.
-            return stopped();
+            return stoppedReply();
         }
         if (cause.getClass().getName().equals(UNRESOLVED_EXCEPTION)) {
             return Payload.of(ReplyType.UNRESOLVED, out -> writeUnresolved(out, cause));

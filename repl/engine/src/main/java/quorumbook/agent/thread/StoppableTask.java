@@ -28,10 +28,10 @@ public abstract class StoppableTask {
     protected abstract byte[] work() throws Exception;
 
     /** The reply if {@link #work} threw. */
-    protected abstract byte[] failed(Throwable thrown);
+    protected abstract byte[] failureReply(Throwable thrown);
 
     /** The reply if the thread was stopped. */
-    protected byte[] stopped() {
+    protected byte[] stoppedReply() {
         return Payload.of(ReplyType.STOPPED, "");
     }
 
@@ -41,7 +41,7 @@ public abstract class StoppableTask {
     }
 
     /** Tries to terminate the thread. Called every 50 ms while the thread is alive. */
-    protected abstract void requestStop(Thread running, int times);
+    protected abstract void requestStop(Thread running, int earlierAttempts);
 
     /** Called when the thread has ended after a stop, before the reply is sent. */
     protected void afterStop() throws InterruptedException {}
@@ -58,7 +58,7 @@ public abstract class StoppableTask {
         if (isStopping()) {
             afterStop();
         }
-        return reply.length > 0 ? reply : stopped();
+        return reply.length > 0 ? reply : stoppedReply();
     }
 
     protected final boolean isStopping() {
@@ -80,8 +80,8 @@ public abstract class StoppableTask {
                 return;
             }
             hasEndedOnRequest.complete(false);
-            for (int times = 0; running.isAlive(); times++) {
-                requestStop(running, times);
+            for (int earlierAttempts = 0; running.isAlive(); earlierAttempts++) {
+                requestStop(running, earlierAttempts);
                 running.join(STOP_INTERVAL_MILLIS);
             }
         } catch (InterruptedException e) {
@@ -96,7 +96,7 @@ public abstract class StoppableTask {
             Thread.currentThread().setContextClassLoader(loader);
             reply = work();
         } catch (Throwable thrown) { // everything that the learner's code may throw is a result here
-            reply = failed(thrown);
+            reply = failureReply(thrown);
         } finally {
             hasReturned.complete(true);
             bodyEnded.countDown();

@@ -54,12 +54,12 @@ final class ToolTask extends StoppableTask {
     }
 
     @Override
-    protected byte[] failed(Throwable thrown) {
-        return isStopping() ? stopped() : Payload.agentFailure(thrown);
+    protected byte[] failureReply(Throwable thrown) {
+        return isStopping() ? stoppedReply() : Payload.agentFailure(thrown);
     }
 
     @Override
-    protected byte[] stopped() {
+    protected byte[] stoppedReply() {
         return exitReply(INTERRUPTED);
     }
 
