@@ -20,8 +20,8 @@ final class ToolArguments implements AutoCloseable {
 
     private final List<Path> copies = new ArrayList<>();
 
-    String[] withCopies(List<String> typed) throws IOException {
-        String[] arguments = typed.stream().map(FileNames::expand).toArray(String[]::new);
+    String[] withCopies(List<String> typedArguments) throws IOException {
+        String[] arguments = typedArguments.stream().map(FileNames::expand).toArray(String[]::new);
         for (int at = 0; at < arguments.length; at++) {
             if (arguments[at].equals(STANDARD_INPUT)) {
                 // The real standard input of this JVM carries the agent protocol.

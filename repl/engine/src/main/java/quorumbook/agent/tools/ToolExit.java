@@ -18,7 +18,7 @@ final class ToolExit {
     // Guarded by this.
     private final List<Runnable> hooks = new ArrayList<>();
     private OptionalInt status = OptionalInt.empty();
-    private Optional<Thread> main = Optional.empty();
+    private Optional<Thread> mainThread = Optional.empty();
     private Optional<Runnable> unmute = Optional.empty();
 
     /** Redirects the exits and shutdown hooks of Kafka's tools to this object. */
@@ -32,14 +32,14 @@ final class ToolExit {
     synchronized void begin() {
         hooks.clear();
         status = OptionalInt.empty();
-        main = Optional.of(Thread.currentThread());
+        mainThread = Optional.of(Thread.currentThread());
     }
 
     /** Called when the tool's main method has ended. */
     synchronized void onMainEnded() {
         unmute.ifPresent(Runnable::run);
         unmute = Optional.empty();
-        main = Optional.empty();
+        mainThread = Optional.empty();
     }
 
     synchronized OptionalInt status() {
@@ -48,12 +48,12 @@ final class ToolExit {
 
     /** Runs the hooks added since the run began, each once, and returns whether there were any. */
     boolean runHooks() {
-        List<Runnable> due;
+        List<Runnable> hooksToRun;
         synchronized (this) {
-            due = List.copyOf(hooks);
+            hooksToRun = List.copyOf(hooks);
             hooks.clear();
         }
-        for (Runnable hook : due) {
+        for (Runnable hook : hooksToRun) {
             // A hook may wait for the main thread to end, so it gets its own thread and a timeout.
             Thread thread = Daemons.start("tool-shutdown", hook);
             try {
@@ -62,7 +62,7 @@ final class ToolExit {
                 Thread.currentThread().interrupt();
             }
         }
-        return !due.isEmpty();
+        return !hooksToRun.isEmpty();
     }
 
     private synchronized void addHook(String name, Runnable hook) {
@@ -74,10 +74,10 @@ final class ToolExit {
         if (status.isEmpty()) {
             status = OptionalInt.of(code);
         }
-        if (main.filter(thread -> thread == Thread.currentThread()).isPresent()) {
+        if (mainThread.filter(thread -> thread == Thread.currentThread()).isPresent()) {
             mute();
         } else {
-            main.ifPresent(Thread::interrupt);
+            mainThread.ifPresent(Thread::interrupt);
         }
         throw new ExitError(code);
     }

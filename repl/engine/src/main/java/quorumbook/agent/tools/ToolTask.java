@@ -69,15 +69,15 @@ final class ToolTask extends StoppableTask {
 
     /** Runs the shutdown hooks first, as Ctrl-C does in a shell. A tool without hooks is interrupted. */
     @Override
-    protected void requestStop(Thread running, int times) {
+    protected void requestStop(Thread running, int earlierAttempts) {
         // End the input first, because the console producer would print the exception of an interrupted read.
         stdin.end();
         // A tool that reads input gets time to exit by itself. Its hook would close the producer before the last record
         // is sent.
-        int first = stdin.wasRead() ? ATTEMPTS_AFTER_END_OF_INPUT : 0;
-        if (times == first && !exit.runHooks()) {
+        int firstStopAttempt = stdin.wasRead() ? ATTEMPTS_AFTER_END_OF_INPUT : 0;
+        if (earlierAttempts == firstStopAttempt && !exit.runHooks()) {
             running.interrupt();
-        } else if (times >= first + ATTEMPTS_BEFORE_INTERRUPT) {
+        } else if (earlierAttempts >= firstStopAttempt + ATTEMPTS_BEFORE_INTERRUPT) {
             running.interrupt();
         }
     }
