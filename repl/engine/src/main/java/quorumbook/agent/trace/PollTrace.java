@@ -9,22 +9,22 @@ import quorumbook.agent.worker.ClientTrace;
 /** Records the polls of one consumer when they return. Consecutive empty polls share one entry, so that they do not fill the trace. */
 final class PollTrace {
     private final ClientTrace trace;
-    private int emptyPoll = ClientTrace.NOT_TRACED;
+    private int emptyPollId = ClientTrace.NOT_TRACED;
 
     PollTrace(ClientTrace trace) {
         this.trace = trace;
     }
 
     <K, V> ConsumerRecords<K, V> run(Supplier<ConsumerRecords<K, V>> poll) {
-        int previous = emptyPoll;
-        emptyPoll = ClientTrace.NOT_TRACED;
+        int previous = emptyPollId;
+        emptyPollId = ClientTrace.NOT_TRACED;
         try {
             ConsumerRecords<K, V> records = poll.get();
             if (records.isEmpty()) {
-                emptyPoll = previous == ClientTrace.NOT_TRACED
+                emptyPollId = previous == ClientTrace.NOT_TRACED
                         ? trace.begin("empty poll", () -> "")
                         : trace.repeat(previous);
-                trace.end(emptyPoll, null);
+                trace.end(emptyPollId, null);
             } else {
                 trace.end(
                         trace.begin("poll", () -> Integer.toString(records.count())),

@@ -29,29 +29,29 @@ public final class ProducerLimits {
     }
 
     /** Returns {@code requested} with the limits applied, for the producer that this thread creates next. */
-    static Map<String, Object> imposeOn(Map<String, Object> requested) {
+    static Map<String, Object> applyTo(Map<String, Object> requested) {
         if (!areSet()) {
             return requested;
         }
         Map<String, Object> capped = new HashMap<>(requested);
-        Set<String> imposed = new HashSet<>();
+        Set<String> changedNames = new HashSet<>();
         limits.forEach((name, limit) -> {
             if (!requested.containsKey(name) || number(requested, name) > limit) {
                 capped.put(name, limit);
-                imposed.add(name);
+                changedNames.add(name);
             }
         });
         // Kafka refuses a delivery timeout that is shorter than one attempt. In that case, use the program's settings
         // unchanged.
-        long attempt = number(capped, LINGER_MS_CONFIG) + number(capped, REQUEST_TIMEOUT_MS_CONFIG);
-        if (number(capped, DELIVERY_TIMEOUT_MS_CONFIG) < attempt) {
+        long attemptMillis = number(capped, LINGER_MS_CONFIG) + number(capped, REQUEST_TIMEOUT_MS_CONFIG);
+        if (number(capped, DELIVERY_TIMEOUT_MS_CONFIG) < attemptMillis) {
             return requested;
         }
-        KafkaSettings.imposedOnNextClient(imposed);
+        KafkaSettings.imposedOnNextClient(changedNames);
         return capped;
     }
 
-    /** The setting's value. A non-numeric value counts as 0, so {@link #imposeOn} leaves it unchanged and the producer rejects it. */
+    /** The setting's value. A non-numeric value counts as 0, so {@link #applyTo} leaves it unchanged and the producer rejects it. */
     private static long number(Map<String, Object> settings, String name) {
         Object value = settings.getOrDefault(name, DEFAULTS.get(name));
         String text = String.valueOf(value).strip();

@@ -12,7 +12,7 @@ public final class SendOutcomes {
     private static final Map<String, Boolean> OUTCOMES = new ConcurrentHashMap<>();
 
     /** Set when a send begins, because a program that does not wait may return before any send has completed. */
-    private static volatile boolean anyBegun;
+    private static volatile boolean hasAnySendBegun;
 
     private SendOutcomes() {}
 
@@ -23,7 +23,7 @@ public final class SendOutcomes {
                 .map(Map.Entry::getValue)
                 .toList();
         long acknowledged = completed.stream().filter(Boolean::booleanValue).count();
-        return anyBegun ? completed.size() + " " + acknowledged : "";
+        return hasAnySendBegun ? completed.size() + " " + acknowledged : "";
     }
 
     /**
@@ -33,7 +33,7 @@ public final class SendOutcomes {
     static boolean begin(@Nullable Object value) {
         boolean tracked = ProducerLimits.areSet() && (value instanceof String || value instanceof byte[]);
         if (tracked) {
-            anyBegun = true;
+            hasAnySendBegun = true;
         }
         return tracked;
     }

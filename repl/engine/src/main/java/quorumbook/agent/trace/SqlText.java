@@ -12,12 +12,12 @@ import quorumbook.agent.worker.ClientTrace;
 final class SqlText {
     private static final int MAX_LENGTH = 300;
 
-    private final String prepared;
+    private final String preparedSql;
     private final Map<Integer, String> parameters = new HashMap<>();
     private final List<String> batch = new ArrayList<>();
 
-    SqlText(String prepared) {
-        this.prepared = prepared;
+    SqlText(String preparedSql) {
+        this.preparedSql = preparedSql;
     }
 
     /** The SQL that this method call executes, on one line. Empty if it executes none. */
@@ -30,12 +30,12 @@ final class SqlText {
                 batch.clear();
                 return all.isEmpty() ? Optional.empty() : Optional.of(all);
             }
-            default -> noteParameter(method, arguments);
+            default -> recordParameter(method, arguments);
         }
         return method.startsWith("execute") ? Optional.of(sql(arguments)) : Optional.empty();
     }
 
-    private void noteParameter(String method, Object[] arguments) {
+    private void recordParameter(String method, Object[] arguments) {
         if (method.startsWith("set") && arguments.length > 1 && arguments[0] instanceof Integer index) {
             String value = method.equals("setNull") ? "NULL" : ClientTrace.text(arguments[1]);
             parameters.put(index, arguments[1] instanceof String ? "'" + value + "'" : value);
@@ -43,7 +43,7 @@ final class SqlText {
     }
 
     private String sql(Object[] arguments) {
-        String[] parts = (arguments.length > 0 ? String.valueOf(arguments[0]) : prepared).split("\\?", -1);
+        String[] parts = (arguments.length > 0 ? String.valueOf(arguments[0]) : preparedSql).split("\\?", -1);
         StringBuilder filled = new StringBuilder(parts[0]);
         for (int index = 1; index < parts.length; index++) {
             filled.append(parameters.getOrDefault(index, "?")).append(parts[index]);

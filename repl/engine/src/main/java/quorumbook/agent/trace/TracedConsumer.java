@@ -47,8 +47,8 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
         super(settings, keys, values);
     }
 
-    /** Formats offsets. Accepts null, like {@link #partitions}, so that the learner gets the real client's exception for null. */
-    static String offsets(@Nullable Map<TopicPartition, OffsetAndMetadata> offsets) {
+    /** Formats offsets. Accepts null, like {@link #formatPartitions}, so that the learner gets the real client's exception for null. */
+    static String formatOffsets(@Nullable Map<TopicPartition, OffsetAndMetadata> offsets) {
         return Stream.ofNullable(offsets)
                 .flatMap(all -> all.entrySet().stream())
                 .filter(each -> each.getKey() != null && each.getValue() != null)
@@ -58,7 +58,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
                 .collect(Collectors.joining(" "));
     }
 
-    private static String partitions(@Nullable Collection<TopicPartition> partitions) {
+    private static String formatPartitions(@Nullable Collection<TopicPartition> partitions) {
         return Stream.ofNullable(partitions)
                 .flatMap(Collection::stream)
                 .filter(Objects::nonNull)
@@ -75,15 +75,15 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
 
     @Override
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
-        return noteEnds(super.endOffsets(partitions));
+        return traceEndOffsets(super.endOffsets(partitions));
     }
 
     @Override
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
-        return noteEnds(super.endOffsets(partitions, timeout));
+        return traceEndOffsets(super.endOffsets(partitions, timeout));
     }
 
-    private Map<TopicPartition, Long> noteEnds(Map<TopicPartition, Long> ends) {
+    private Map<TopicPartition, Long> traceEndOffsets(Map<TopicPartition, Long> ends) {
         trace.note(
                 "endOffsets",
                 () -> ends.entrySet().stream()
@@ -101,7 +101,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
 
     @Override
     public void assign(Collection<TopicPartition> partitions) {
-        trace.run("assign", () -> partitions(partitions), () -> super.assign(partitions));
+        trace.run("assign", () -> formatPartitions(partitions), () -> super.assign(partitions));
     }
 
     @Override
@@ -116,12 +116,12 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
 
     @Override
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        commit(() -> offsets(offsets), () -> super.commitSync(offsets));
+        commit(() -> formatOffsets(offsets), () -> super.commitSync(offsets));
     }
 
     @Override
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
-        commit(() -> offsets(offsets), () -> super.commitSync(offsets, timeout));
+        commit(() -> formatOffsets(offsets), () -> super.commitSync(offsets, timeout));
     }
 
     /**
@@ -156,7 +156,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
 
     @Override
     public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, @Nullable OffsetCommitCallback callback) {
-        int id = trace.begin("commitAsync", () -> offsets(offsets));
+        int id = trace.begin("commitAsync", () -> formatOffsets(offsets));
         trace.attempt(id, () -> super.commitAsync(offsets, tracingCallback(id, callback)));
     }
 
@@ -176,27 +176,27 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
 
     @Override
     public void seek(TopicPartition partition, OffsetAndMetadata offset) {
-        trace.run("seek", () -> offsets(Map.of(partition, offset)), () -> super.seek(partition, offset));
+        trace.run("seek", () -> formatOffsets(Map.of(partition, offset)), () -> super.seek(partition, offset));
     }
 
     @Override
     public void seekToBeginning(Collection<TopicPartition> partitions) {
-        trace.run("seekToBeginning", () -> partitions(partitions), () -> super.seekToBeginning(partitions));
+        trace.run("seekToBeginning", () -> formatPartitions(partitions), () -> super.seekToBeginning(partitions));
     }
 
     @Override
     public void seekToEnd(Collection<TopicPartition> partitions) {
-        trace.run("seekToEnd", () -> partitions(partitions), () -> super.seekToEnd(partitions));
+        trace.run("seekToEnd", () -> formatPartitions(partitions), () -> super.seekToEnd(partitions));
     }
 
     @Override
     public void pause(Collection<TopicPartition> partitions) {
-        trace.run("pause", () -> partitions(partitions), () -> super.pause(partitions));
+        trace.run("pause", () -> formatPartitions(partitions), () -> super.pause(partitions));
     }
 
     @Override
     public void resume(Collection<TopicPartition> partitions) {
-        trace.run("resume", () -> partitions(partitions), () -> super.resume(partitions));
+        trace.run("resume", () -> formatPartitions(partitions), () -> super.resume(partitions));
     }
 
     @Override
@@ -222,28 +222,28 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     }
 
     private final class Listener implements ConsumerRebalanceListener {
-        private final ConsumerRebalanceListener own;
+        private final ConsumerRebalanceListener delegate;
 
-        Listener(ConsumerRebalanceListener own) {
-            this.own = own;
+        Listener(ConsumerRebalanceListener delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            trace.note("onPartitionsAssigned", () -> partitions(partitions));
-            own.onPartitionsAssigned(partitions);
+            trace.note("onPartitionsAssigned", () -> formatPartitions(partitions));
+            delegate.onPartitionsAssigned(partitions);
         }
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            trace.note("onPartitionsRevoked", () -> partitions(partitions));
-            own.onPartitionsRevoked(partitions);
+            trace.note("onPartitionsRevoked", () -> formatPartitions(partitions));
+            delegate.onPartitionsRevoked(partitions);
         }
 
         @Override
         public void onPartitionsLost(Collection<TopicPartition> partitions) {
-            trace.note("onPartitionsLost", () -> partitions(partitions));
-            own.onPartitionsLost(partitions);
+            trace.note("onPartitionsLost", () -> formatPartitions(partitions));
+            delegate.onPartitionsLost(partitions);
         }
     }
 }

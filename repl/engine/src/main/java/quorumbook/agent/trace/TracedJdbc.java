@@ -41,7 +41,7 @@ public final class TracedJdbc implements InvocationHandler {
     }
 
     public static DataSource of(DataSource source, WorkerInstance instance) {
-        return new TracedJdbc(source, instance, "", new AtomicBoolean()).as(DataSource.class);
+        return new TracedJdbc(source, instance, "", new AtomicBoolean()).asProxy(DataSource.class);
     }
 
     /** Closes the connection when the worker stops, which rolls back its transaction, as a database server does when a client dies. */
@@ -55,18 +55,18 @@ public final class TracedJdbc implements InvocationHandler {
         });
     }
 
-    private <T> T as(Class<T> type) {
+    private <T> T asProxy(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(TracedJdbc.class.getClassLoader(), new Class<?>[] {type}, this));
     }
 
     @Override
-    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] passed) throws Throwable {
-        Object[] arguments = passed == null ? new Object[0] : passed;
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] argumentsOrNull) throws Throwable {
+        Object[] arguments = argumentsOrNull == null ? new Object[0] : argumentsOrNull;
         if (method.getName().equals("equals")) {
             return proxy == arguments[0];
         }
         Optional<String> step = stepOf(method.getName(), arguments);
-        Object result = step.isPresent() ? report(step.get(), method, arguments) : call(method, arguments);
+        Object result = step.isPresent() ? callAndReport(step.get(), method, arguments) : call(method, arguments);
         return result instanceof Connection || result instanceof Statement ? wrap(result, method, arguments) : result;
     }
 
@@ -76,10 +76,10 @@ public final class TracedJdbc implements InvocationHandler {
         }
         if (target instanceof DataSource) {
             closeOnStop(instance, (Connection) result);
-            return new TracedJdbc(result, instance, "", new AtomicBoolean()).as(Connection.class);
+            return new TracedJdbc(result, instance, "", new AtomicBoolean()).asProxy(Connection.class);
         }
         String sql = arguments.length > 0 && arguments[0] instanceof String prepared ? prepared : "";
-        return new TracedJdbc(result, instance, sql, inTransaction).as(method.getReturnType());
+        return new TracedJdbc(result, instance, sql, inTransaction).asProxy(method.getReturnType());
     }
 
     private Optional<String> stepOf(String method, Object[] arguments) throws SQLException {
@@ -92,21 +92,23 @@ public final class TracedJdbc implements InvocationHandler {
         }
         return switch (method) {
             case "commit", "rollback" ->
-                arguments.length == 0 ? end(method.toUpperCase(Locale.ROOT)) : Optional.of("ROLLBACK TO SAVEPOINT");
-            case "setAutoCommit" -> arguments[0].equals(true) ? end("COMMIT") : Optional.empty();
-            case "close" -> end("ROLLBACK");
+                arguments.length == 0
+                        ? endTransaction(method.toUpperCase(Locale.ROOT))
+                        : Optional.of("ROLLBACK TO SAVEPOINT");
+            case "setAutoCommit" -> arguments[0].equals(true) ? endTransaction("COMMIT") : Optional.empty();
+            case "close" -> endTransaction("ROLLBACK");
             default -> Optional.empty();
         };
     }
 
-    private Optional<String> end(String sql) {
+    private Optional<String> endTransaction(String sql) {
         return inTransaction.getAndSet(false) ? Optional.of(sql) : Optional.empty();
     }
 
-    private @Nullable Object report(String sql, Method method, Object[] arguments) throws Throwable {
+    private @Nullable Object callAndReport(String sql, Method method, Object[] arguments) throws Throwable {
         int step = LAST_STEP.incrementAndGet();
         ClientTrace trace = ClientTrace.current();
-        int traced = trace.begin("sql", () -> sql);
+        int callId = trace.begin("sql", () -> sql);
         try {
             if (!instance.reports().send("sql begins " + step, sql)) {
                 throw new SQLException("the statement failed", GENERAL_ERROR);
@@ -118,7 +120,7 @@ public final class TracedJdbc implements InvocationHandler {
             instance.reports().send("sql throws " + step, "SQLState " + e.getSQLState());
             throw e;
         } finally {
-            trace.end(traced, null);
+            trace.end(callId, null);
         }
     }
 

@@ -29,11 +29,11 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
     }
 
     public TracedProducer(Map<String, Object> settings) {
-        super(ProducerLimits.imposeOn(settings));
+        super(ProducerLimits.applyTo(settings));
     }
 
     public TracedProducer(Map<String, Object> settings, Serializer<K> keys, Serializer<V> values) {
-        super(ProducerLimits.imposeOn(settings), keys, values);
+        super(ProducerLimits.applyTo(settings), keys, values);
     }
 
     public TracedProducer(Properties settings) {
@@ -46,37 +46,40 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
 
     /** Also traces {@code send} without a callback, which calls this method. */
     @Override
-    public Future<RecordMetadata> send(ProducerRecord<K, V> sent, @Nullable Callback callback) {
-        int id = trace.begin("send", () -> describe(sent));
-        boolean tracked = !transactional && SendOutcomes.begin(sent.value());
+    public Future<RecordMetadata> send(ProducerRecord<K, V> producerRecord, @Nullable Callback callback) {
+        int id = trace.begin("send", () -> describe(producerRecord));
+        boolean tracked = !transactional && SendOutcomes.begin(producerRecord.value());
         try {
-            return super.send(sent, (metadata, failure) -> {
+            return super.send(producerRecord, (metadata, failure) -> {
                 // Record the outcome before the program's callback, because the program may exit as soon as its last
                 // callback has run.
                 if (tracked) {
-                    SendOutcomes.end(sent.value(), failure == null);
+                    SendOutcomes.end(producerRecord.value(), failure == null);
                 }
                 trace.end(
                         id,
                         failure,
-                        () -> List.of(
-                                ClientTrace.item(sent.topic(), metadata.partition(), metadata.offset(), sent.value())));
+                        () -> List.of(ClientTrace.item(
+                                producerRecord.topic(),
+                                metadata.partition(),
+                                metadata.offset(),
+                                producerRecord.value())));
                 if (callback != null) {
                     callback.onCompletion(metadata, failure);
                 }
             });
         } catch (RuntimeException e) {
             if (tracked) {
-                SendOutcomes.end(sent.value(), false);
+                SendOutcomes.end(producerRecord.value(), false);
             }
             trace.end(id, e);
             throw e;
         }
     }
 
-    private static String describe(ProducerRecord<?, ?> sent) {
-        String value = ClientTrace.text(sent.value());
-        return sent.key() == null ? value : ClientTrace.text(sent.key()) + "=" + value;
+    private static String describe(ProducerRecord<?, ?> producerRecord) {
+        String value = ClientTrace.text(producerRecord.value());
+        return producerRecord.key() == null ? value : ClientTrace.text(producerRecord.key()) + "=" + value;
     }
 
     @Override
@@ -99,7 +102,7 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
     public void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
         trace.run(
                 "sendOffsetsToTransaction",
-                () -> TracedConsumer.offsets(offsets),
+                () -> TracedConsumer.formatOffsets(offsets),
                 () -> super.sendOffsetsToTransaction(offsets, group));
     }
 

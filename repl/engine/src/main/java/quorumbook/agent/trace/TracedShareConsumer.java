@@ -41,17 +41,19 @@ public class TracedShareConsumer<K, V> extends KafkaShareConsumer<K, V> {
     }
 
     @Override
-    public void acknowledge(ConsumerRecord<K, V> received) {
+    public void acknowledge(ConsumerRecord<K, V> consumerRecord) {
         trace.run(
-                "acknowledge", () -> ClientTrace.text(received.value()) + " accept", () -> super.acknowledge(received));
+                "acknowledge",
+                () -> ClientTrace.text(consumerRecord.value()) + " accept",
+                () -> super.acknowledge(consumerRecord));
     }
 
     @Override
-    public void acknowledge(ConsumerRecord<K, V> received, AcknowledgeType type) {
+    public void acknowledge(ConsumerRecord<K, V> consumerRecord, AcknowledgeType type) {
         trace.run(
                 "acknowledge",
-                () -> ClientTrace.text(received.value()) + " " + type,
-                () -> super.acknowledge(received, type));
+                () -> ClientTrace.text(consumerRecord.value()) + " " + type,
+                () -> super.acknowledge(consumerRecord, type));
     }
 
     @Override
