@@ -44,18 +44,18 @@ public final class TunnelListener {
     }
 
     private void open(String addresses) throws IOException {
-        List<String> wanted = Arrays.stream(addresses.split(","))
+        List<String> wantedAddresses = Arrays.stream(addresses.split(","))
                 .filter(each -> !each.isEmpty())
                 .toList();
         for (String address : List.copyOf(servers.keySet())) {
-            if (!wanted.contains(address)) {
-                ServerSocket withdrawn = servers.remove(address);
-                if (withdrawn != null) {
-                    withdrawn.close();
+            if (!wantedAddresses.contains(address)) {
+                ServerSocket obsoleteSocket = servers.remove(address);
+                if (obsoleteSocket != null) {
+                    obsoleteSocket.close();
                 }
             }
         }
-        for (String address : wanted) {
+        for (String address : wantedAddresses) {
             if (!servers.containsKey(address)) {
                 open(address, address.lastIndexOf(':'));
             }

@@ -56,7 +56,7 @@ public record TunnelPacket(Kind kind, int tunnel, byte[] content) {
         return new TunnelPacket(kinds[payload[0]], tunnel, Arrays.copyOfRange(payload, HEADER_BYTES, payload.length));
     }
 
-    int number() throws IOException {
+    int acknowledgedBytes() throws IOException {
         if (content.length != Integer.BYTES) {
             throw new IOException("no number");
         }

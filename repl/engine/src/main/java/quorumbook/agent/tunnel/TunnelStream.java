@@ -20,62 +20,62 @@ public final class TunnelStream {
     static final int WINDOW = 64 * 1024;
     private static final int CHUNK = 16 * 1024;
 
-    private final int number;
+    private final int connectionId;
     private final FrameOutput frames;
     private final Runnable onClosed;
 
     // Guarded by this. Small packets share one buffer, since an array for each would cost far more than its bytes.
-    private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream receivedBytes = new ByteArrayOutputStream();
     private Optional<Socket> socket = Optional.empty();
-    private int unacknowledged;
+    private int unacknowledgedBytes;
     private int credit = WINDOW;
     private boolean peerEnded;
     private int openDirections = 2;
     private boolean closed;
 
     /** @param onClosed is run once, when the connection has ended */
-    public TunnelStream(int number, FrameOutput frames, Runnable onClosed) {
-        this.number = number;
+    public TunnelStream(int connectionId, FrameOutput frames, Runnable onClosed) {
+        this.connectionId = connectionId;
         this.frames = frames;
         this.onClosed = onClosed;
     }
 
     /** Starts copying between the tunnel and that socket. */
-    public void begin(Socket connected) throws IOException {
-        begin(connected, connected.getInputStream(), connected.getOutputStream());
+    public void begin(Socket connectedSocket) throws IOException {
+        begin(connectedSocket, connectedSocket.getInputStream(), connectedSocket.getOutputStream());
     }
 
     /** Starts copying through the given streams, which wrap those of the socket. */
-    public void begin(Socket connected, InputStream from, OutputStream to) {
+    public void begin(Socket connectedSocket, InputStream from, OutputStream to) {
         synchronized (this) {
             if (closed) {
-                close(connected);
+                close(connectedSocket);
                 return;
             }
-            socket = Optional.of(connected);
+            socket = Optional.of(connectedSocket);
         }
         Daemons.start("quorumbook-tunnel-to-peer", () -> copyToPeer(from));
-        Daemons.start("quorumbook-tunnel-to-socket", () -> copyToSocket(connected, to));
+        Daemons.start("quorumbook-tunnel-to-socket", () -> copyToSocket(connectedSocket, to));
     }
 
     /** Handles a packet from the peer. Never blocks. */
     public void receive(TunnelPacket packet) throws IOException {
         switch (packet.kind()) {
             case DATA -> onData(packet.content());
-            case ACK -> onAck(packet.number());
+            case ACK -> onAck(packet.acknowledgedBytes());
             case END -> onPeerEnd();
             default -> drop();
         }
     }
 
     private synchronized void onData(byte[] content) {
-        unacknowledged += content.length;
-        if (unacknowledged > WINDOW) {
+        unacknowledgedBytes += content.length;
+        if (unacknowledgedBytes > WINDOW) {
             // The peer exceeded the flow-control window.
             reset();
             return;
         }
-        arrived.writeBytes(content);
+        receivedBytes.writeBytes(content);
         notifyAll();
     }
 
@@ -92,7 +92,7 @@ public final class TunnelStream {
     /** Aborts the connection at both ends. */
     public void reset() {
         if (drop()) {
-            send(TunnelPacket.of(Kind.RESET, number));
+            send(TunnelPacket.of(Kind.RESET, connectionId));
         }
     }
 
@@ -103,7 +103,7 @@ public final class TunnelStream {
                 return false;
             }
             closed = true;
-            arrived.reset();
+            receivedBytes.reset();
             notifyAll();
             socket.ifPresent(TunnelStream::abort);
         }
@@ -117,12 +117,12 @@ public final class TunnelStream {
             for (int allowed = awaitCredit(); allowed > 0; allowed = awaitCredit()) {
                 int read = in.read(chunk, 0, allowed);
                 if (read < 0) {
-                    send(TunnelPacket.of(Kind.END, number));
+                    send(TunnelPacket.of(Kind.END, connectionId));
                     finishDirection();
                     return;
                 }
                 useCredit(read);
-                send(new TunnelPacket(Kind.DATA, number, Arrays.copyOf(chunk, read)));
+                send(new TunnelPacket(Kind.DATA, connectionId, Arrays.copyOf(chunk, read)));
             }
         } catch (IOException e) {
             reset();
@@ -144,15 +144,15 @@ public final class TunnelStream {
         credit -= bytes;
     }
 
-    private void copyToSocket(Socket connected, OutputStream out) {
+    private void copyToSocket(Socket connectedSocket, OutputStream out) {
         try {
-            for (Optional<byte[]> next = next(); next.isPresent(); next = next()) {
+            for (Optional<byte[]> next = awaitReceivedBytes(); next.isPresent(); next = awaitReceivedBytes()) {
                 out.write(next.get());
                 markDelivered(next.get().length);
-                send(TunnelPacket.ack(number, next.get().length));
+                send(TunnelPacket.ack(connectionId, next.get().length));
             }
             if (!isClosed()) {
-                connected.shutdownOutput();
+                connectedSocket.shutdownOutput();
                 finishDirection();
             }
         } catch (IOException e) {
@@ -163,17 +163,17 @@ public final class TunnelStream {
         }
     }
 
-    private synchronized Optional<byte[]> next() throws InterruptedException {
-        while (arrived.size() == 0 && !peerEnded && !closed) {
+    private synchronized Optional<byte[]> awaitReceivedBytes() throws InterruptedException {
+        while (receivedBytes.size() == 0 && !peerEnded && !closed) {
             wait();
         }
-        byte[] next = arrived.toByteArray();
-        arrived.reset();
+        byte[] next = receivedBytes.toByteArray();
+        receivedBytes.reset();
         return next.length == 0 ? Optional.empty() : Optional.of(next);
     }
 
     private synchronized void markDelivered(int bytes) {
-        unacknowledged -= bytes;
+        unacknowledgedBytes -= bytes;
     }
 
     private synchronized boolean isClosed() {

@@ -35,7 +35,7 @@ class TunnelStreamTest {
             assertThat(reader.getInputStream().readAllBytes()).isEqualTo("abc".getBytes(UTF_8));
         }
         FrameInput frames = new FrameInput(new ByteArrayInputStream(said.toByteArray()));
-        assertThat(TunnelPacket.read(frames.read().orElseThrow().payload()).number())
+        assertThat(TunnelPacket.read(frames.read().orElseThrow().payload()).acknowledgedBytes())
                 .isEqualTo(3);
     }
 
