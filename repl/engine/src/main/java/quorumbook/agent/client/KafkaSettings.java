@@ -52,7 +52,7 @@ public final class KafkaSettings {
 
     private static void recordSettings(ClientType type, ConfigDef definition, String message) {
         ClientTrace.current()
-                .created(new ClientActivity.Config(
+                .recordConfig(new ClientActivity.Config(
                         System.nanoTime(), type, parse(message, definition), LearnerFrames.callers()));
         NAMES_SET_BY_EXERCISE.remove();
     }

@@ -94,7 +94,7 @@ public final class Agent {
                 }
                 case INPUT -> stdin.addLine(frame.payload());
                 case STOP -> commands.stop(commandsReceived);
-                case REPORT_ACK -> ReportSender.acknowledged(frame.payload());
+                case REPORT_ACK -> ReportSender.onAcknowledgement(frame.payload());
                 case LOG -> WorkerLogs.send(ByteBuffer.wrap(frame.payload()).getInt());
                 case TUNNEL -> tunnel().receive(frame.payload());
                 default -> throw new IOException("not for an agent: " + frame.channel());

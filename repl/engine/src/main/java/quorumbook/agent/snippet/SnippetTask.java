@@ -41,7 +41,7 @@ class SnippetTask extends StoppableTask {
         if (cause.getClass().getName().equals(UNRESOLVED_EXCEPTION)) {
             return Payload.of(ReplyType.UNRESOLVED, out -> writeUnresolved(out, cause));
         }
-        WorkerLogs.threw(LogEntry.Kind.CALL, cause);
+        WorkerLogs.recordException(LogEntry.Kind.CALL, cause);
         return Payload.of(ReplyType.THROWN, RemoteThrowable.of(cause)::write);
     }
 

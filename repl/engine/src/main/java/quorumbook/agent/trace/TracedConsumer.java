@@ -28,7 +28,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     private final AtomicBoolean expectsWakeup = new AtomicBoolean();
 
     {
-        trace.note("new KafkaConsumer", () -> "");
+        trace.recordEvent("new KafkaConsumer", () -> "");
     }
 
     public TracedConsumer(Map<String, Object> settings) {
@@ -84,7 +84,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     }
 
     private Map<TopicPartition, Long> traceEndOffsets(Map<TopicPartition, Long> ends) {
-        trace.note(
+        trace.recordEvent(
                 "endOffsets",
                 () -> ends.entrySet().stream()
                         .map(each -> "p" + each.getKey().partition() + "=" + each.getValue())
@@ -145,19 +145,19 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     @Override
     public void commitAsync() {
         int id = trace.begin("commitAsync", () -> "");
-        trace.attempt(id, () -> super.commitAsync(tracingCallback(id, null)));
+        trace.runAsyncCall(id, () -> super.commitAsync(tracingCallback(id, null)));
     }
 
     @Override
     public void commitAsync(@Nullable OffsetCommitCallback callback) {
         int id = trace.begin("commitAsync", () -> "");
-        trace.attempt(id, () -> super.commitAsync(tracingCallback(id, callback)));
+        trace.runAsyncCall(id, () -> super.commitAsync(tracingCallback(id, callback)));
     }
 
     @Override
     public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, @Nullable OffsetCommitCallback callback) {
         int id = trace.begin("commitAsync", () -> formatOffsets(offsets));
-        trace.attempt(id, () -> super.commitAsync(offsets, tracingCallback(id, callback)));
+        trace.runAsyncCall(id, () -> super.commitAsync(offsets, tracingCallback(id, callback)));
     }
 
     private OffsetCommitCallback tracingCallback(int id, @Nullable OffsetCommitCallback callback) {
@@ -230,19 +230,19 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            trace.note("onPartitionsAssigned", () -> formatPartitions(partitions));
+            trace.recordEvent("onPartitionsAssigned", () -> formatPartitions(partitions));
             delegate.onPartitionsAssigned(partitions);
         }
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            trace.note("onPartitionsRevoked", () -> formatPartitions(partitions));
+            trace.recordEvent("onPartitionsRevoked", () -> formatPartitions(partitions));
             delegate.onPartitionsRevoked(partitions);
         }
 
         @Override
         public void onPartitionsLost(Collection<TopicPartition> partitions) {
-            trace.note("onPartitionsLost", () -> formatPartitions(partitions));
+            trace.recordEvent("onPartitionsLost", () -> formatPartitions(partitions));
             delegate.onPartitionsLost(partitions);
         }
     }

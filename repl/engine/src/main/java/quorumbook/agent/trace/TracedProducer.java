@@ -25,7 +25,7 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
     private volatile boolean transactional;
 
     {
-        trace.note("new KafkaProducer", () -> "");
+        trace.recordEvent("new KafkaProducer", () -> "");
     }
 
     public TracedProducer(Map<String, Object> settings) {

@@ -16,7 +16,7 @@ public class TracedShareConsumer<K, V> extends KafkaShareConsumer<K, V> {
     private final PollTrace polls = new PollTrace(trace);
 
     {
-        trace.note("new KafkaShareConsumer", () -> "");
+        trace.recordEvent("new KafkaShareConsumer", () -> "");
     }
 
     public TracedShareConsumer(Map<String, Object> settings) {

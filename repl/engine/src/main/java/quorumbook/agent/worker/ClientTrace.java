@@ -32,24 +32,24 @@ public final class ClientTrace {
     // Guarded by this.
     private final List<Config> configs = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
-    private final SortedSet<Integer> unsent = new TreeSet<>();
+    private final SortedSet<Integer> unsentCallIds = new TreeSet<>();
     private int sentConfigs;
     private int itemCount;
 
     ClientTrace() {}
 
     public static ClientTrace current() {
-        return WorkerLogs.current().clients();
+        return WorkerLogs.current().clientTrace();
     }
 
     /** The learner's classes are instrumented to call this before {@code Thread.sleep}. */
     public static void sleeps(long millis) {
         if (millis >= MIN_SLEEP_MILLIS) {
-            current().note("Thread.sleep", () -> Long.toString(millis));
+            current().recordEvent("Thread.sleep", () -> Long.toString(millis));
         }
     }
 
-    public synchronized void created(Config config) {
+    public synchronized void recordConfig(Config config) {
         if (configs.size() < ClientActivity.MAX_CONFIGS
                 && configs.stream()
                         .noneMatch(earlier -> earlier.settings().equals(config.settings())
@@ -59,18 +59,18 @@ public final class ClientTrace {
     }
 
     /** Records an event that has no duration. */
-    public void note(String operation, Supplier<String> details) {
+    public void recordEvent(String operation, Supplier<String> details) {
         end(begin(operation, details), null);
     }
 
     public void run(String operation, Supplier<String> details, Runnable call) {
         int id = begin(operation, details);
-        attempt(id, call);
+        runAsyncCall(id, call);
         end(id, null);
     }
 
     /** Starts an asynchronous call, and records its failure if it throws. Otherwise the call's callback must call {@link #end}. */
-    public void attempt(int id, Runnable call) {
+    public void runAsyncCall(int id, Runnable call) {
         try {
             call.run();
         } catch (RuntimeException e) {
@@ -131,7 +131,7 @@ public final class ClientTrace {
         } else {
             calls.set(call.id(), call);
         }
-        unsent.add(call.id());
+        unsentCallIds.add(call.id());
         return call.id();
     }
 
@@ -166,9 +166,10 @@ public final class ClientTrace {
     /** Describes the failure. A plain KafkaException is unwrapped: Kafka uses it to wrap a transaction's error, and gives no details. */
     private static String describe(Throwable failure) {
         Throwable cause = failure.getCause();
-        Throwable shown =
+        Throwable reportedFailure =
                 cause != null && failure.getClass().getSimpleName().equals("KafkaException") ? cause : failure;
-        return shown.getClass().getSimpleName() + (shown.getMessage() == null ? "" : ": " + shown.getMessage());
+        return reportedFailure.getClass().getSimpleName()
+                + (reportedFailure.getMessage() == null ? "" : ": " + reportedFailure.getMessage());
     }
 
     public static Item item(String topic, int partition, long offset, @Nullable Object value) {
@@ -178,7 +179,7 @@ public final class ClientTrace {
     /** A short text for a value. It avoids the learner's own {@code toString}, which could throw or be slow. */
     public static String text(@Nullable Object value) {
         if (value instanceof byte[] bytes) {
-            return text(decoded(bytes));
+            return text(decode(bytes));
         }
         return value == null || value instanceof String || value instanceof Long || value instanceof Integer
                 ? ClientActivity.truncate(String.valueOf(value), ClientActivity.MAX_VALUE_LENGTH)
@@ -189,7 +190,7 @@ public final class ClientTrace {
      * Decodes text, or shows binary data in hex, by the same rule as {@code Bytes}, which is not on the agent's class path. Only the start
      * is decoded, allowing for four bytes per character.
      */
-    private static String decoded(byte[] bytes) {
+    private static String decode(byte[] bytes) {
         int length = Math.min(bytes.length, 4 * (ClientActivity.MAX_VALUE_LENGTH + 1));
         String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
         boolean isBinary = text.chars()
@@ -198,13 +199,13 @@ public final class ClientTrace {
         return isBinary ? "0x" + HexFormat.of().formatHex(bytes, 0, length) : text;
     }
 
-    synchronized ClientActivity take(List<ClientActivity.ThreadSample> threads) {
+    synchronized ClientActivity takeUnsent(List<ClientActivity.ThreadSample> threads) {
         ClientActivity activity = new ClientActivity(
                 List.copyOf(configs.subList(sentConfigs, configs.size())),
-                unsent.stream().map(calls::get).toList(),
+                unsentCallIds.stream().map(calls::get).toList(),
                 threads);
         sentConfigs = configs.size();
-        unsent.clear();
+        unsentCallIds.clear();
         return activity;
     }
 }

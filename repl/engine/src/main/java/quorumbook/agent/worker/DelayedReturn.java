@@ -49,9 +49,9 @@ final class DelayedReturn {
     /**
      * Installs the delay in the client. Must be called on the client's send thread, before the client connects.
      *
-     * @param requested whether to delay the call that gets the next reply; that reply clears the flag
+     * @param delayRequested whether to delay the call that gets the next reply; that reply clears the flag
      */
-    static DelayedReturn install(ClientCnxn client, AtomicBoolean requested) throws ReflectiveOperationException {
+    static DelayedReturn install(ClientCnxn client, AtomicBoolean delayRequested) throws ReflectiveOperationException {
         DelayedReturn delay = new DelayedReturn(client, (Thread)
                 QuickReconnect.field(ClientCnxn.class, "eventThread").get(client));
         QuickReconnect.field(ClientCnxn.class, "pendingQueue").set(client, new ArrayDeque<Object>() {
@@ -60,14 +60,14 @@ final class DelayedReturn {
             @Override
             public Object remove() {
                 Object packet = super.remove();
-                return requested.getAndSet(false) ? delay.substitute(packet) : packet;
+                return delayRequested.getAndSet(false) ? delay.substitute(packet) : packet;
             }
         });
         return delay;
     }
 
     /** Call it on the thread that queues the packet. */
-    void queued(Object packet) {
+    void onPacketQueued(Object packet) {
         if (eventThread.equals(Thread.currentThread())) {
             lastPacketOfEventThread = packet;
         }
@@ -142,14 +142,14 @@ final class DelayedReturn {
         CountDownLatch handled = new CountDownLatch(1);
         AsyncCallback.VoidCallback callback = (code, path, context) -> handled.countDown();
         RequestHeader header = new RequestHeader(0, ZooDefs.OpCode.setWatches);
-        SetWatches none = new SetWatches(0, List.of(), List.of(), List.of());
-        client.queuePacket(header, new ReplyHeader(), none, null, callback, null, null, null, null);
-        int blocked = 0;
-        while (blocked < BLOCKED_SAMPLES && deadline - System.nanoTime() > 0) {
+        SetWatches emptyWatches = new SetWatches(0, List.of(), List.of(), List.of());
+        client.queuePacket(header, new ReplyHeader(), emptyWatches, null, callback, null, null, null, null);
+        int blockedSamples = 0;
+        while (blockedSamples < BLOCKED_SAMPLES && deadline - System.nanoTime() > 0) {
             if (handled.await(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
                 return true;
             }
-            blocked = isWatcherBlocked() ? blocked + 1 : 0;
+            blockedSamples = isWatcherBlocked() ? blockedSamples + 1 : 0;
         }
         return false;
     }

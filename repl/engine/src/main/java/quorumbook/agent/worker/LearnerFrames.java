@@ -77,8 +77,8 @@ public final class LearnerFrames {
                 thrown.cause().map(LearnerFrames::withOnlyLearnerFrames));
     }
 
-    static boolean areIn(RemoteThrowable thrown) {
+    static boolean containsLearnerFrame(RemoteThrowable thrown) {
         return Stream.of(thrown.stack()).anyMatch(LearnerFrames::isLearnerFrame)
-                || thrown.cause().filter(LearnerFrames::areIn).isPresent();
+                || thrown.cause().filter(LearnerFrames::containsLearnerFrame).isPresent();
     }
 }

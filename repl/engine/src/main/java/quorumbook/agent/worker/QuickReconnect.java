@@ -51,7 +51,7 @@ final class QuickReconnect implements HostProvider {
                         new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
                 provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
                 DelayedReturn delay = DelayedReturn.install(client, owner.delayRequested());
-                owner.log().requests().install(client, delay::queued);
+                owner.log().requests().install(client, delay::onPacketQueued);
                 Field closing = field(ClientCnxn.class, "closing");
                 owner.onStop(() -> {
                     // Without this flag, the client reports a session expiry, and Curator opens another client.

@@ -19,15 +19,15 @@ import quorumbook.agent.thread.Daemons;
 public final class ReportSender {
     private static final BlockingQueue<byte[]> OUTBOX = new LinkedBlockingQueue<>();
     private static final AtomicInteger LAST_NUMBER = new AtomicInteger();
-    private static final Map<Integer, Semaphore> AWAITED = new ConcurrentHashMap<>();
+    private static final Map<Integer, Semaphore> PENDING_ACKS = new ConcurrentHashMap<>();
     private static final ReportSender JVM_SENDER = new ReportSender(0);
 
     private final int instance;
     // Lets a program make only one report at a time, and guards the count of sent reports.
     private final ReentrantLock lock = new ReentrantLock(true);
-    private int sent;
-    private volatile int returned;
-    private volatile boolean failed;
+    private int sentCount;
+    private volatile int returnedCount;
+    private volatile boolean mustFailCurrent;
 
     ReportSender(int instance) {
         this.instance = instance;
@@ -49,7 +49,7 @@ public final class ReportSender {
     /** Sends the report for the calling worker. */
     public static void report(String what, String value) {
         if (WorkerLogs.isCapturing()) {
-            ClientTrace.current().note("report", () -> what + " " + value);
+            ClientTrace.current().recordEvent("report", () -> what + " " + value);
         }
         boolean succeeded = WorkerInstance.ofCaller()
                 .map(WorkerInstance::reports)
@@ -61,31 +61,31 @@ public final class ReportSender {
     }
 
     void failCurrent() {
-        failed = true;
+        mustFailCurrent = true;
     }
 
     /** Sends a report, and waits for its acknowledgement. Returns false if the trial wants the reported operation to fail. */
     public boolean send(String what, String value) {
-        int returnedBefore = returned;
+        int returnedBefore = returnedCount;
         lock.lock();
         try {
-            int overlaps = sent - returnedBefore;
-            sent++;
-            failed = false;
+            int overlaps = sentCount - returnedBefore;
+            sentCount++;
+            mustFailCurrent = false;
             int number = LAST_NUMBER.incrementAndGet();
             Semaphore acknowledged = new Semaphore(0);
-            AWAITED.put(number, acknowledged);
+            PENDING_ACKS.put(number, acknowledged);
             OUTBOX.add(new ReportMessage(number, what, value, overlaps, instance).bytes());
             acknowledged.acquireUninterruptibly();
-            return !failed;
+            return !mustFailCurrent;
         } finally {
-            returned = sent;
+            returnedCount = sentCount;
             lock.unlock();
         }
     }
 
-    public static void acknowledged(byte[] acknowledgement) {
-        Optional.ofNullable(AWAITED.remove(ReportMessage.number(acknowledgement)))
+    public static void onAcknowledgement(byte[] acknowledgement) {
+        Optional.ofNullable(PENDING_ACKS.remove(ReportMessage.number(acknowledgement)))
                 .ifPresent(Semaphore::release);
     }
 }

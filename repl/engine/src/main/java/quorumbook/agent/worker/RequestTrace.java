@@ -28,7 +28,7 @@ final class RequestTrace {
     private static final int MAX_PATH = 201;
 
     // Guarded by this. Holds suppliers, because a request gets its xid only when it is sent.
-    private final List<Supplier<SentRequest>> sent = new ArrayList<>();
+    private final List<Supplier<SentRequest>> requests = new ArrayList<>();
     /**
      * The last packet for each path. The references are weak, since a packet holds its data. A garbage-collected packet has been answered.
      */
@@ -46,11 +46,11 @@ final class RequestTrace {
         // ClientCnxn.queuePacket holds this lock, and reads the field again inside it.
         synchronized (original) {
             TracingQueue tracing = new TracingQueue(packet -> {
-                queued(client, packet, Thread.currentThread());
+                recordRequest(client, packet, Thread.currentThread());
                 onQueued.accept(packet);
             });
             for (Object packet : original) {
-                queued(client, packet, waitingCaller(packet).orElse(Thread.currentThread()));
+                recordRequest(client, packet, waitingCaller(packet).orElse(Thread.currentThread()));
                 tracing.addLast(packet);
             }
             queueOfSocket.set(socket, tracing);
@@ -66,8 +66,8 @@ final class RequestTrace {
         if (read(packet, "cb") != null) {
             return Optional.empty();
         }
-        Thread[] ofInstance = new Thread[2 * Thread.activeCount()];
-        List<Thread> waiting = Arrays.stream(ofInstance, 0, Thread.enumerate(ofInstance))
+        Thread[] instanceThreads = new Thread[2 * Thread.activeCount()];
+        List<Thread> waiting = Arrays.stream(instanceThreads, 0, Thread.enumerate(instanceThreads))
                 .filter(thread -> Stream.of(thread.getStackTrace())
                         .anyMatch(frame -> frame.getMethodName().equals("submitRequest")))
                 .toList();
@@ -76,11 +76,11 @@ final class RequestTrace {
 
     /** All requests, or an empty list if any is missing, because the workbook matches them with the proxy's requests by position. */
     synchronized List<SentRequest> all() {
-        return incomplete ? List.of() : sent.stream().map(Supplier::get).toList();
+        return incomplete ? List.of() : requests.stream().map(Supplier::get).toList();
     }
 
-    private synchronized void queued(Object client, Object packet, Thread sender) {
-        incomplete |= sent.size() == SentRequest.MAX_COUNT;
+    private synchronized void recordRequest(Object client, Object packet, Thread sender) {
+        incomplete |= requests.size() == SentRequest.MAX_COUNT;
         if (incomplete) {
             return;
         }
@@ -94,7 +94,7 @@ final class RequestTrace {
                 Optional<StackTraceElement> caller = LearnerFrames.innermost(sender);
                 String thread = caller.isPresent() ? LearnerFrames.nameOf(sender) : "";
                 boolean usesDefault = usesDefaultWatcher(client, packet);
-                sent.add(() -> new SentRequest(
+                requests.add(() -> new SentRequest(
                         header.getType(), path, header.getXid(), overlaps, caller, thread, usesDefault));
             }
         } catch (ReflectiveOperationException e) {

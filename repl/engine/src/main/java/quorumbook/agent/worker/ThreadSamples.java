@@ -27,15 +27,16 @@ final class ThreadSamples {
 
     /** Empty for a thread outside the learner's code, and for a thread that waits for the trial in the predefined method {@code report}. */
     private static Optional<ThreadSample> sample(List<StackTraceElement> stack) {
-        List<StackTraceElement> called = stack.stream()
+        List<StackTraceElement> libraryFrames = stack.stream()
                 .takeWhile(frame -> !LearnerFrames.isLearnerFrame(frame))
                 .toList();
-        if (called.size() == stack.size()
-                || called.stream().anyMatch(frame -> frame.getClassName().equals(ReportSender.class.getName()))) {
+        if (libraryFrames.size() == stack.size()
+                || libraryFrames.stream()
+                        .anyMatch(frame -> frame.getClassName().equals(ReportSender.class.getName()))) {
             return Optional.empty();
         }
         return Optional.of(new ThreadSample(
-                called.isEmpty() ? "" : name(called.get(called.size() - 1)),
+                libraryFrames.isEmpty() ? "" : name(libraryFrames.get(libraryFrames.size() - 1)),
                 stack.stream()
                         .filter(LearnerFrames::isLearnerFrame)
                         .limit(ClientActivity.MAX_STACK_FRAMES)

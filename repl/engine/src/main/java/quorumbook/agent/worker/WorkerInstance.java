@@ -18,7 +18,7 @@ public final class WorkerInstance {
     static final String CALL_THREAD = "quorumbook-instance";
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-    private static final int INTERRUPTS = 5;
+    private static final int MAX_INTERRUPT_ROUNDS = 5;
     private static final long INTERRUPT_INTERVAL_MILLIS = 100;
 
     private final int id;
@@ -47,8 +47,8 @@ public final class WorkerInstance {
         }
     }
 
-    private final class Threads extends ThreadGroup {
-        Threads() {
+    private final class InstanceThreadGroup extends ThreadGroup {
+        InstanceThreadGroup() {
             super("instance " + id);
         }
 
@@ -69,7 +69,7 @@ public final class WorkerInstance {
         this.environment = environment;
         this.reports = new ReportSender(id);
         this.log = WorkerLogs.open(id);
-        this.threads = new Threads();
+        this.threads = new InstanceThreadGroup();
     }
 
     /** The instance whose code is on the stack. The thread does not identify the instance, because instances share the JDK's pools. */
@@ -87,10 +87,12 @@ public final class WorkerInstance {
 
     static Optional<WorkerInstance> of(Thread thread) {
         ThreadGroup group = thread instanceof ForkJoinWorkerThread ? null : thread.getThreadGroup();
-        while (group != null && !(group instanceof Threads)) {
+        while (group != null && !(group instanceof InstanceThreadGroup)) {
             group = group.getParent();
         }
-        return group instanceof Threads own ? Optional.of(own.owner()) : Optional.empty();
+        return group instanceof InstanceThreadGroup instanceGroup
+                ? Optional.of(instanceGroup.owner())
+                : Optional.empty();
     }
 
     private static Optional<WorkerInstance> ownerOf(Class<?> type) {
@@ -154,7 +156,7 @@ public final class WorkerInstance {
         interruptThreads();
         cleanUps.forEach(Runnable::run);
         // A finally block may block again, such as in a producer's close().
-        for (int round = 0; round < INTERRUPTS && threads.activeCount() > 0; round++) {
+        for (int round = 0; round < MAX_INTERRUPT_ROUNDS && threads.activeCount() > 0; round++) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(INTERRUPT_INTERVAL_MILLIS));
             interruptThreads();
         }

@@ -18,11 +18,11 @@ final class WorkerLog {
 
     private final int instance;
     private final RequestTrace requests = new RequestTrace();
-    private final ClientTrace clients = new ClientTrace();
+    private final ClientTrace clientTrace = new ClientTrace();
     // Guarded by this.
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    private LogTail unsent = new LogTail();
-    private long lineBegan;
+    private LogTail unsentEntries = new LogTail();
+    private long lineStartNanos;
     private boolean closed;
 
     WorkerLog(int instance) {
@@ -33,14 +33,14 @@ final class WorkerLog {
         return requests;
     }
 
-    ClientTrace clients() {
-        return clients;
+    ClientTrace clientTrace() {
+        return clientTrace;
     }
 
     synchronized void print(byte[] bytes, int from, int length) {
         for (int index = from; index < from + length && !closed; index++) {
             if (line.size() == 0) {
-                lineBegan = System.nanoTime();
+                lineStartNanos = System.nanoTime();
             }
             if (bytes[index] == '\n') {
                 endLine();
@@ -51,17 +51,17 @@ final class WorkerLog {
     }
 
     private void endLine() {
-        unsent.add(new LogEntry(
-                lineBegan,
+        unsentEntries.add(new LogEntry(
+                lineStartNanos,
                 LogEntry.Kind.LINE,
                 line.toString(StandardCharsets.UTF_8).stripTrailing(),
                 Optional.empty()));
         line.reset();
     }
 
-    synchronized void threw(LogEntry.Kind kind, RemoteThrowable thrown) {
+    synchronized void recordException(LogEntry.Kind kind, RemoteThrowable thrown) {
         if (!closed) {
-            unsent.add(new LogEntry(System.nanoTime(), kind, "", Optional.of(thrown)));
+            unsentEntries.add(new LogEntry(System.nanoTime(), kind, "", Optional.of(thrown)));
         }
     }
 
@@ -82,16 +82,16 @@ final class WorkerLog {
         return take(true, requests.all(), closed ? List.of() : ThreadSamples.of(instance));
     }
 
-    private LogBatch take(boolean fetched, List<SentRequest> sent, List<ClientActivity.ThreadSample> threads) {
-        LogTail taken = unsent;
-        unsent = new LogTail();
+    private LogBatch take(boolean fetched, List<SentRequest> sentRequests, List<ClientActivity.ThreadSample> threads) {
+        LogTail taken = unsentEntries;
+        unsentEntries = new LogTail();
         return new LogBatch(
                 instance,
                 System.nanoTime(),
                 fetched,
                 taken.omittedCount(),
                 taken.entries(),
-                sent,
-                clients.take(threads));
+                sentRequests,
+                clientTrace.takeUnsent(threads));
     }
 }

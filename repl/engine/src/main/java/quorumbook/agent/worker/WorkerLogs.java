@@ -26,8 +26,8 @@ import quorumbook.agent.thread.Daemons;
 public final class WorkerLogs {
     private static final long PUSH_INTERVAL_MILLIS = 50;
     private static final long MAX_PUSHED_BYTES = 16L << 20;
-    private static final int FRAME_COST = 1024;
-    private static final int MAX_STOPPED = 8;
+    private static final int OVERHEAD_BYTES_PER_BATCH = 1024;
+    private static final int MAX_CLOSED_LOGS = 8;
     private static final Pattern TASK_RUNNER = Pattern.compile(
             "java\\.util\\.concurrent\\.(FutureTask|Executors\\$RunnableAdapter|CompletableFuture|ForkJoinTask\\$Adapted).*");
     private static final WorkerLog JVM_LOG = new WorkerLog(0);
@@ -36,8 +36,8 @@ public final class WorkerLogs {
     private static volatile Consumer<byte[]> channel = batch -> {};
     private static volatile boolean capturing;
     // Guarded by the class.
-    private static final Deque<Integer> STOPPED = new ArrayDeque<>();
-    private static long pushBudget;
+    private static final Deque<Integer> CLOSED_LOG_IDS = new ArrayDeque<>();
+    private static long remainingPushBytes;
 
     private WorkerLogs() {}
 
@@ -51,14 +51,15 @@ public final class WorkerLogs {
             PrintStream stream = new WorkerStream();
             System.setOut(stream);
             System.setErr(stream);
-            Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> threw(LogEntry.Kind.THREAD, thrown));
+            Thread.setDefaultUncaughtExceptionHandler(
+                    (thread, thrown) -> recordException(LogEntry.Kind.THREAD, thrown));
         }
     }
 
     /** Makes this whole JVM one worker. */
     public static synchronized byte[] openForJvm() {
         capture();
-        pushBudget = MAX_PUSHED_BYTES;
+        remainingPushBytes = MAX_PUSHED_BYTES;
         Daemons.start("quorumbook-log", () -> {
             while (true) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PUSH_INTERVAL_MILLIS));
@@ -76,9 +77,9 @@ public final class WorkerLogs {
     /** Closes the worker's log. Recently closed logs are retained, because a killed worker's log is requested when its case ends. */
     static synchronized void close(int instance) {
         Optional.ofNullable(LOGS.get(instance)).ifPresent(WorkerLog::close);
-        STOPPED.add(instance);
-        if (STOPPED.size() > MAX_STOPPED) {
-            LOGS.remove(STOPPED.remove());
+        CLOSED_LOG_IDS.add(instance);
+        if (CLOSED_LOG_IDS.size() > MAX_CLOSED_LOGS) {
+            LOGS.remove(CLOSED_LOG_IDS.remove());
         }
     }
 
@@ -99,10 +100,10 @@ public final class WorkerLogs {
                 .orElse(JVM_LOG);
     }
 
-    public static void threw(LogEntry.Kind kind, Throwable thrown) {
+    public static void recordException(LogEntry.Kind kind, Throwable thrown) {
         if (capturing) {
             try {
-                current().threw(kind, LearnerFrames.withOnlyLearnerFrames(RemoteThrowable.of(thrown)));
+                current().recordException(kind, LearnerFrames.withOnlyLearnerFrames(RemoteThrowable.of(thrown)));
             } catch (OutOfMemoryError e) {
                 // Drop the entry, so that the program fails in the same way as it would without a log.
                 return;
@@ -134,8 +135,8 @@ public final class WorkerLogs {
 
     /** Records an error that a library has logged, if it passed through the learner's code. */
     public static void loggedByLibrary(Throwable thrown) {
-        if (LearnerFrames.areIn(RemoteThrowable.of(thrown))) {
-            threw(LogEntry.Kind.CALLBACK, thrown);
+        if (LearnerFrames.containsLearnerFrame(RemoteThrowable.of(thrown))) {
+            recordException(LogEntry.Kind.CALLBACK, thrown);
         }
     }
 
@@ -148,16 +149,16 @@ public final class WorkerLogs {
                         .anyMatch(frame ->
                                 TASK_RUNNER.matcher(frame.getClassName()).matches()));
         if (endsTask && !(thrown instanceof InterruptedException)) {
-            threw(LogEntry.Kind.TASK, thrown);
+            recordException(LogEntry.Kind.TASK, thrown);
         }
     }
 
     public static synchronized void push() {
-        if (pushBudget > 0) {
+        if (remainingPushBytes > 0) {
             LogBatch batch = JVM_LOG.takeLines();
             if (!batch.entries().isEmpty() || !batch.activity().isEmpty()) {
                 byte[] bytes = batch.bytes();
-                pushBudget -= bytes.length + FRAME_COST;
+                remainingPushBytes -= bytes.length + OVERHEAD_BYTES_PER_BATCH;
                 channel.accept(bytes);
             }
         }

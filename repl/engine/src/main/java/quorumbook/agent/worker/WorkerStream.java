@@ -11,7 +11,7 @@ final class WorkerStream extends PrintStream {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     WorkerStream() {
-        super(new ToLog(), true, StandardCharsets.UTF_8);
+        super(new WorkerLogOutputStream(), true, StandardCharsets.UTF_8);
     }
 
     /** Logs the exception of a {@code printStackTrace}, and drops the printed frames, which have JShell's wrapper line numbers. */
@@ -20,7 +20,7 @@ final class WorkerStream extends PrintStream {
         if (STACK.getCallerClass().getNestHost() != Throwable.class) {
             super.println(value);
         } else if (value instanceof Throwable thrown) {
-            WorkerLogs.threw(LogEntry.Kind.CAUGHT, thrown);
+            WorkerLogs.recordException(LogEntry.Kind.CAUGHT, thrown);
         }
     }
 
@@ -28,7 +28,7 @@ final class WorkerStream extends PrintStream {
     @Override
     public void close() {}
 
-    private static final class ToLog extends OutputStream {
+    private static final class WorkerLogOutputStream extends OutputStream {
         @Override
         public void write(int value) {
             write(new byte[] {(byte) value}, 0, 1);
